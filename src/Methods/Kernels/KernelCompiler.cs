@@ -4,7 +4,7 @@ using Gossip.Methods.Linear;
 namespace Gossip.Methods.Kernels;
 
 /// <summary>
-/// Turns a <see cref="LinearMethod"/> into straight-line vector code: each kernel is one loop over blocks of eight
+/// Turns a <see cref="LinearMethod"/> into straight-line vector code: each kernel is one loop over blocks of
 /// coordinates, in which every non-zero of the method's matrices is one fused multiply-add.
 /// </summary>
 internal sealed class KernelCompiler(LinearMethod method, int padded, int stride)

@@ -14,19 +14,14 @@ namespace Gossip.Methods.Kernels;
 /// </summary>
 public sealed unsafe class LinearKernel
 {
-    /// <summary>Compiles a method for vectors of length <paramref name="dimension"/>.</summary>
+    private readonly KernelCompiler _compiler;
+
+    /// <summary>A method for vectors of length <paramref name="dimension"/>. Each function is compiled at its first use.</summary>
     public LinearKernel(LinearMethod method, int dimension)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(dimension);
         (Method, Dimension, Stride) = (method, dimension, StrideOf(dimension));
-        KernelCompiler compiler = new(method, Padding.Of(dimension), Stride);
-        Exchange = compiler.Exchange();
-        Estimate = compiler.Estimate();
-        Gradient = compiler.Gradient();
-        Message = compiler.Message();
-        Jump = compiler.Jump();
-        JumpMessage = compiler.JumpMessage();
-        Flow = compiler.Flow();
+        _compiler = new(method, Padding.Of(dimension), Stride);
     }
 
     /// <summary>The method.</summary>
@@ -42,28 +37,28 @@ public sealed unsafe class LinearKernel
     public int NodeSize => Stride * Method.Rows.Length;
 
     /// <summary>An exchange within one memory: both nodes flow to the event and take w = mᵢ − mⱼ. (rowsᵢ, fᵢ, rowsⱼ, fⱼ)</summary>
-    public ExchangeKernel Exchange { get; }
+    public ExchangeKernel Exchange => field ??= _compiler.Exchange();
 
     /// <summary>The estimate at the event, x = aᵀF·rows; rows stay as they are. (rows, f, x)</summary>
-    public RowsKernel Estimate { get; }
+    public RowsKernel Estimate => field ??= _compiler.Estimate();
 
     /// <summary>A gradient event: rows ← G·F·rows + g ⊗ v. (rows, f, v)</summary>
-    public RowsKernel Gradient { get; }
+    public RowsKernel Gradient => field ??= _compiler.Gradient();
 
     /// <summary>The first half of an exchange between memories: rows ← F·rows and m = cᵀ·rows. (rows, f, m)</summary>
-    public RowsKernel Message { get; }
+    public RowsKernel Message => field ??= _compiler.Message();
 
     /// <summary>The second half: rows ← rows + e ⊗ (own − peer). (rows, own message, peer's message)</summary>
-    public RowsKernel Jump { get; }
+    public RowsKernel Jump => field ??= _compiler.Jump();
 
     /// <summary>
     /// A jump and the message after it in one pass over memory, with the bits of the two one after the other.
     /// (rows, f, m, own earlier message, peer's)
     /// </summary>
-    public JumpMessageKernel JumpMessage { get; }
+    public JumpMessageKernel JumpMessage => field ??= _compiler.JumpMessage();
 
     /// <summary>rows ← F·rows. (rows, f, unused)</summary>
-    public RowsKernel Flow { get; }
+    public RowsKernel Flow => field ??= _compiler.Flow();
 
     /// <summary>
     /// The padded length, plus one register where rows would otherwise lie a multiple of 4096 bytes apart: the rows

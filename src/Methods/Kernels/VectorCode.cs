@@ -5,12 +5,17 @@ using System.Runtime.Intrinsics;
 namespace Gossip.Methods.Kernels;
 
 /// <summary>
-/// A small assembler for one loop over vectors of eight doubles. Arguments are pointers to doubles, taken at the
-/// loop's running offset. The just-in-time compiler makes AVX-512 of it where there is, and narrower code with the
-/// same bits elsewhere.
+/// A small assembler for one loop over the processor's widest registers. Arguments are pointers to doubles, taken at the
+/// loop's running offset. Each coordinate is computed by itself, so all widths give the same bits.
 /// </summary>
 internal sealed class VectorCode
 {
+    // registers that the processor lacks would work too, but take many times as long to compile
+    private static readonly (Type Operations, Type Register, int Lanes) Widest =
+        Vector512.IsHardwareAccelerated ? (typeof(Vector512), typeof(Vector512<double>), 8)
+        : Vector256.IsHardwareAccelerated ? (typeof(Vector256), typeof(Vector256<double>), 4)
+        : (typeof(Vector128), typeof(Vector128<double>), 2);
+
     private static readonly MethodInfo LoadVectorMethod = Find(nameof(Vector512.LoadAligned), 1);
     private static readonly MethodInfo StoreVectorMethod = Find(nameof(Vector512.StoreAligned), 2);
     private static readonly MethodInfo MultiplyMethod = Find(nameof(Vector512.Multiply), 2);
@@ -40,7 +45,7 @@ internal sealed class VectorCode
         _il.MarkLabel(top);
         body();
         _il.Emit(OpCodes.Ldloc, _offset);
-        Offset(Vector512<double>.Count);
+        Offset(Widest.Lanes);
         _il.Emit(OpCodes.Stloc, _offset);
         _il.Emit(OpCodes.Ldloc, _offset);
         _il.Emit(OpCodes.Ldc_I8, (long)length * sizeof(double));
@@ -143,22 +148,22 @@ internal sealed class VectorCode
 
     private LocalBuilder Keep()
     {
-        LocalBuilder local = _il.DeclareLocal(typeof(Vector512<double>));
+        LocalBuilder local = _il.DeclareLocal(Widest.Register);
         _il.Emit(OpCodes.Stloc, local);
         return local;
     }
 
-    /// <summary>The method of <see cref="Vector512"/> that takes vectors of doubles, a double, or a pointer to doubles.</summary>
+    /// <summary>The operation that takes vectors of doubles, a double, or a pointer to doubles.</summary>
     private static MethodInfo Find(string name, int parameters)
     {
-        foreach (MethodInfo candidate in typeof(Vector512).GetMethods().Where(m => m.Name == name && m.GetParameters().Length == parameters))
+        foreach (MethodInfo candidate in Widest.Operations.GetMethods().Where(m => m.Name == name && m.GetParameters().Length == parameters))
         {
             MethodInfo method = candidate.IsGenericMethodDefinition ? candidate.MakeGenericMethod(typeof(double)) : candidate;
-            bool fits = method.GetParameters().All(p => p.ParameterType == typeof(Vector512<double>)
+            bool fits = method.GetParameters().All(p => p.ParameterType == Widest.Register
                 || p.ParameterType == typeof(double*) || (name == nameof(Vector512.Create) && p.ParameterType == typeof(double)));
             bool scalar = name == nameof(Vector512.Create) && method.IsGenericMethod;
             if (fits && !scalar) return method;
         }
-        throw new MissingMethodException(nameof(Vector512), name);
+        throw new MissingMethodException(Widest.Operations.Name, name);
     }
 }
