@@ -1,4 +1,6 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 
 namespace Gossip.Methods.Predictions;
 
@@ -6,27 +8,26 @@ namespace Gossip.Methods.Predictions;
 internal static class Spans
 {
     /// <summary>y ← y + f·x.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Add(double f, ReadOnlySpan<double> x, Span<double> y)
     {
         if (f == 0) return;
-        int k = 0, lanes = Vector<double>.Count;
+        Span<Vector<double>> to = Registers(y);
+        ReadOnlySpan<Vector<double>> from = Registers(x)[..to.Length];
         Vector<double> factor = new(f);
-        for (; k <= y.Length - lanes; k += lanes) (new Vector<double>(x[k..]) * factor + new Vector<double>(y[k..])).CopyTo(y[k..]);
-        for (; k < y.Length; k++) y[k] += f * x[k];
+        for (int k = 0; k < to.Length; k++) to[k] += from[k] * factor;
+        for (int k = to.Length * Vector<double>.Count; k < y.Length; k++) y[k] += f * x[k];
     }
 
     /// <summary>y ← y + f·x, real and imaginary parts apart.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Add(Complex f, ReadOnlySpan<double> x, ReadOnlySpan<double> ix, Span<double> y, Span<double> iy)
     {
-        int k = 0, lanes = Vector<double>.Count;
+        Span<Vector<double>> to = Registers(y), iTo = Registers(iy)[..to.Length];
+        ReadOnlySpan<Vector<double>> a = Registers(x)[..to.Length], b = Registers(ix)[..to.Length];
         Vector<double> real = new(f.Real), imaginary = new(f.Imaginary);
-        for (; k <= y.Length - lanes; k += lanes)
-        {
-            Vector<double> a = new(x[k..]), b = new(ix[k..]);
-            (new Vector<double>(y[k..]) + real * a - imaginary * b).CopyTo(y[k..]);
-            (new Vector<double>(iy[k..]) + real * b + imaginary * a).CopyTo(iy[k..]);
-        }
-        for (; k < y.Length; k++) (y[k], iy[k]) = (y[k] + f.Real * x[k] - f.Imaginary * ix[k], iy[k] + f.Real * ix[k] + f.Imaginary * x[k]);
+        for (int k = 0; k < to.Length; k++) (to[k], iTo[k]) = (to[k] + real * a[k] - imaginary * b[k], iTo[k] + real * b[k] + imaginary * a[k]);
+        for (int k = to.Length * Vector<double>.Count; k < y.Length; k++) (y[k], iy[k]) = (y[k] + f.Real * x[k] - f.Imaginary * ix[k], iy[k] + f.Real * ix[k] + f.Imaginary * x[k]);
     }
 
     /// <summary>z ← x − y.</summary>
@@ -42,16 +43,21 @@ internal static class Spans
     }
 
     /// <summary>⟨x, y⟩.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
     {
         Vector<double> sums = default;
-        int k = 0, lanes = Vector<double>.Count;
-        for (; k <= x.Length - lanes; k += lanes) sums += new Vector<double>(x[k..]) * new Vector<double>(y[k..]);
+        ReadOnlySpan<Vector<double>> left = Registers(x), right = Registers(y)[..left.Length];
+        for (int k = 0; k < left.Length; k++) sums += left[k] * right[k];
         double sum = Vector.Sum(sums);
-        for (; k < x.Length; k++) sum += x[k] * y[k];
+        for (int k = left.Length * Vector<double>.Count; k < x.Length; k++) sum += x[k] * y[k];
         return sum;
     }
 
     /// <summary>|x|.</summary>
     public static double Norm(ReadOnlySpan<double> x) => Math.Sqrt(Dot(x, x));
+
+    private static Span<Vector<double>> Registers(Span<double> x) => MemoryMarshal.Cast<double, Vector<double>>(x);
+
+    private static ReadOnlySpan<Vector<double>> Registers(ReadOnlySpan<double> x) => MemoryMarshal.Cast<double, Vector<double>>(x);
 }

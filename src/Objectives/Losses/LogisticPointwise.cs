@@ -35,7 +35,7 @@ public readonly struct LogisticPointwise : IPointwiseLoss
     {
         if (Math.Abs(delta) > 1)
             return Value(t + delta, b) - Value(t, b) + b / (1 + Math.Exp(b * t)) * delta;
-        return delta * delta * Segment.Remainder(s => Curvature(t + s * delta));
+        return delta * delta * Segment.Remainder(Math.Abs(delta), s => Curvature(t + s * delta));
     }
 
     private static double Curvature(double t)

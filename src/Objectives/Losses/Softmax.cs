@@ -114,7 +114,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
         var all = new double[Rows][];
         for (int r = 0; r < Rows; r++)
         {
-            Probabilities(r, x, default, 0, q);
+            Probabilities(r, x, q);
             all[r] = [.. q];
         }
         for (int c = 0; c < Classes; c++)
@@ -143,7 +143,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
         for (int k = 0; k < Dimension; k++) result[k] += scale * L2 * v[k];
         for (int r = 0; r < Rows; r++)
         {
-            Probabilities(r, x, default, 0, q);
+            Probabilities(r, x, q);
             Predict(r, v, t);
             double mean = 0;
             for (int c = 0; c < Classes; c++) mean += q[c] * t[c];
@@ -161,7 +161,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
     public double Divergence(ReadOnlySpan<double> x, ReadOnlySpan<double> y)
     {
         var delta = new double[Dimension];
-        double[] start = [.. y], t = new double[Classes], q = new double[Classes];
+        double[] start = new double[Classes], t = new double[Classes], q = new double[Classes];
         double sum = 0, square = 0;
         for (int k = 0; k < Dimension; k++)
         {
@@ -171,8 +171,8 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
         for (int r = 0; r < Rows; r++)
         {
             Predict(r, delta, t);
-            int row = r;
-            if (t.Max() - t.Min() > 1)
+            double length = t.Max() - t.Min();
+            if (length > 1)
             {
                 // log Σ q exp(t) − Σ q t, by the logarithms of q: q itself may be too small for a number
                 Predict(r, y, q);
@@ -191,9 +191,11 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
             }
             else
             {
-                sum += Segment.Remainder(s =>
+                Predict(r, y, start);
+                sum += Segment.Remainder(length, s =>
                 {
-                    Probabilities(row, start, t, s, q);
+                    for (int c = 0; c < Classes; c++) q[c] = start[c] + s * t[c];
+                    Normalise(q);
                     double mean = 0, variance = 0;
                     for (int c = 0; c < Classes; c++) mean += q[c] * t[c];
                     for (int c = 0; c < Classes; c++) variance += q[c] * (t[c] - mean) * (t[c] - mean);
@@ -208,7 +210,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
     void IRowHessians.RowFactors(ReadOnlySpan<double> x, int row, Span<double> factors)
     {
         double[] q = new double[Classes];
-        Probabilities(row, x, default, 0, q);
+        Probabilities(row, x, q);
         ReadOnlySpan<double> a = _a[row];
         for (int e = 0; e < Classes; e++)
             for (int c = 0; c < Classes; c++)
@@ -216,28 +218,37 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
                     factors[e * Dimension + c * _features + k] = ((c == e ? 1 : 0) - q[c]) * Math.Sqrt(q[e]) * a[k];
     }
 
-    /// <summary>t_c = aᵣᵀx_c.</summary>
+    /// <summary>t_c = aᵣᵀx_c, four classes at a time: their sums do not wait for each other.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Predict(int row, ReadOnlySpan<double> x, Span<double> t)
     {
         ReadOnlySpan<double> a = _a[row];
-        for (int c = 0; c < Classes; c++)
+        for (int c0 = 0, p = a.Length, last = Classes - 1; c0 <= last; c0 += 4)
         {
-            double sum = 0;
-            for (int k = 0; k < a.Length; k++) sum = Math.FusedMultiplyAdd(a[k], x[c * _features + k], sum);
-            t[c] = sum;
+            int c1 = Math.Min(c0 + 1, last), c2 = Math.Min(c0 + 2, last), c3 = Math.Min(c0 + 3, last);
+            ReadOnlySpan<double> x0 = x.Slice(c0 * p, p), x1 = x.Slice(c1 * p, p), x2 = x.Slice(c2 * p, p), x3 = x.Slice(c3 * p, p);
+            double t0 = 0, t1 = 0, t2 = 0, t3 = 0;
+            for (int k = 0; k < p; k++)
+            {
+                (t0, t1) = (Math.FusedMultiplyAdd(a[k], x0[k], t0), Math.FusedMultiplyAdd(a[k], x1[k], t1));
+                (t2, t3) = (Math.FusedMultiplyAdd(a[k], x2[k], t2), Math.FusedMultiplyAdd(a[k], x3[k], t3));
+            }
+            (t[c0], t[c1], t[c2], t[c3]) = (t0, t1, t2, t3);
         }
     }
 
-    /// <summary>The classes' probabilities of row r for the predictions aᵣᵀx_c + s·shift_c.</summary>
-    private void Probabilities(int row, ReadOnlySpan<double> x, ReadOnlySpan<double> shift, double s, Span<double> q)
+    /// <summary>The classes' probabilities of a row.</summary>
+    private void Probabilities(int row, ReadOnlySpan<double> x, Span<double> q)
     {
         Predict(row, x, q);
+        Normalise(q);
+    }
+
+    /// <summary>From predictions to probabilities.</summary>
+    private void Normalise(Span<double> q)
+    {
         double max = double.NegativeInfinity, sum = 0;
-        for (int c = 0; c < Classes; c++)
-        {
-            if (!shift.IsEmpty) q[c] += s * shift[c];
-            max = Math.Max(max, q[c]);
-        }
+        for (int c = 0; c < Classes; c++) max = Math.Max(max, q[c]);
         for (int c = 0; c < Classes; c++) sum += q[c] = Math.Exp(q[c] - max);
         for (int c = 0; c < Classes; c++) q[c] /= sum;
     }

@@ -45,14 +45,18 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
     /// <summary>λ_max of the mean of a aᵀ over some rows.</summary>
     private double LargestEigenvalue(int[] rows)
     {
-        double[,] gram = new double[Table.Width, Table.Width];
+        double[][] lower = [.. Enumerable.Range(1, Table.Width).Select(length => new double[length])];
         foreach (int row in rows)
         {
             Span<double> a = Table[row];
             for (int i = 0; i < a.Length; i++)
-                for (int j = 0; j < a.Length; j++) gram[i, j] += a[i] * a[j] / rows.Length;
+            {
+                double[] sums = lower[i];
+                for (int j = 0; j < sums.Length && a[i] != 0; j++) sums[j] += a[i] * a[j] / rows.Length;
+            }
         }
-        return MathNet.Numerics.LinearAlgebra.Matrix<double>.Build.DenseOfArray(gram).Evd(MathNet.Numerics.LinearAlgebra.Symmetricity.Symmetric).EigenValues.Max(λ => λ.Real);
+        return MathNet.Numerics.LinearAlgebra.Matrix<double>.Build.Dense(Table.Width, Table.Width, (i, j) => lower[Math.Max(i, j)][Math.Min(i, j)])
+            .Evd(MathNet.Numerics.LinearAlgebra.Symmetricity.Symmetric).EigenValues.Max(λ => λ.Real);
     }
 
     private static double Size(ReadOnlySpan<double> numbers)
