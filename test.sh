@@ -25,9 +25,9 @@ run() {
   echo "$name: $((SECONDS - began)) s"
 }
 export -f run
-# two at a time, those first that take longest: some compute while others wait
-others=$(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE 'EndToEnd|Cluster|Nodes|Deploy')
-printf '%s\n' EndToEnd Cluster Nodes Deploy $others | xargs -P 2 -I{} bash -c 'run "$@"' run {} "$@"
+# three at a time, those first that take longest: some compute while others wait
+others=$(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE 'EndToEnd|Cluster|Nodes|Experiments|Conformance')
+printf '%s\n' EndToEnd Cluster Nodes Experiments Conformance $others | xargs -P 3 -I{} bash -c 'run "$@"' run {} "$@"
 
 echo "slowest:"
 grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g' | sort -r | head | cut -c4-160

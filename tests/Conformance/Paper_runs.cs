@@ -35,7 +35,7 @@ public sealed class Paper_runs : IDisposable
     {
         string folder = Path.Combine(_folder, $"{_runs.Count}-{seed}");
         Experiment experiment = Experiment.Read(Path.Combine(Expectation.Folder, expected.Experiment), [.. expected.Changes, $"seed={seed}"]);
-        Runner.Run(experiment, new() { Folder = folder });
+        Runner.Run(experiment, new() { Folder = folder, Predicts = false });
         return folder;
     });
 

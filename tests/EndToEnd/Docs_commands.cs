@@ -104,6 +104,8 @@ public sealed partial class Docs_commands : IDisposable
         if (words[0] is not ("run" or "cluster") || !File.Exists(_shell[words[1]])) return words;
         bool isOnline = File.ReadAllText(_shell[words[1]]).Contains("stream:", StringComparison.Ordinal);
         string[] brief = ["--set", isOnline ? "stop.rounds=40" : "stop.time=5"];
+        // the optimum of 650 numbers takes longer than all else
+        if (words[1] == "examples/federated.yaml") brief = [.. brief, "--set", "record.optimum=never"];
         if (words[0] == "run") return [.. words, .. brief];
         foreach (string option in (string[])["--processes", "--time"])
             if (words.IndexOf(option) is > 0 and var at) words.RemoveRange(at, 2);

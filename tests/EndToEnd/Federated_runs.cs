@@ -153,11 +153,11 @@ public sealed class Federated_runs : IDisposable
     [Fact]
     public void An_interrupted_run_goes_on_to_the_same_bits()
     {
-        string[] arguments = ["run", "softmax.yaml", "--json", "--set", "method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}", "--set", "stop.time=600", "--set", "record.every=1"];
+        string[] arguments = ["run", "softmax.yaml", "--json", "--set", "method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}", "--set", "stop.time=300", "--set", "record.every=1"];
         Finished interrupted = _shell.Interrupt(2, "runs/softmax", () => _shell.HasLines("runs/softmax/metrics.csv", 20), arguments);
         interrupted.Code.ShouldBe(130);
         interrupted.Error.ShouldContain("gossip run --resume runs/softmax");
-        JsonNode.Parse(interrupted.Out)!["time"]!.GetValue<double>().ShouldBeLessThan(600);
+        JsonNode.Parse(interrupted.Out)!["time"]!.GetValue<double>().ShouldBeLessThan(300);
         Finished resumed = _shell.Inside([.. arguments, "--resume", "runs/softmax"]);
         resumed.Code.ShouldBe(0, resumed.Error);
         string metrics = _shell.Read("runs/softmax/metrics.csv"), digest = JsonNode.Parse(resumed.Out)!["digest"]!.GetValue<string>();

@@ -77,7 +77,7 @@ public sealed class Online_networks : IDisposable
     }
 
     [Theory]
-    [InlineData("in-step", "sequential")]
+    [LongData("in-step", "sequential")]
     [InlineData("poisson", "actors")]
     public void Go_on_after_an_interruption_to_the_same_bits(string pace, string runtime)
     {

@@ -227,8 +227,8 @@ public sealed class Online_runs : IDisposable
     [Fact]
     public void Go_on_after_an_interruption_to_the_same_bits()
     {
-        JsonObject whole = Run("sea.yaml", "--set", "stop.rounds=3000000", "--set", "problem.stream.dimension=2");
-        _shell.Interrupt(2, "cut", () => _shell.HasLines("cut/metrics.csv", 20), "run", "sea.yaml", "--set", "stop.rounds=3000000", "--set", "problem.stream.dimension=2", "--out", "cut").Code.ShouldBe(130);
+        JsonObject whole = Run("sea.yaml", "--set", "stop.rounds=1500000", "--set", "problem.stream.dimension=2");
+        _shell.Interrupt(2, "cut", () => _shell.HasLines("cut/metrics.csv", 20), "run", "sea.yaml", "--set", "stop.rounds=1500000", "--set", "problem.stream.dimension=2", "--out", "cut").Code.ShouldBe(130);
         Finished finished = _shell.Inside("run", "--resume", "cut", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode.Parse(finished.Out)!["digest"]!.GetValue<string>().ShouldBe(whole["digest"]!.GetValue<string>());

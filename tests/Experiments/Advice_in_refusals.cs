@@ -42,6 +42,7 @@ public sealed class Advice_in_refusals
         string[] usual = type.IsSubclassOf(typeof(LearnerOptions)) ? ["problem={ stream: { kind: iid } }", "stop.rounds=3"]
             : [loss == "quadratic" ? "problem={ data: q.csv, loss: quadratic }" : $"problem={{ data: rows.csv, loss: {loss}, l2: 0.1 }}", "stop.time=3", type.IsSubclassOf(typeof(ServerOptions)) ? "clients=4" : "graph=ring:4"];
         string[] needed = [.. Catalogue.Of<MethodOptions>().Single(choice => choice.Name == method).Keys.Where(key => key.IsNeeded).Select(key => $"method.{key.Name}=2")];
+        Dictionary<string, string?> tried = [];
         if (Refusal() is { } other)
         {
             Refusal($"method={Regex.Match(other, "for this loss use ([a-z-]+)").Groups[1].Value}").ShouldBeNull(other);
@@ -58,7 +59,9 @@ public sealed class Advice_in_refusals
             else foreach (string instead in offered.Success ? offered.Groups[1].Value.Split(", ") : throw new InvalidOperationException(message)) Refusal($"stop.{instead}=1").ShouldBeNull(message);
         }
 
-        string? Refusal(params string[] changes)
+        string? Refusal(params string[] changes) => tried.TryGetValue(string.Join(' ', changes), out string? known) ? known : tried[string.Join(' ', changes)] = Try(changes);
+
+        string? Try(string[] changes)
         {
             try
             {

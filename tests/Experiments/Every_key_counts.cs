@@ -104,7 +104,7 @@ public sealed class Every_key_counts : IDisposable
         {
             Func<Experiment, string> comesOut = keys.Key ? Files : Numbers;
             string usual = Of(kind, comesOut) ?? throw new InvalidOperationException($"{kind} is refused");
-            idle.AddRange(keys.Where(pair => pair.Value.Split('|').All(value => Of(kind, comesOut, $"{pair.Key}={value}") == usual)).Select(pair => pair.Key));
+            idle.AddRange(keys.Where(pair => IsTried(kind, pair.Key) && pair.Value.Split('|').All(value => Of(kind, comesOut, $"{pair.Key}={value}") == usual)).Select(pair => pair.Key));
         }
         idle.Except(s_ofSomeTables).ShouldBeEmpty();
     }
@@ -119,6 +119,9 @@ public sealed class Every_key_counts : IDisposable
     }
 
     public void Dispose() => _temp.Dispose();
+
+    /// <summary>A picture takes longer than all other keys: one kind of each family draws it.</summary>
+    private static bool IsTried(string kind, string key) => Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd";
 
     /// <summary>What comes out of an experiment; null where it is refused. What is accepted is accepted again as it was understood.</summary>
     private string? Of(string kind, Func<Experiment, string> comesOut, params string[] changes)

@@ -56,7 +56,7 @@ public sealed class Losses_of_a_program : IDisposable
 
     /// <summary>The run is done by then, and an interruption leaves out regret alone, which the next call adds.</summary>
     [Theory]
-    [InlineData("graph=ring:2")]
+    [LongData("graph=ring:2")]
     [InlineData("record.every=2")]
     public void Are_compared_with_the_best_point_after_the_run(string change)
     {

@@ -48,7 +48,7 @@ public class A2cid2_formulas
     [Fact]
     public void Nodes_agree_faster_than_by_averaging_alone()
     {
-        TimeVaryingGraph ring = Ring(16);
+        TimeVaryingGraph ring = Ring(Effort.Of(12, 16));
         double plain = Decay(GossipSgd.Create(1), ring), fast = Decay(A2cid2.Create(1, ring.Chi1, ring.Chi2), ring);
         plain.ShouldBeInRange(1 / (2 * ring.Chi1), 1 / ring.Chi1);
         fast.ShouldBeGreaterThan(1.5 * plain);
@@ -74,7 +74,7 @@ public class A2cid2_formulas
         const double step = 0.02;
         double[,] flow = method.Flow.Matrix(step, rows);
         double before = 0, after = 0;
-        for (int k = 0; k < 5000; k++)
+        for (int k = 0; k < 20 * n * n; k++)
         {
             before = after;
             p = Flowed(p, flow, n, rows);

@@ -48,7 +48,7 @@ public sealed class The_slowest_mode
     {
         Graph graph = GraphSpec.Parse("ring:8", 0);
         RatedGraph rated = UniformRates.Smallest(graph), weights = MixingWeights.AsRates(graph);
-        Matrix<double>[] hessians = Different(8, 5, 30, 1);
+        Matrix<double>[] hessians = Different(8, Effort.Of(2, 5), 30, 1);
         double Rate(double unit)
         {
             Hessians all = new(hessians.Select(h => h * unit));

@@ -92,8 +92,8 @@ public sealed class Simulated_machines
     }
 
     [Theory]
-    [InlineData(0.2, 0.0)]
-    [InlineData(1.0, 0.2)]
+    [LongData(0.2, 0.0)]
+    [LongData(1.0, 0.2)]
     [InlineData(0.5, 0.1)]
     public void Decoupled_gossip_reaches_the_optimum_of_all_on_slow_and_absent_nodes_with_the_same_bits_on_actors(double speed, double share)
     {

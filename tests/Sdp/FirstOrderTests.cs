@@ -11,7 +11,7 @@ public class FirstOrderTests
     private static readonly SolverOptions Large = new() { MostDenseEdges = 0, LargeGap = Gap };
 
     public static TheoryData<string, RateObjective> Cases => new(
-        from graph in (string[])["geometric:150,r=0.15", "erdos-renyi:150,p=0.05", "grid:12x15", "barbell:30", "tree:127"]
+        from graph in Effort.Of<string[]>(["geometric:60,r=0.25", "erdos-renyi:60,p=0.1", "grid:7x9", "barbell:16", "tree:63"], ["geometric:150,r=0.15", "erdos-renyi:150,p=0.05", "grid:12x15", "barbell:30", "tree:127"])
         from objective in Enum.GetValues<RateObjective>()
         select (graph, objective));
 
@@ -46,7 +46,7 @@ public class FirstOrderTests
     [InlineData(RateObjective.Resistance)]
     public void Costs_caps_and_budgets_are_kept_exactly(RateObjective objective)
     {
-        Graph graph = Check.Graph("geometric:100,r=0.2");
+        Graph graph = Check.Graph(Effort.Of("geometric:60,r=0.25", "geometric:100,r=0.2"));
         Draws draws = new CounterStream(5, RandomStreamId.Solver, 8).From();
         double[] costs = [.. graph.Edges.Select(_ => Math.Exp(0.5 * draws.Normal()))];
         Plan free = RatePlanner.Solve(new RateProgram(graph, objective, costs: [.. costs]), new(Gap: 1e-4));
@@ -73,7 +73,7 @@ public class FirstOrderTests
     [InlineData(RateObjective.Resistance, 1, 0.4)]
     public void Caps_on_every_edge_are_no_harder_than_none(RateObjective objective, double least, double spread)
     {
-        Graph graph = Check.Graph("erdos-renyi:150,p=0.05");
+        Graph graph = Check.Graph(Effort.Of("erdos-renyi:60,p=0.1", "erdos-renyi:150,p=0.05"));
         Draws draws = new CounterStream(6, RandomStreamId.Solver, 8).From();
         RateProgram program = new(graph, objective, caps: [.. graph.Edges.Select(_ => (least + spread * draws.Uniform()) / graph.Edges.Length)]);
         Plan plan = RatePlanner.Solve(program, Large);

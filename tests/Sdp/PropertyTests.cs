@@ -12,7 +12,7 @@ public class PropertyTests
     [Fact]
     public void Rates_stay_within_their_limits_and_are_certified_optimal()
     {
-        Programs.Sample(AreCertified, iter: 100);
+        Programs.Sample(AreCertified, iter: Effort.Of(30, 100));
         // a graph on which the search for a start once stopped too early
         Programs.Sample(AreCertified, iter: 1, seed: "5CLzeuYt8Ey1");
         // limits that leave hardly any room
@@ -68,7 +68,7 @@ public class PropertyTests
         for (int i = 0; i < graph.Nodes; i++) budgets[label[i]] = program.Budgets[i];
 
         Agree(program, new(other, program.Objective, program.Kappa, [.. costs], [.. caps], [.. budgets]), 1);
-    }, iter: 50);
+    }, iter: Effort.Of(15, 50));
 
     [Fact]
     public void Scaling_costs_kappa_and_limits_scales_the_value_as_it_must() =>
@@ -80,7 +80,7 @@ public class PropertyTests
             RateProgram scaled = new(program.Graph, program.Objective, kappa, [.. program.Costs.Select(c => factor * c)],
                 [.. program.Caps.Select(u => rates * u)], [.. program.Budgets.Select(b => rates * b)]);
             Agree(program, scaled, communications ? factor * rates : program.Objective == RateObjective.Connectivity ? rates : 1 / rates);
-        }, iter: 50);
+        }, iter: Effort.Of(15, 50));
 
     /// <summary>Two questions whose values have a known ratio; dropping is left out, which rounding may decide either way.</summary>
     private static void Agree(RateProgram program, RateProgram other, double ratio)

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
 
@@ -6,11 +7,13 @@ namespace Gossip.Tests;
 /// <summary>A Python that has some modules; tests that need one are skipped, visibly, where there is none.</summary>
 internal static class Python
 {
+    private static readonly ConcurrentDictionary<string, bool> s_has = [];
+
     /// <summary>The program, or a test that is skipped.</summary>
     public static string With(params string[] modules)
     {
         foreach (string program in (string[])["/usr/bin/python3", "python3"])
-            if (Has(program, modules)) return program;
+            if (s_has.GetOrAdd($"{program} {string.Join(' ', modules)}", _ => Has(program, modules))) return program;
         Assert.Skip($"no python3 here has {string.Join(" and ", modules)}");
         return "";
     }

@@ -4,7 +4,7 @@ namespace Gossip.Topology.Tests;
 public class LargeGraphTests
 {
     [Theory]
-    [InlineData(10_000), InlineData(30_000)]
+    [InlineData(10_000), LongData(30_000)]
     public void An_exponential_graph_has_the_spectrum_of_a_circulant(int n)
     {
         Graph graph = Check.Graph($"exponential:{n}");
@@ -40,7 +40,7 @@ public class LargeGraphTests
     }
 
     [Theory]
-    [InlineData("geometric:10000,r=0.025"), InlineData("small-world:10000,k=4,p=0.1"), InlineData("erdos-renyi:10000,p=0.001"), InlineData("regular:10000,d=8")]
+    [InlineData("geometric:10000,r=0.025"), InlineData("small-world:10000,k=4,p=0.1"), LongData("erdos-renyi:10000,p=0.001"), LongData("regular:10000,d=8")]
     public void A_random_graph_of_ten_thousand_nodes_has_a_checked_spectrum(string text)
     {
         Graph graph = Check.Graph(text);

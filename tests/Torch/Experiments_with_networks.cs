@@ -92,7 +92,7 @@ public sealed class Experiments_with_networks : NeedsLibtorch, IDisposable
     [Fact]
     public void Go_on_after_an_interruption_to_the_same_bits()
     {
-        string longer = Federated.Replace("time: 15", "time: 300", StringComparison.Ordinal);
+        string longer = Federated.Replace("time: 15", "time: 100", StringComparison.Ordinal);
         Summary whole = _lab.Run(longer, "whole");
         using CancellationTokenSource stop = new();
         Runner.Run(Read(longer), new() { Folder = _lab["cut"], Stop = stop.Token, Progress = _ => stop.Cancel() }).Summary.StopReason.ShouldBe(StopReason.Interrupted);
