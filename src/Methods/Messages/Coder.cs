@@ -1,0 +1,19 @@
+using Gossip.Core;
+
+namespace Gossip.Methods.Messages;
+
+/// <summary>A compressor C: from a vector v to a few bytes, and from these to C(v). It allocates nothing, and gives the same bits on every machine.</summary>
+public abstract record Coder
+{
+    /// <summary>ω with E|C(v)|² ≤ (1 + ω)|v|².</summary>
+    public abstract double Omega { get; }
+
+    /// <summary>The length of the code of <paramref name="d"/> numbers.</summary>
+    public abstract int Bytes(int d);
+
+    /// <summary>Writes the code of <paramref name="v"/>, length d.</summary>
+    public abstract void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws);
+
+    /// <summary>Writes C(v), length d, given the same <paramref name="draws"/>. Any bytes are a code.</summary>
+    public abstract void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws);
+}

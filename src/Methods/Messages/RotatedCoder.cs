@@ -1,0 +1,134 @@
+using System.Buffers.Binary;
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
+using Gossip.Core;
+
+namespace Gossip.Methods.Messages;
+
+/// <summary>
+/// C(v) = DHc·⟨a, a⟩/⟨a, c⟩, where a = HDv is a random rotation and c its nearest levels (Vargaftik et al., DRIVE, 2021, and EDEN, 2022).
+/// A vector is cut into blocks of 2ᵏ numbers. The code of a block is its scale, the upper half of a double, and then for every eight numbers one
+/// byte for each bit. Blocks below 1e-290 arrive as zero; those with a number that is not finite arrive as NaN.
+/// </summary>
+/// <param name="Bits">2, 4 or 8 for each number.</param>
+[SkipLocalsInit]
+public sealed record RotatedCoder(int Bits) : Coder
+{
+    private const int Longest = 4096, Shortest = 128, Lanes = 8;
+
+    /// <summary>Bits for each number.</summary>
+    public int Bits { get; } = Bits is 2 or 4 or 8 ? Bits : throw new ArgumentOutOfRangeException(nameof(Bits), Bits, "expected 2, 4 or 8");
+
+    /// <inheritdoc/>
+    public override double Omega => Bits switch { 2 => 0.1332, 4 => 0.0096, _ => 0.0001 };
+
+    /// <inheritdoc/>
+    public override int Bytes(int d)
+    {
+        int bytes = 0;
+        for (; d > 0; d -= Block(d)) bytes += BytesOf(Block(d));
+        return bytes;
+    }
+
+    /// <inheritdoc/>
+    public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws)
+    {
+        Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
+        for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
+        {
+            n = Block(v.Length - first);
+            Span<Vector256<float>> a = room[..(n / Lanes)];
+            double unit = Narrow(v[first..Math.Min(first + n, v.Length)], a);
+            Rotation.Flip(a, draws, first);
+            Rotation.Hadamard(a);
+            code[..BytesOf(n)].Clear();
+            double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..]) : unit;
+            BinaryPrimitives.WriteUInt32LittleEndian(code, (uint)((BitConverter.DoubleToUInt64Bits(scale) + (1UL << 31)) >> 32));
+        }
+    }
+
+    /// <inheritdoc/>
+    public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws)
+    {
+        Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
+        for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
+        {
+            n = Block(v.Length - first);
+            Span<Vector256<float>> c = room[..(n / Lanes)];
+            Read(code[sizeof(uint)..], c);
+            Rotation.Hadamard(c);
+            Rotation.Flip(c, draws, first);
+            Widen(c, BitConverter.UInt64BitsToDouble((ulong)BinaryPrimitives.ReadUInt32LittleEndian(code) << 32), v[first..Math.Min(first + n, v.Length)]);
+        }
+    }
+
+    /// <summary>The length of the next block, where so many numbers are left. Only the last one is filled up with zeros.</summary>
+    private static int Block(int left) => left >= Shortest ? Math.Min(Longest, 1 << BitOperations.Log2((uint)left)) : Math.Max(Lanes, (int)BitOperations.RoundUpToPowerOf2((uint)left));
+
+    private int BytesOf(int block) => sizeof(uint) + block / Lanes * Bits;
+
+    /// <summary>Writes the bits of c, the sign last, and returns ⟨a, a⟩/⟨a, c⟩.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code)
+    {
+        NormalLevels levels = new(Bits);
+        Vector256<float> squares = default, products = default;
+        foreach (Vector256<float> each in a) squares += each * each;
+        Vector256<float> overMean = Vector256.Create((float)Math.Sqrt(Lanes * a.Length / Sum(squares)));
+        for (int k = 0, at = 0, bits = Bits; k < a.Length; k++)
+        {
+            Vector256<float> sizes = Vector256.Abs(a[k]);
+            Vector256<int> numbers = levels.Nearest(sizes * overMean);
+            products += sizes * levels.At(numbers);
+            numbers <<= 33 - bits;
+            for (int bit = 1; bit < bits; bit++, numbers <<= 1) code[at++] = (byte)numbers.ExtractMostSignificantBits();
+            code[at++] = (byte)a[k].ExtractMostSignificantBits();
+        }
+        return Sum(squares) / Sum(products);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Read(ReadOnlySpan<byte> code, Span<Vector256<float>> c)
+    {
+        NormalLevels levels = new(Bits);
+        for (int k = 0, at = 0, bits = Bits; k < c.Length; k++)
+        {
+            Vector256<int> numbers = default;
+            for (int bit = 1; bit < bits; bit++) numbers = numbers << 1 | Rotation.Lanes(code[at++]);
+            c[k] = levels.At(numbers) ^ (Rotation.Lanes(code[at++]) << 31).AsSingle();
+        }
+    }
+
+    /// <summary>a = v/unit, which fits into floats. Returns the unit: about the largest entry, or 0, or NaN.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static double Narrow(ReadOnlySpan<double> v, Span<Vector256<float>> a)
+    {
+        const long Exponent = 0x7FFL << 52;
+        int whole = v.Length / Lanes;
+        ReadOnlySpan<Vector256<double>> from = MemoryMarshal.Cast<double, Vector256<double>>(v[..(whole * Lanes)]);
+        Vector256<int> exponents = default;
+        foreach (Vector256<double> each in from) exponents = Vector256.Max(exponents, (each.AsInt64() & Vector256.Create(Exponent)).AsInt32());
+        long largest = 0;
+        for (int k = 0; k < Lanes / 2; k++) largest = Math.Max(largest, exponents.AsInt64()[k]);
+        foreach (double each in v[(whole * Lanes)..]) largest = Math.Max(largest, BitConverter.DoubleToInt64Bits(each) & Exponent);
+        double unit = BitConverter.Int64BitsToDouble(largest), inverse = 1 / unit;
+        for (int k = 0; k < whole; k++) a[k] = Vector256.Narrow(from[2 * k] * inverse, from[2 * k + 1] * inverse);
+        Span<float> rest = MemoryMarshal.Cast<Vector256<float>, float>(a);
+        for (int k = whole * Lanes; k < rest.Length; k++) rest[k] = k < v.Length ? (float)(v[k] * inverse) : 0;
+        return largest == Exponent ? double.NaN : unit < 1e-290 ? 0 : unit;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Widen(ReadOnlySpan<Vector256<float>> c, double scale, Span<double> v)
+    {
+        Span<Vector256<double>> to = MemoryMarshal.Cast<double, Vector256<double>>(v);
+        int whole = v.Length / Lanes;
+        for (int k = 0; k < whole; k++) (to[2 * k], to[2 * k + 1]) = (Vector256.WidenLower(c[k]) * scale, Vector256.WidenUpper(c[k]) * scale);
+        for (int k = whole * Lanes; k < v.Length; k++) v[k] = c[whole][k % Lanes] * scale;
+    }
+
+    /// <summary>In the same order on every machine.</summary>
+    private static double Sum(Vector256<float> v) => (double)v[0] + v[1] + v[2] + v[3] + v[4] + v[5] + v[6] + v[7];
+}

@@ -1,0 +1,44 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+using Gossip.Core;
+
+namespace Gossip.Methods.Messages;
+
+/// <summary>Random signs D and Hadamard's matrix H, on 2ᵏ registers of eight numbers. Entries of HDv are nearly normal, whatever v is.</summary>
+internal static class Rotation
+{
+    /// <summary>Lane k is 1 where bit k is set, else 0.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static Vector256<int> Lanes(int bits) => Vector256.Min(Vector256.Create(bits) & Vector256.Create(1, 2, 4, 8, 16, 32, 64, 128), Vector256<int>.One);
+
+    /// <summary>a ← Da, for a block that begins at entry <paramref name="first"/>: entry c changes its sign where bit c of the draws is set.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void Flip(Span<Vector256<float>> a, CounterStream draws, int first)
+    {
+        ulong bits = 0;
+        for (int k = 0; k < a.Length; k++, bits >>= 8)
+        {
+            if ((k & 7) == 0) bits = draws.Bits(first / 64 + k / 8);
+            a[k] ^= (Lanes((int)bits) << 31).AsSingle();
+        }
+    }
+
+    /// <summary>a ← Ha with entries ±1, so that HH = nI.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void Hadamard(Span<Vector256<float>> a)
+    {
+        foreach (ref Vector256<float> each in a)
+        {
+            Vector256<float> v = each;
+            v = Vector256.Shuffle(v, Vector256.Create(1, 0, 3, 2, 5, 4, 7, 6)) + v * Vector256.Create(1f, -1, 1, -1, 1, -1, 1, -1);
+            v = Vector256.Shuffle(v, Vector256.Create(2, 3, 0, 1, 6, 7, 4, 5)) + v * Vector256.Create(1f, 1, -1, -1, 1, 1, -1, -1);
+            each = Vector256.Create(v.GetLower() + v.GetUpper(), v.GetLower() - v.GetUpper());
+        }
+        for (int half = 1; half < a.Length; half *= 2)
+            for (int first = 0; first < a.Length; first += 2 * half)
+            {
+                Span<Vector256<float>> left = a.Slice(first, half), right = a.Slice(first + half, half);
+                for (int k = 0; k < left.Length; k++) (left[k], right[k]) = (left[k] + right[k], left[k] - right[k]);
+            }
+    }
+}
