@@ -7,7 +7,7 @@ using Gossip.Nodes.Tests;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 
-// Usage: Engine [rounds] [part ...]     parts: sequential growth gradients exchange actors processes memory counts rates federated online programs
+// Usage: Engine [rounds] [part ...]     parts: sequential growth gradients exchange coder actors processes memory counts rates federated online programs
 if (args is ["host", var hostGraph, var hostD, var hostM, var hostProcesses, var hostNumber, .. var seed])
 {
     await Processes.Host(hostGraph, int.Parse(hostD), int.Parse(hostM), int.Parse(hostProcesses), int.Parse(hostNumber), seed.FirstOrDefault());
@@ -51,6 +51,7 @@ if (Wanted("sequential"))
 if (Wanted("growth")) Growth();
 if (Wanted("gradients")) Gradients.Print(rounds);
 if (Wanted("exchange")) Exchange();
+if (Wanted("coder")) Coders.Print(rounds);
 if (Wanted("actors")) Actors();
 if (Wanted("processes")) Processes.Print(rounds);
 if (Wanted("federated")) Federated.Print(rounds);

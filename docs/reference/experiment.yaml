@@ -20,6 +20,17 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov: the step size; default
                             #   1/L | dgd, extra: the step size; default (1 + λ_min(W))/(2L) | gradient-tracking: the step size; default (1 +
                             #   λ_min(W))²/(8L)
+  decay: null               # a2cid2, ad-psgd, allreduce-gd, dgd, extra, gradient-tracking: the last share of stop.time, in which the step size falls
+                            #   to zero: 1 for convex losses, 0.25 for networks
+  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, dgd, extra, gradient-tracking: the first share of stop.time, in which the step size rises
+                            #   from zero
+  memory: null              # ad-psgd: nodes remember their drift and reach the exact optimum, with the same bytes; measured, not proven; default
+                            #   false
+  kappa: null               # ad-psgd: (memory: true) how fast the memory learns; default 1/(step-size (4 chi2 + 1)), half of the stable limit
+  outer:                    # ad-psgd: a further step after every exchange; default: none
+    kind: null              # nesterov
+    step-size: null         # nesterov: the factor of the outer step; default 0.3
+    beta: null              # nesterov: the decay of the direction per exchange; default 0.9
   # for an online learner:
   curvature: null           # the curvature of the losses: convex | strongly-convex (sea-omd, oftl, ogd) | exp-concave (sea-omd)
   domain:                   # the feasible set; default a ball of radius 1
@@ -66,10 +77,13 @@ method:                     # the method: on a graph (docs/methods), with a serv
     steps: null             # steps per local round; default 1
     epochs: null            # passes over a client's rows per local round, instead of steps: as many steps as its rows have batches
     step-size: null         # the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)
-    optimizer: null         # the local optimizer: adam | diffgrad | momentum | program | sgd; default sgd
-    beta: null              # adam, diffgrad: the decay of the gradient average; default 0.9 | momentum: the decay of the velocity; default 0.9
-    beta2: null             # adam, diffgrad: the decay of the squares' average; default 0.999
-    epsilon: null           # adam, diffgrad: added to the denominator; default 1E-08
+    decay: null             # the last share of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks
+    warm-up: null           # the first share of stop.time, in which the step size rises from zero
+    optimizer: null         # the local optimizer: adam | adamw | diffgrad | momentum | program | sgd; default sgd
+    beta: null              # adam, adamw, diffgrad: the decay of the gradient average; default 0.9 | momentum: the decay of the velocity; default 0.9
+    beta2: null             # adam, adamw, diffgrad: the decay of the squares' average; default 0.999
+    epsilon: null           # adam, adamw, diffgrad: added to the denominator; default 1E-08
+    weight-decay: null      # adamw: each step shrinks the model by this times the step size; default 0.01
     state: null             # restart (default): every local round starts with a new optimizer | keep: clients keep its state
     clip: null              # the largest norm of a step's direction, corrections included; longer ones are clipped
     batch: null             # rows per gradient; replaces problem.batch; default full
@@ -222,6 +236,9 @@ actors:                     # options of runtime: actors
 messages:                   # the compression of messages; default: none (docs/how-to/run-an-experiment.md)
   name: null                # dither | float32
   levels: null              # dither: levels on each side of zero; 127 take 8 bits per number, 7 take 4; default 127
+
+exchange:                   # compressed exchanges (docs/methods/compression.md)
+  bits: null                # bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven
 
 cluster:                    # options of a cluster in real time
   time-scale: 0.02          # seconds per unit of time at the start; it adapts to the duration of gradients and exchanges

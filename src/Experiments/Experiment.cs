@@ -72,6 +72,10 @@ public sealed record Experiment
     [Key("the compression of messages; default: none (docs/how-to/run-an-experiment.md)")]
     public MessageTransform? Messages { get; init; }
 
+    /// <summary>In how many bits nodes exchange.</summary>
+    [Key("compressed exchanges (docs/methods/compression.md)", For = typeof(EventOptions))]
+    public ExchangeSettings Exchange { get; init; } = new();
+
     /// <summary>Among whom, where that is a cluster.</summary>
     [Key("options of a cluster in real time")]
     public ClusterSettings Cluster { get; init; } = new();
@@ -161,6 +165,8 @@ public sealed record Experiment
         if (read.Messages is not null && read.Cluster.Float32) root.Child("cluster").Refuse("float32", "only messages, which replaces it");
         foreach (Column goal in (experiment.Stop.Goals?.Keys ?? Enumerable.Empty<string>()).Select(Column.Of))
             if (experiment.WhyNoEnd(goal) is { } why) root.Child("stop").Refuse(goal.Key, $"no {goal.Key}: {why}");
+        foreach (Mistake mistake in experiment.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
+            (method is ServerOptions ? chosen.Child("local") : chosen).Refuse(mistake.Key, mistake.Expected);
         if (method is ServerOptions server) RefuseBesideServer(root, chosen, experiment, server);
         if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
         if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
@@ -188,6 +194,8 @@ public sealed record Experiment
             chosen.Refuse("name", isInRounds
                 ? $"runtime.time: {RuntimeSettings.Virtual} (gossip cluster --time {RuntimeSettings.Virtual}): {name} does not run on a cluster in real time"
                 : $"runtime: {RuntimeSettings.Sequential} or {RuntimeSettings.Actors} (gossip run): {name} does not run on a cluster");
+        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || method.Is(Traits.Dual)))
+            root.Child("exchange").Refuse("bits", method.Is(Traits.Dual) ? $"no bits: {name} sends whole gradients" : "either bits or messages: both shorten what nodes send");
         if (experiment.Start.Kind == StartSettings.Gradient && !method.Is(Traits.StartsWarm)) root.Refuse("start", $"zero, or a file: {name} cannot start with a gradient");
         if (method.Is(Traits.Dual) && experiment.Start.From != StartSettings.Auto) root.Refuse("start", $"no start: {name} starts at the optima of the nodes' own objectives");
         if (method.Is(Traits.Averages) && experiment.Start.From == StartSettings.Origin)
@@ -255,6 +263,14 @@ public sealed record Experiment
 
     /// <summary>The same with the seed that its random numbers follow from.</summary>
     internal Outbox? Outbox => Messages is null ? null : new(Messages, Seed);
+
+    /// <summary>How step sizes rise and fall; null where they are constant.</summary>
+    internal StepSchedule? StepSchedule => Scheduled?.Over(Stop.Time);
+
+    /// <summary>The largest χ₁χ₂ of the rates that a method on a graph converges with.</summary>
+    internal double LargestChiProduct => ((GossipOptions)Method).LargestChiProduct / (Exchange.RateFactor * Exchange.RateFactor);
+
+    private IScheduled? Scheduled => (Method as ServerOptions)?.Local ?? Method as IScheduled;
 
     /// <summary>Why a run cannot end with a column although it may have it; null where it can.</summary>
     private string? WhyNoEnd(Column column) => (column.Name, Method) switch

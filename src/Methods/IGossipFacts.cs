@@ -17,6 +17,9 @@ public interface IGossipFacts
     /// <summary>χ₂ of the edges' rates.</summary>
     double Chi2 { get; }
 
+    /// <summary>How many times as many gradients as planned lie between two exchanges, at most: above 1 where neighbours are away at times.</summary>
+    double Haste => 1;
+
     /// <summary>The eigenvalues of the weights that a method in rounds has chosen.</summary>
     LaplacianRange Range { get; }
 

@@ -54,6 +54,13 @@ public sealed unsafe class NodeStates : StateVectors
         return state;
     }
 
+    /// <summary>Makes room for what the method keeps of the edges of some clocks, before a run.</summary>
+    internal NodeStates On(Clocks.ClockTable clocks)
+    {
+        if (Kernel.Method.Compression is not null) References ??= new(clocks, Nodes, Dimension);
+        return this;
+    }
+
     /// <summary>A copy in which every node has flowed on to one common time, no earlier than any node's own.</summary>
     public NodeStates At(double time)
     {
@@ -69,7 +76,7 @@ public sealed unsafe class NodeStates : StateVectors
         return copy;
     }
 
-    /// <summary>An independent copy.</summary>
+    /// <summary>An independent copy of rows, times and counts.</summary>
     public NodeStates Copy()
     {
         NodeStates copy = new(Kernel, Nodes, _duals);

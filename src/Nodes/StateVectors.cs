@@ -86,6 +86,7 @@ public abstract unsafe class StateVectors : IDisposable
             to.Write(_times[i]);
             to.Write(_gradients[i]);
             for (int r = 0; r < RowCount; r++) to.Write(MemoryMarshal.AsBytes(Row(i, r)));
+            to.Write(MemoryMarshal.AsBytes(OfEdges(i)));
         }
     }
 
@@ -98,6 +99,7 @@ public abstract unsafe class StateVectors : IDisposable
             _gradients[i] = from.ReadInt64();
             for (int r = 0; r < RowCount; r++)
                 from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(new Span<double>(Rows(i) + r * Stride, Dimension)));
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(OfEdges(i)));
         }
     }
 
@@ -119,20 +121,30 @@ public abstract unsafe class StateVectors : IDisposable
 
     internal long[] Gradients => _gradients;
 
-    /// <summary>Sets a node's rows, given one after another, its time and its count of gradients.</summary>
+    /// <summary>What nodes keep of their edges where exchanges are compressed; else null.</summary>
+    internal Virtual.EdgeReferences? References { get; private protected set; }
+
+    /// <summary>The length of what <see cref="Take"/> gives.</summary>
+    internal int NumbersOf(int node) => RowCount * Dimension + OfEdges(node).Length;
+
+    /// <summary>Sets a node's numbers, as <see cref="Take"/> gives them, its time and its count of gradients.</summary>
     internal void Put(int node, ReadOnlySpan<double> rows, double time, long gradients)
     {
         for (int r = 0; r < RowCount; r++) rows.Slice(r * Dimension, Dimension).CopyTo(new(Rows(node) + r * Stride, Dimension));
+        rows[(RowCount * Dimension)..NumbersOf(node)].CopyTo(OfEdges(node));
         (Times[node], Gradients[node]) = (time, gradients);
     }
 
-    /// <summary>A node's rows, one after another.</summary>
+    /// <summary>A node's rows, one after another, and the references of its edges.</summary>
     internal double[] Take(int node)
     {
-        double[] rows = new double[RowCount * Dimension];
+        double[] rows = new double[NumbersOf(node)];
         for (int r = 0; r < RowCount; r++) Row(node, r).CopyTo(rows.AsSpan(r * Dimension));
+        OfEdges(node).CopyTo(rows.AsSpan(RowCount * Dimension));
         return rows;
     }
+
+    private Span<double> OfEdges(int node) => References is null ? [] : References.Of(node);
 
     private protected void CopyTo(StateVectors copy)
     {

@@ -56,6 +56,18 @@ public sealed class A_cluster_of_processes : IDisposable
     }
 
     [LongFact]
+    public void Of_eight_that_exchange_four_bits_loses_one_and_reaches_the_optimum_of_the_others()
+    {
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "8", "--set", "exchange.bits=4", "--out", "out");
+        _lab.WaitForTime("out", 4, run);
+        Running.Signal(run.Child("p5"), Running.Kill);
+        run.Code().ShouldBe(0, run.Said);
+        Dictionary<int, double[]> estimates = _lab.Estimates("out");
+        estimates.Keys.ShouldBe([0, 1, 2, 3, 4, 6, 7], ignoreOrder: true);
+        Lab.Distance(estimates.Values, estimates.Keys).ShouldBeLessThan(1e-9, run.Said);
+    }
+
+    [LongFact]
     public void Ends_with_its_parent_however_that_dies()
     {
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out", "--set", "stop={ error: 1e-300 }");

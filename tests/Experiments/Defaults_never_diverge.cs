@@ -14,6 +14,11 @@ public sealed class Defaults_never_diverge
     [Theory]
     [InlineData("dadao")]
     [InlineData("ad-psgd")]
+    [InlineData("{ name: ad-psgd, memory: true }")]
+    [InlineData("{ name: ad-psgd, outer: nesterov }")]
+    [InlineData("{ name: ad-psgd, memory: true, outer: nesterov }\nexchange: { bits: 2 }")]
+    [InlineData("dadao\nexchange: { bits: 2 }")]
+    [InlineData("a2cid2\nexchange: { bits: 2 }")]
     [InlineData("a2cid2")]
     [InlineData("dgd")]
     [InlineData("extra")]
@@ -65,7 +70,7 @@ public sealed class Defaults_never_diverge
         string[] graphs = nodes < 3 ? ["path:2"] : [$"path:{nodes}", $"ring:{nodes}", $"star:{nodes}", $"complete:{nodes}"];
         string text = $$"""
             seed: {{seed}}
-            problem: { {{Problem(draw, temp, nodes, needsMu: method is "dadao" or "adom-plus" or "allreduce-nesterov")}}{{(draw.Next(4) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
+            problem: { {{Problem(draw, temp, nodes, needsMu: method.Split('\n')[0] is "dadao" or "adom-plus" or "allreduce-nesterov")}}{{(draw.Next(4) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
             graph: {{graphs[draw.Next(graphs.Length)]}}
             method: {{method}}
             stop: { time: 400 }
@@ -84,7 +89,7 @@ public sealed class Defaults_never_diverge
         using TempFolder temp = new();
         Random draw = new(seed);
         int clients = draw.Next(2, 12);
-        string[] optimizers = ["sgd", "sgd", "momentum", "momentum, state: keep", "adam", "adam, state: keep", "diffgrad"], corrections = ["none", "none", "fedprox", "fedspeed"];
+        string[] optimizers = ["sgd", "sgd", "momentum", "momentum, state: keep", "adam", "adam, state: keep", "adamw", "diffgrad"], corrections = ["none", "none", "fedprox", "fedspeed"];
         string optimizer = optimizers[draw.Next(optimizers.Length)];
         string[] servers = ["plain", "plain", "plain", "sea-omd", "momentum", "nesterov", "adagrad", "adam", "yogi"];
         string[] times = ["F0", "F80", "F95", $"[{string.Join(", ", Enumerable.Range(0, clients).Select(_ => Text(Math.Pow(10, -1.5 * draw.NextDouble()))))}]"];

@@ -27,7 +27,7 @@ public sealed class Every_choice : IDisposable
         foreach (Key key in choice.Keys.Where(key => key.IsSimple))
             foreach (double beyond in (double[])[key.Facts.Above, key.Facts.Least - 1, key.Facts.Below])
                 if (double.IsFinite(beyond) && key.Type != typeof(IReadOnlyList<double>))
-                    Should.Throw<InputException>(() => Read(path, name, FormattableString.Invariant($"{group.Keys}.{key.Name}={beyond}"))).Message
+                    Should.Throw<InputException>(() => Read(path, name, [FormattableString.Invariant($"{group.Keys}.{key.Name}={beyond}"), .. Beside(group, key)])).Message
                         .ShouldContain(FormattableString.Invariant($"{group.Keys}.{key.Name}: found '{beyond}', expected a"));
     }
 
@@ -40,6 +40,8 @@ public sealed class Every_choice : IDisposable
     }
 
     public void Dispose() => _temp.Dispose();
+
+    private static string[] Beside(Group group, Key key) => key.Facts.Beside?.Split(": ") is [var other, var word] ? [$"{group.Keys}.{other}={word}"] : [];
 
     private static (Group Group, Entry Choice) Find(string path, string name)
     {
@@ -54,6 +56,7 @@ public sealed class Every_choice : IDisposable
         string text = isOnline ? "problem: { stream: { kind: iid } }\nmethod: ogd"
             : path == "problem.stream.loss" ? "problem: { stream: { file: q.csv } }\nmethod: ogd"
             : path == "problem.loss" ? "problem: { data: q.csv }\ngraph: ring:3"
+            : path == "method.outer" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: ad-psgd"
             : path == "nodes.gradient-times" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: extra"
             : hasServer ? "problem: { loss: quadratic, data: q.csv }\nmethod: fedavg" : "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3";
         IEnumerable<string> needed = choice.Keys.Where(key => key.IsNeeded).Select(key => $"{group.Keys}.{key.Name}={(key.Type == typeof(IReadOnlyList<double>) ? "[0.25, 0.75]" : "2")}");

@@ -41,7 +41,7 @@ public sealed partial class The_schema
     [InlineData("problem: { data: a.csv }\ngraph: ring:16\nmethod: { name: dadao, buffer: 3 }")]
     [InlineData("problem: { data: a.csv }\nclients: 4\nmethod: { name: fedbuff, buffer: 0 }")]
     [InlineData("problem: { data: a.csv }\nclients: 4\nmethod: { name: fedavg, server: { kind: momentum, tau: 1 } }")]
-    [InlineData("problem: { data: a.csv }\nclients: 4\nmethod: { name: fedavg, local: { optimizer: adamw } }")]
+    [InlineData("problem: { data: a.csv }\nclients: 4\nmethod: { name: fedavg, local: { optimizer: adamx } }")]
     [InlineData("problem: { data: a.csv }\ngraph: ring:16\nrecord: { events: maybe }")]
     [InlineData("experiment: a.yaml\nseeds: 3\nmesure: loss")]
     public void Refuses_what_the_program_refuses(string text) => IsValid(text).ShouldBeFalse();

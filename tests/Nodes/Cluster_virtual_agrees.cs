@@ -48,6 +48,14 @@ public class Cluster_virtual_agrees
     }
 
     [Fact]
+    public async Task Compressed_exchanges_agree_too()
+    {
+        RunDefinition definition = Swarms.Dadao("barbell:8").InBits(4);
+        await using Processes divided = new(definition, Processes.Even(8, 3), options: new(1));
+        await Agree(definition, divided, 15);
+    }
+
+    [Fact]
     public async Task Recorded_clocks_run_on_processes_too()
     {
         RunDefinition definition = Swarms.Dadao("ring:16") with { Recorded = Clocks.RecordedClocks.From(ReferenceProblem.Events.Take(2000)) };

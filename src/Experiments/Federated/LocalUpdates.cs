@@ -34,6 +34,7 @@ internal static class LocalUpdates
             Steps = steps,
             StepsEach = each,
             Rate = local.Rate ?? double.NaN,
+            Schedule = experiment.StepSchedule,
             Clip = local.Clip ?? double.PositiveInfinity,
             Optimizer = local.Optimizer,
             KeepsState = local.State == OptimizerState.Keep,

@@ -90,7 +90,7 @@ public sealed class NodeSetup
         int n = graphs[0].Graph.Nodes;
         IReadOnlyList<int> own = ownOf(n, null);
         LocalProblem problem = Problems.BuildFor(experiment, n, own, setup: options);
-        double product = ((GossipOptions)experiment.Method).LargestChiProduct;
+        double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new());
         TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
         if (experiment.Method is RoundOptions) return InRounds(experiment, problem, schedule, own, optimal);

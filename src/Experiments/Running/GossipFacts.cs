@@ -21,6 +21,8 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
 
     public double Chi2 => chi2();
 
+    public double Haste => experiment.Nodes.Downtime is { Fraction: > 0 } away ? (1 + away.MeanDuration / Chi2) / (1 - away.Fraction) : 1;
+
     public LaplacianRange Range => LaplacianRange.Of(weights!.Graphs);
 
     public double Step(double share) => double.IsFinite(curvature.L) ? curvature.Step(share)

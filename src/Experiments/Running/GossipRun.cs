@@ -11,6 +11,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 {
     private readonly Recorder _recorder = new(setup, setup.Problem, setup.Theory);
     private readonly TimingModel _wall = setup.Wall();
+    private readonly long _bytesEach = setup.Experiment.Exchange.Coder?.Bytes(setup.Dimension) ?? Outbox.Bytes(setup.Experiment.Outbox, setup.Dimension);
 
     /// <summary>The rows of all nodes.</summary>
     public StateVectors State => runtime.State;
@@ -28,7 +29,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     public override double Slice => 1 / (setup.Schedule.Nodes + setup.Schedule.Graphs.Max(g => g.TotalRate));
 
     /// <summary>On processes of a cluster the state is theirs.</summary>
-    public override long Numbers => runtime is IClusterRuntime ? 0 : (long)State.Nodes * State.RowCount * State.Dimension;
+    public override long Numbers => runtime is IClusterRuntime ? 0 : State.Dimension
+        * ((long)State.Nodes * State.RowCount + (setup.Experiment.Exchange.Bits is null ? 0 : 2L * setup.Schedule.Graphs.Sum(g => g.Rates.Length)));
 
     public override double Origin
     {
@@ -41,7 +43,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     public override void Advance(double until) => runtime.Advance(until);
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
-        ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * Outbox.Bytes(setup.Experiment.Outbox, setup.Dimension)));
+        ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);
 

@@ -135,7 +135,7 @@ public sealed class GossipSetup : Setup
         problem = BaselineProblems.Of(experiment, problem, points);
         IReadOnlyList<IObjective> objectives = BaselineProblems.Objectives(experiment, problem);
         options.Begin("checking the rates");
-        double product = ((GossipOptions)experiment.Method).LargestChiProduct;
+        double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options);
         TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
         double chi1 = Chi1Of(experiment, schedule);
@@ -191,7 +191,9 @@ public sealed class GossipSetup : Setup
 
     /// <inheritdoc/>
     internal override string Told(Outcome run, Summary summary) => Endings.Of(run, Experiment.Stop, BatchBound.Advice(Problem, Options.StepSize ?? double.NaN,
-        Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : ""));
+        Options is GossipSgd { Kappa: not null } ? " (a smaller method.kappa may help)"
+        : Options is GossipSgd { Outer: not null } ? " (a smaller method.outer.step-size or method.step-size may help)"
+        : Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : ""));
 
     /// <inheritdoc/>
     internal override string Subtitle(Summary summary) =>
@@ -244,6 +246,10 @@ public sealed class GossipSetup : Setup
     internal static double Chi1Of(Experiment experiment, TimeVaryingGraph schedule) => (experiment.Method as Dadao)?.Chi1 ?? schedule.Chi1;
 
     /// <summary>The experiment's method, for objectives of the given constants and a graph of the given χ₁ and χ₂.</summary>
-    internal static LinearMethod Method(Experiment experiment, Curvature curvature, double chi1, Func<double> chi2) =>
-        ((EventOptions)experiment.Method).Build(new GossipFacts(experiment, curvature, chi1, chi2)).Checked();
+    internal static LinearMethod Method(Experiment experiment, Curvature curvature, double chi1, Func<double> chi2)
+    {
+        (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
+        LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = new(coder, experiment.Seed) } : options.Build(facts);
+        return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule };
+    }
 }

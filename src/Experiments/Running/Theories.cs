@@ -18,6 +18,9 @@ internal static class Theories
     /// <summary>So many times the smallest rates are told: the run takes as many exchanges more than it needs.</summary>
     private const double Generous = 20;
 
+    /// <summary>Below so many numbers, headers are longer than compressed vectors.</summary>
+    private const int ShortVector = 100;
+
     /// <summary>What is proven about a run from a state at time 0.</summary>
     public static Theory Of(GossipSetup setup, StateVectors start)
     {
@@ -36,7 +39,10 @@ internal static class Theories
             yield return "nodes differ in speed: objectives of fast nodes count more, so the result has a bias; dadao avoids this";
         if (IsStochastic(setup) && setup.Options.Tolerance is { } tolerance && setup.Problem.Curvature.ForAcceleration(tolerance) is var l && l > setup.Problem.L)
             yield return $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} to prevent divergence; larger batches make it faster";
+        if (setup.Experiment.Exchange.Bits is not null && setup.Problem.Dimension < ShortVector)
+            yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has 72 bytes of headers there";
         if (setup.Options is not Dadao) yield break;
+        if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
             yield return $"the rates in the graph's file are {NumberFormat.Number(times)} times as high as needed: use 'edge-rates: uniform' for the smallest, or set graph.weight if the numbers are not rates";
         if (setup.Schedule.Graphs.Length > 1) yield return "time-varying graph: the convergence proof does not apply, but the method works in practice";
@@ -44,7 +50,7 @@ internal static class Theories
         if (setup.Machines.AwayShare is > 0 and var away)
         {
             double happen = (1 - away) * (1 - away);
-            if (setup.Chi1 * setup.Schedule.Chi2 > DadaoTheory.LargestChiProduct * happen * happen * (1 + Rounding))
+            if (setup.Chi1 * setup.Schedule.Chi2 > setup.Experiment.LargestChiProduct * happen * happen * (1 + Rounding))
                 yield return string.Create(CultureInfo.InvariantCulture, $"outside the safe region: exchanges need both nodes, so only {happen:P0} happen; set edge-rates.total = {NumberFormat.Number(setup.Schedule.Graphs.Max(g => g.TotalRate) / happen)}");
         }
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
@@ -61,6 +67,7 @@ internal static class Theories
         && setup.Schedule.Graphs.Length == 1
         && !IsStochastic(setup)
         && setup.Experiment.Messages is null
+        && setup.Experiment.Exchange.Bits is null
         && !IsBelowRates(setup)
         && !IsTooLarge(setup);
 

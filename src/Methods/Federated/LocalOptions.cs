@@ -3,7 +3,7 @@ using Gossip.Core;
 namespace Gossip.Methods.Federated;
 
 /// <summary>The section <c>method.local</c>: what a client does with the model that it receives.</summary>
-public sealed record LocalOptions : IChecked
+public sealed record LocalOptions : IChecked, IScheduled
 {
     /// <summary>K.</summary>
     [Key("steps per local round", Least = 1)]
@@ -16,6 +16,14 @@ public sealed record LocalOptions : IChecked
     /// <summary>η_l; null takes 1/(2LK), or less where that could diverge.</summary>
     [Key("the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)", Name = "step-size", Also = "rate", Above = 0)]
     public double? Rate { get; init; }
+
+    /// <inheritdoc/>
+    [Key(IScheduled.OfDecay, Least = 0, Most = 1)]
+    public double? Decay { get; init; }
+
+    /// <inheritdoc/>
+    [Key(IScheduled.OfWarmUp, Least = 0, Most = 1)]
+    public double? WarmUp { get; init; }
 
     /// <summary>How a gradient becomes a step.</summary>
     [Key("the local optimizer", IsFlat = true)]
@@ -44,7 +52,7 @@ public sealed record LocalOptions : IChecked
     public IEnumerable<Mistake> Mistakes()
     {
         if (Optimizer is ProgramOptimizer)
-            foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
+            foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("decay", Decay > 0), ("warm-up", WarmUp > 0), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
                 if (isGiven) yield return new(key, $"no {key}: the program takes the steps itself");
         if (State is not null && Optimizer.Rows == 0) yield return new("state", $"no state: {Catalogue.NameOf(Optimizer)} has none");
         if (State == OptimizerState.Keep && Correction is FedSpeed) yield return new("state", "restart: fedspeed has its own state, and the two amplify each other");

@@ -17,6 +17,9 @@ public sealed record LocalUpdate
     /// <summary>η_l, the step size.</summary>
     public required double Rate { get; init; }
 
+    /// <summary>The factor on η_l, taken when a client receives its model; null for constant steps.</summary>
+    public StepSchedule? Schedule { get; init; }
+
     /// <summary>How a gradient becomes a step.</summary>
     public LocalOptimizer Optimizer { get; init; } = new Sgd();
 

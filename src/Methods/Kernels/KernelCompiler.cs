@@ -16,45 +16,37 @@ internal sealed class KernelCompiler(LinearMethod method, int padded, int stride
     {
         LocalBuilder[] i = EmitFlow(code, First, Second), j = EmitFlow(code, Third, Fourth);
         LocalBuilder w = code.Subtract(EmitDot(code, method.Message, i), EmitDot(code, method.Message, j));
-        EmitJump(code, First, i, w, +1, everything: true);
-        EmitJump(code, Third, j, w, -1, everything: true);
+        Store(code, First, EmitJump(code, i, w, +1));
+        Store(code, Third, EmitJump(code, j, w, -1));
     });
 
     public RowsKernel Estimate() => Compile<RowsKernel>("estimate", 3, code =>
         code.StoreVector(Third, EmitDot(code, method.Estimate, EmitFlow(code, First, Second, NeededBy(method.Estimate)))));
 
-    public RowsKernel Gradient() => Compile<RowsKernel>("gradient", 3, code =>
-    {
-        LocalBuilder[] flowed = EmitFlow(code, First, Second);
-        LocalBuilder v = code.LoadVector(Third);
-        for (int r = 0; r < _rows; r++)
-        {
-            double[] row = [.. Enumerable.Range(0, _rows).Select(c => method.GradientMatrix[r, c])];
-            code.StoreRow(First, r * stride, code.AddScaled(EmitDot(code, row, flowed), method.GradientGain[r], v));
-        }
-    });
+    public RowsKernel Gradient() => Compile<RowsKernel>("gradient", 3, code => EmitGradient(code, (_, stepped) => stepped));
+
+    public ExchangeKernel ScaledGradient() => Compile<ExchangeKernel>("scaled-gradient", 4, code =>
+        EmitGradient(code, (before, stepped) => code.AddEntryTimes(before, Fourth, 0, code.Subtract(stepped, before))));
+
+    public RowsKernel Mix() => Compile<RowsKernel>("mix", 3, code => Store(code, First, EmitTimes(code, method.ExchangeMatrix, Load(code, First))));
 
     public RowsKernel Message() => Compile<RowsKernel>("message", 3, code => EmitMessage(code, EmitFlow(code, First, Second)));
 
     public JumpMessageKernel JumpMessage() => Compile<JumpMessageKernel>("jump-message", 5, code =>
     {
         LocalBuilder w = code.Subtract(code.LoadVector(Fourth), code.LoadVector(Fifth));
-        EmitMessage(code, EmitFlow(code, First, Second, jump: w));
+        EmitMessage(code, EmitFlow(code, First, Second, from: EmitJump(code, Load(code, First), w, +1)));
     });
 
     public RowsKernel Jump() => Compile<RowsKernel>("jump", 3, code =>
     {
         LocalBuilder w = code.Subtract(code.LoadVector(Second), code.LoadVector(Third));
         LocalBuilder[] rows = [.. Enumerable.Range(0, _rows)
-            .Select(r => method.ExchangeGain[r] == 0 ? null! : code.LoadRow(First, r * stride))];
-        EmitJump(code, First, rows, w, +1, everything: false);
+            .Select(r => method.ExchangeGain[r] == 0 && method.ExchangeMatrix is null ? null! : code.LoadRow(First, r * stride))];
+        Store(code, First, EmitJump(code, rows, w, +1));
     });
 
-    public RowsKernel Flow() => Compile<RowsKernel>("flow", 3, code =>
-    {
-        LocalBuilder[] flowed = EmitFlow(code, First, Second);
-        for (int r = 0; r < _rows; r++) code.StoreRow(First, r * stride, flowed[r]);
-    });
+    public RowsKernel Flow() => Compile<RowsKernel>("flow", 3, code => Store(code, First, EmitFlow(code, First, Second)));
 
     private TDelegate Compile<TDelegate>(string name, int arguments, Action<VectorCode> body) where TDelegate : Delegate
     {
@@ -63,21 +55,28 @@ internal sealed class KernelCompiler(LinearMethod method, int padded, int stride
         return code.Finish<TDelegate>();
     }
 
+    /// <summary>Each row becomes what <paramref name="taken"/> makes of it and of its row of G·rows + g ⊗ v.</summary>
+    private void EmitGradient(VectorCode code, Func<LocalBuilder, LocalBuilder, LocalBuilder> taken)
+    {
+        LocalBuilder[] flowed = EmitFlow(code, First, Second);
+        LocalBuilder v = code.LoadVector(Third);
+        Store(code, First, [.. EmitTimes(code, method.GradientMatrix, flowed).Select((row, r) => taken(flowed[r], code.AddScaled(row, method.GradientGain[r], v)))]);
+    }
+
     private void EmitMessage(VectorCode code, LocalBuilder[] flowed)
     {
-        for (int r = 0; r < _rows; r++) code.StoreRow(First, r * stride, flowed[r]);
+        Store(code, First, flowed);
         code.StoreVector(Third, EmitDot(code, method.Message, flowed));
     }
 
     /// <summary>
-    /// F·rows, one local per row; rows that <paramref name="needed"/> leaves out stay null. With <paramref name="jump"/>
-    /// the rows first take e ⊗ w.
+    /// F·rows, one local per row; rows that <paramref name="needed"/> leaves out stay null. Rows come from memory, or
+    /// <paramref name="from"/> locals.
     /// </summary>
-    private LocalBuilder[] EmitFlow(VectorCode code, int rowsArgument, int flowArgument, bool[]? needed = null, LocalBuilder? jump = null)
+    private LocalBuilder[] EmitFlow(VectorCode code, int rowsArgument, int flowArgument, bool[]? needed = null, LocalBuilder[]? from = null)
     {
-        LocalBuilder?[] loaded = new LocalBuilder?[_rows];
-        LocalBuilder Row(int r) => loaded[r] ??= Jumped(r, code.LoadRow(rowsArgument, r * stride));
-        LocalBuilder Jumped(int r, LocalBuilder row) => jump is null || method.ExchangeGain[r] == 0 ? row : code.AddScaled(row, method.ExchangeGain[r], jump);
+        LocalBuilder?[] loaded = from ?? new LocalBuilder?[_rows];
+        LocalBuilder Row(int r) => loaded[r] ??= code.LoadRow(rowsArgument, r * stride);
 
         LocalBuilder[] flowed = new LocalBuilder[_rows];
         for (int r = 0; r < _rows; r++)
@@ -102,11 +101,21 @@ internal sealed class KernelCompiler(LinearMethod method, int padded, int stride
         return sum ?? code.Zero();
     }
 
-    private void EmitJump(VectorCode code, int argument, LocalBuilder[] rows, LocalBuilder w, int sign, bool everything)
+    /// <summary>E·rows ± e ⊗ w.</summary>
+    private LocalBuilder[] EmitJump(VectorCode code, LocalBuilder[] rows, LocalBuilder w, int sign) =>
+        [.. EmitTimes(code, method.ExchangeMatrix, rows).Select((row, r) => code.AddScaled(row, sign * method.ExchangeGain[r], w))];
+
+    /// <summary>A matrix times the rows; null is the identity.</summary>
+    private LocalBuilder[] EmitTimes(VectorCode code, double[,]? matrix, LocalBuilder[] rows) =>
+        matrix is null ? rows : [.. matrix.Cast<double>().Chunk(_rows).Select(weights => EmitDot(code, weights, rows))];
+
+    private LocalBuilder[] Load(VectorCode code, int argument) => [.. Enumerable.Range(0, _rows).Select(r => code.LoadRow(argument, r * stride))];
+
+    /// <summary>Rows that are null stay as they are.</summary>
+    private void Store(VectorCode code, int argument, LocalBuilder?[] rows)
     {
         for (int r = 0; r < _rows; r++)
-            if (everything || method.ExchangeGain[r] != 0)
-                code.StoreRow(argument, r * stride, code.AddScaled(rows[r], sign * method.ExchangeGain[r], w));
+            if (rows[r] is { } row) code.StoreRow(argument, r * stride, row);
     }
 
     private static bool[] NeededBy(IReadOnlyList<double> weights) => [.. weights.Select(weight => weight != 0)];

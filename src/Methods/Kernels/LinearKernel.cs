@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 
@@ -48,7 +49,7 @@ public sealed unsafe class LinearKernel
     /// <summary>The first half of an exchange between memories: rows ← F·rows and m = cᵀ·rows. (rows, f, m)</summary>
     public RowsKernel Message => field ??= _compiler.Message();
 
-    /// <summary>The second half: rows ← rows + e ⊗ (own − peer). (rows, own message, peer's message)</summary>
+    /// <summary>The second half: rows ← E·rows + e ⊗ (own − peer). (rows, own message, peer's message)</summary>
     public RowsKernel Jump => field ??= _compiler.Jump();
 
     /// <summary>
@@ -59,6 +60,20 @@ public sealed unsafe class LinearKernel
 
     /// <summary>rows ← F·rows. (rows, f, unused)</summary>
     public RowsKernel Flow => field ??= _compiler.Flow();
+
+    /// <summary>rows ← E·rows. (rows, unused, unused)</summary>
+    public RowsKernel Mix => field ??= _compiler.Mix();
+
+    /// <summary>A gradient event that changes the flowed rows by s times as much. (rows, f, v, s)</summary>
+    private ExchangeKernel ScaledGradient => field ??= _compiler.ScaledGradient();
+
+    /// <summary><see cref="Gradient"/> at a time, as far as the method's schedule lets it go then.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public void Step(double* rows, double* f, double* v, double time)
+    {
+        if (Method.Schedule?.At(time) is { } s) ScaledGradient(rows, f, v, &s);
+        else Gradient(rows, f, v);
+    }
 
     /// <summary>
     /// The padded length, plus one register where rows would otherwise lie a multiple of 4096 bytes apart: the rows

@@ -33,6 +33,13 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <inheritdoc/>
     public override LinearMethod Build(IGossipFacts facts) => Create(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1);
 
+    /// <summary>β = 1/(2(1 + ω)); β̃ follows from the rates, which are higher.</summary>
+    public override LinearMethod Build(IGossipFacts facts, double omega)
+    {
+        LinearMethod exact = Build(facts);
+        return exact with { ExchangeGain = exact.ExchangeGain.SetItem(exact.Rows.IndexOf("z"), -DadaoConstants.Beta / (1 + omega)) };
+    }
+
     /// <summary>The method for μ-strongly convex, L-smooth objectives and edge rates of the given χ₁ (or a bound).</summary>
     public static LinearMethod Create(double mu, double l, double chi1)
     {

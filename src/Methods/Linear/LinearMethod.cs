@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Methods.Messages;
 
 namespace Gossip.Methods.Linear;
 
@@ -9,7 +10,7 @@ namespace Gossip.Methods.Linear;
 /// <list type="bullet">
 /// <item>between events rows flow: <c>rows ← F(Δt)·rows</c>;</item>
 /// <item>a gradient event: <c>rows ← G·rows + g ⊗ ∇f(x)</c> with the estimate <c>x = aᵀ·rows</c> before the event;</item>
-/// <item>an exchange of nodes i and j: <c>rows ← rows + e ⊗ w</c> with <c>w = mᵢ − mⱼ</c> at i and −w at j, where the
+/// <item>an exchange of nodes i and j: <c>rows ← E·rows + e ⊗ w</c> with <c>w = mᵢ − mⱼ</c> at i and −w at j, where the
 /// message is <c>m = cᵀ·rows</c>.</item>
 /// </list>
 /// Runtimes execute this record and predictions are computed from it, so the two cannot drift apart.
@@ -30,6 +31,9 @@ public sealed record LinearMethod
 
     /// <summary>g, length R: how much of ∇f(x) each row takes.</summary>
     public required ImmutableArray<double> GradientGain { get; init; }
+
+    /// <summary>E, R × R: what an exchange does to the rows apart from w; null for the identity.</summary>
+    public double[,]? ExchangeMatrix { get; init; }
 
     /// <summary>e, length R: how much of w = mᵢ − mⱼ each row of node i takes.</summary>
     public required ImmutableArray<double> ExchangeGain { get; init; }
@@ -55,6 +59,12 @@ public sealed record LinearMethod
     /// </summary>
     public bool IsDual { get; init; }
 
+    /// <summary>s(t): a gradient event at time t changes the rows by s times as much; null for constant steps.</summary>
+    public StepSchedule? Schedule { get; init; }
+
+    /// <summary>How the ends of an edge agree on w in few bits; null where they send their messages whole.</summary>
+    public Compression? Compression { get; init; }
+
     /// <summary>Whether there are gradient events at all.</summary>
     public bool TakesGradients => GradientGain.Any(g => g != 0);
 
@@ -70,10 +80,43 @@ public sealed record LinearMethod
         shape.Require(nameof(ColdStart), ColdStart);
         shape.Require(nameof(WarmStart), WarmStart);
         shape.Require(nameof(WarmStartGradient), WarmStartGradient);
-        (int down, int across) = (GradientMatrix.GetLength(0), GradientMatrix.GetLength(1));
-        if (down != Rows.Length || across != Rows.Length)
-            throw new InputException($"{Name}: GradientMatrix has {down} × {across} numbers, expected {Rows.Length} × {Rows.Length}, as there are {Rows.Length} rows");
+        RequireSquare(nameof(GradientMatrix), GradientMatrix);
+        if (ExchangeMatrix is not null) RequireSquare(nameof(ExchangeMatrix), ExchangeMatrix);
         foreach ((int row, int column) in Flow.Pattern) shape.RequireRow(nameof(Flow), Math.Max(row, column));
         return this;
+    }
+
+    /// <summary>This method with further rows, which begin at <paramref name="start"/>·x₀ and take part in nothing yet.</summary>
+    internal LinearMethod WithRows(string[] names, double[] start)
+    {
+        double[] zeros = new double[names.Length];
+        return this with
+        {
+            Rows = [.. Rows, .. names],
+            GradientMatrix = Widened(GradientMatrix, Rows.Length + names.Length),
+            ExchangeMatrix = ExchangeMatrix is null ? null : Widened(ExchangeMatrix, Rows.Length + names.Length),
+            GradientGain = [.. GradientGain, .. zeros],
+            ExchangeGain = [.. ExchangeGain, .. zeros],
+            Message = [.. Message, .. zeros],
+            Estimate = [.. Estimate, .. zeros],
+            ColdStart = [.. ColdStart, .. start],
+            WarmStart = [.. WarmStart, .. start],
+            WarmStartGradient = [.. WarmStartGradient, .. zeros],
+        };
+    }
+
+    private double[,] Widened(double[,] matrix, int size)
+    {
+        double[,] wide = new double[size, size];
+        for (int r = 0; r < size; r++)
+            for (int c = 0; c < size; c++) wide[r, c] = Math.Max(r, c) < Rows.Length ? matrix[r, c] : r == c ? 1 : 0;
+        return wide;
+    }
+
+    private void RequireSquare(string part, double[,] matrix)
+    {
+        (int down, int across) = (matrix.GetLength(0), matrix.GetLength(1));
+        if (down != Rows.Length || across != Rows.Length)
+            throw new InputException($"{Name}: {part} has {down} × {across} numbers, expected {Rows.Length} × {Rows.Length}, as there are {Rows.Length} rows");
     }
 }

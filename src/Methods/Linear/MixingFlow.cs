@@ -21,4 +21,7 @@ public sealed unsafe class MixingFlow(double eta) : Flow
         other.StoreAligned(entries + 16);
         own.StoreAligned(entries + 24);
     }
+
+    /// <summary>The same flow, so many times slower.</summary>
+    internal MixingFlow Slower(double times) => new(eta / times);
 }

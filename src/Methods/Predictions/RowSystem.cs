@@ -58,6 +58,7 @@ internal sealed class RowSystem
     /// <summary>The system of a method for rates and Hessians of about the given sizes.</summary>
     public static RowSystem Of(LinearMethod method, double curvature, double rate)
     {
+        if (method.ExchangeMatrix is not null) throw new ArithmeticException("exchanges that mix the rows of a node are not covered");
         int rows = method.Rows.Length;
         Matrix<double> flow = FlowGenerator.Of(method);
         Matrix<double> jump = Matrix<double>.Build.DenseOfArray(method.GradientMatrix) - Matrix<double>.Build.DenseIdentity(rows);

@@ -33,6 +33,9 @@ public sealed record RoundMethod
     /// <summary>Whether its gradients are those of the conjugates fᵢ*, and nodes start at ∇fᵢ*(0), the optimum of their own fᵢ.</summary>
     public bool IsDual { get; init; }
 
+    /// <summary>The factor on the gradients of round k, taken at time k; null for constant steps.</summary>
+    public StepSchedule? Schedule { get; init; }
+
     /// <summary>Gradients that a node takes in a round.</summary>
     public int Gradients => Rounds[^1].Count(step => step.Kind == StepKind.Gradient);
 

@@ -131,6 +131,7 @@ internal sealed class FederatedEngine
         _queue.Add(_state.Arrival[client], client);
         if (isLost) return;
         home.Model.CopyTo(_state.Slot(client));
+        _state.Began[client] = time;
         _begun.Add((client, round));
         if (_begun.Count == Together) Begin();
     }

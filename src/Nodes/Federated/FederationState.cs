@@ -27,6 +27,7 @@ public sealed class FederationState : IDisposable
         _kept = local?.MemoryLength(_length) ?? 0;
         _memory = _kept > 0 ? new AlignedBuffer((long)clients * _kept) : null;
         (Arrival, LocalRounds, Base, IsLost) = (new double[clients], new long[clients], new long[clients], new bool[clients]);
+        Began = new double[clients];
         Array.Fill(Arrival, double.NaN);
     }
 
@@ -64,6 +65,9 @@ public sealed class FederationState : IDisposable
 
     /// <summary>When each client's update arrives; NaN for one that waits for the server.</summary>
     internal double[] Arrival { get; }
+
+    /// <summary>When each client received its model. It is not saved: by then, the client's work is done.</summary>
+    internal double[] Began { get; }
 
     /// <summary>How many local rounds each client has begun.</summary>
     internal long[] LocalRounds { get; }

@@ -28,7 +28,7 @@ internal sealed class LocalRound : IDisposable
         for (int k = 0; k < group.Length; k++)
         {
             (int client, long round) = group[k];
-            Run(client, round, state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : []);
+            Run(client, round, state.Began[client], state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : []);
         }
     }
 
@@ -38,13 +38,15 @@ internal sealed class LocalRound : IDisposable
     /// </summary>
     /// <param name="client">The client.</param>
     /// <param name="round">r.</param>
+    /// <param name="time">When the client received the model.</param>
     /// <param name="slot">The model, and then the difference.</param>
     /// <param name="memory">What the client keeps from round to round, <see cref="LocalUpdate.MemoryLength"/> numbers.</param>
     /// <param name="trained">x_K, where the program has taken the steps before.</param>
-    public void Run(int client, long round, Span<double> slot, Span<double> memory, Span<double> trained = default)
+    public void Run(int client, long round, double time, Span<double> slot, Span<double> memory, Span<double> trained = default)
     {
         IObjective objective = _federation.Objectives[client];
         int steps = _local.StepsOf(client);
+        double rate = _local.Rate * (_local.Schedule?.At(time) ?? 1);
         Span<double> x = _memory.Slice(0, _length), g = _memory.Slice(_length, _length);
         Span<double> above = _memory.Slice(2L * _length, _length), second = _memory.Slice(3L * _length, _length);
         LocalCorrection c = _local.Correction;
@@ -81,7 +83,7 @@ internal sealed class LocalRound : IDisposable
             }
             if (c.Remembers) Vectors.Add(-1, kept, g);
             if (double.IsFinite(_local.Clip) && Vectors.Norm(g) is var norm && norm > _local.Clip) Vectors.Scale(_local.Clip / norm, g);
-            _local.Optimizer.Step(_local.Rate, seen + k + 1, x, g, rows);
+            _local.Optimizer.Step(rate, seen + k + 1, x, g, rows);
         }
         Vectors.SubtractFrom(x, slot);
         if (c.Remembers)

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Messages;
 
 namespace Gossip.Nodes.Live;
 
@@ -9,17 +10,25 @@ internal sealed unsafe class Link : IDisposable
 {
     private readonly AlignedBuffer _memory;
 
-    public Link(int node, int peer, int dimension, double firstRoundTrip, double leastDeadline)
+    public Link(int node, int peer, int dimension, double firstRoundTrip, double leastDeadline, Compression? compression = null)
     {
         (Node, Peer) = (node, peer);
         _memory = new AlignedBuffer(Padding.Of(dimension));
         W = _memory.Pointer;
         RoundTrip = new(firstRoundTrip, leastDeadline);
+        Coded = compression is null ? null : new(compression, (long)Math.Min(node, peer) << 32 | (uint)Math.Max(node, peer), dimension);
+        MessageLength = Coded?.Sent.Length ?? dimension;
     }
 
     public int Node { get; }
 
     public int Peer { get; }
+
+    /// <summary>Null where messages travel whole.</summary>
+    public CodedLink? Coded { get; }
+
+    /// <summary>The doubles of an offer or an answer.</summary>
+    public int MessageLength { get; }
 
     /// <summary>Whether the edge's clock lives at this end.</summary>
     public bool Initiates => Node < Peer;
@@ -57,7 +66,11 @@ internal sealed unsafe class Link : IDisposable
     public ulong EpochOfW { get; set; }
 
     /// <summary>An era begins: no exchange has been made in it.</summary>
-    public void Begin() => (Sequence, IsInFlight, Backlog) = (0, false, 0);
+    public void Begin()
+    {
+        (Sequence, IsInFlight, Backlog) = (0, false, 0);
+        if (Coded is not null) Array.Clear(Coded.Reference);
+    }
 
     public void Dispose() => _memory.Dispose();
 }

@@ -198,6 +198,10 @@ public sealed class LiveHost : ProcessHost
         }
     }
 
-    /// <summary>Reports have all rows of a node at once, and what its objective remembers.</summary>
-    private static int Numbers(LiveRun definition, IObjective objective) => definition.Method(1, 1).Rows.Length * definition.Dimension + objective.MemoryLength();
+    /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that.</summary>
+    private static int Numbers(LiveRun definition, IObjective objective)
+    {
+        Methods.Linear.LinearMethod method = definition.Method(1, 1);
+        return Math.Max(method.Rows.Length * definition.Dimension + objective.MemoryLength(), method.Compression?.Words(definition.Dimension) ?? 0);
+    }
 }

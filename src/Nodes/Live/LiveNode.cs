@@ -132,7 +132,7 @@ internal sealed unsafe class LiveNode : IDisposable
     {
         Evaluate(Kernel, Math.Max(0, time - Time));
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
-        Kernel.Gradient(_rows, _entries.Pointer, _message);
+        Kernel.Step(_rows, _entries.Pointer, _message, time);
         Time = Math.Max(Time, time);
         Gradients++;
         Memory?.Settle();
@@ -220,7 +220,7 @@ internal sealed unsafe class LiveNode : IDisposable
         _gains[epoch.Id] = epoch.Kernel.Method.ExchangeGain;
         foreach (Topology.Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(Id))
             if (!_links.ContainsKey(neighbour.Node))
-                _links[neighbour.Node] = new(Id, neighbour.Node, Dimension, _options.FirstRoundTrip, _options.LeastDeadline);
+                _links[neighbour.Node] = new(Id, neighbour.Node, Dimension, _options.FirstRoundTrip, _options.LeastDeadline, Kernel.Method.Compression);
     }
 
     /// <summary>An era begins: the method starts anew from the estimate; every link begins to count again.</summary>
@@ -254,15 +254,16 @@ internal sealed unsafe class LiveNode : IDisposable
     private void Offer(Link link, double time, double now)
     {
         Message(time, _message);
+        if (link.Resends == 0) link.Coded?.Offer(link.Sequence, Padded(_message));
         link.ResendAt = now + link.RoundTrip.Deadline;
-        _post.Send(Header(EdgeMessageKind.Offer, link, Epoch.Id), Vector(_message));
+        _post.Send(Header(EdgeMessageKind.Offer, link, Epoch.Id), link.Coded?.Sent ?? Vector(_message));
     }
 
     private void Consider(Link link, in EdgeHeader offer, ReadOnlySpan<double> theirs, double time)
     {
         if (offer.Era == Era && offer.Sequence == link.Sequence && link.Sequence > 0)
         {
-            _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), Vector(link.W));
+            _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
             return;
         }
         if (offer.Era != Era || offer.Epoch != Epoch.Id)
@@ -270,22 +271,30 @@ internal sealed unsafe class LiveNode : IDisposable
             _post.Send(Header(EdgeMessageKind.Refuse, link, Epoch.Id) with { Sequence = offer.Sequence }, []);
             return;
         }
-        if (offer.Sequence != link.Sequence + 1 || theirs.Length != Kernel.Dimension) return;
+        if (offer.Sequence != link.Sequence + 1 || theirs.Length != link.MessageLength) return;
         Message(time, _message);
-        for (int c = 0; c < theirs.Length; c++) link.W[c] = theirs[c] - _message[c];
-        _post.Round(new Span<double>(link.W, theirs.Length));
+        if (link.Coded is { } coded)
+        {
+            coded.Answer(offer.Sequence, theirs, Padded(_message), Padded(link.W));
+        }
+        else
+        {
+            for (int c = 0; c < theirs.Length; c++) link.W[c] = theirs[c] - _message[c];
+            _post.Round(new Span<double>(link.W, theirs.Length));
+        }
         Jump(link.W, -1, Kernel.Method.ExchangeGain);
         (link.Sequence, link.EpochOfW) = (offer.Sequence, Epoch.Id);
         Applied?.Invoke(this, link);
-        _post.Send(Header(EdgeMessageKind.Answer, link, Epoch.Id), Vector(link.W));
+        _post.Send(Header(EdgeMessageKind.Answer, link, Epoch.Id), link.Coded?.Sent ?? Vector(link.W));
     }
 
     private void Conclude(Link link, in EdgeHeader answer, ReadOnlySpan<double> w, double time, double now)
     {
         // the gains of the epoch in which the peer applied w: this node has been in it, for its offer said so
-        if (w.Length != Kernel.Dimension || !_gains.TryGetValue(answer.Epoch, out ImmutableArray<double> gains)) return;
+        if (w.Length != link.MessageLength || !_gains.TryGetValue(answer.Epoch, out ImmutableArray<double> gains)) return;
         Advance(time);
-        w.CopyTo(new Span<double>(link.W, w.Length));
+        if (link.Coded is { } coded) coded.Conclude(link.Sequence, w, Padded(link.W));
+        else w.CopyTo(Padded(link.W));
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
         Applied?.Invoke(this, link);
@@ -304,9 +313,10 @@ internal sealed unsafe class LiveNode : IDisposable
         Time = Math.Max(Time, time);
     }
 
-    /// <summary>rows ← rows ± e ⊗ w.</summary>
+    /// <summary>rows ← E·rows ± e ⊗ w.</summary>
     private void Jump(double* w, int sign, ImmutableArray<double> gains)
     {
+        if (Kernel.Method.ExchangeMatrix is not null) Kernel.Mix(_rows, null, null);
         for (int r = 0; r < gains.Length; r++)
             if (gains[r] != 0) AddScaled(sign * gains[r], w, _rows + r * Kernel.Stride);
         Exchanges++;
@@ -325,6 +335,8 @@ internal sealed unsafe class LiveNode : IDisposable
         new(kind, Id, link.Peer, epoch, Era, link.Sequence, Time, Unit);
 
     private ReadOnlySpan<double> Vector(double* x) => new(x, Kernel.Dimension);
+
+    private Span<double> Padded(double* x) => new(x, _padded);
 
     private static AlignedBuffer Entries(MembershipView epoch) => new(8 * Math.Max(1, epoch.Kernel.Method.Flow.Pattern.Length));
 }

@@ -51,6 +51,9 @@ internal sealed unsafe class RoundEngine : IDisposable
 
     public RoundProgram.Round Steps => _program.At(Round);
 
+    /// <summary>The factor on the gradients of this round.</summary>
+    public double StepFactor => _definition.Method.Schedule?.At(Round) ?? 1;
+
     /// <summary>Communications so far.</summary>
     public long Communications { get; set; }
 

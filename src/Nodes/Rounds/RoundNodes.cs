@@ -93,7 +93,7 @@ internal sealed class RoundNodes : ProcessNodes
     /// <inheritdoc/>
     public override void Put(int node, ReadOnlySpan<double> rows, double time, long gradients)
     {
-        if (Time > 0 || !_own.ContainsKey(node)) return;
+        if (Time > 0 || !_own.ContainsKey(node) || rows.Length != _state.NumbersOf(node)) return;
         _state.Put(node, rows, time, gradients);
         _put.Add(node);
     }

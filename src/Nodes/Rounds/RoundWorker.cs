@@ -50,6 +50,7 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
     {
         step.Kernel.Take(rows, (double*)step.Factors, Taken);
         engine.Objectives[node].Gradient(new(Taken, engine.Padded), engine.State.Gradients[node]++, new(Vectors, engine.Padded));
+        if (engine.StepFactor is not 1 and var s) Methods.Vectors.Scale(s, new(Vectors, engine.Padded));
         step.Kernel.Change(rows, (double*)step.Factors, Vectors);
     }
 

@@ -46,7 +46,7 @@ public sealed class ClusterRuntime : VirtualRuntime, IClusterRuntime
     /// <param name="stop">Gives up.</param>
     /// <exception cref="RunFailedException">A process cannot be reached or has failed, a node is missing, or the starts differ.</exception>
     public static ClusterRuntime Connect(RunDefinition definition, NodeStates state, IReadOnlyList<PeerAddress> processes, TransportOptions options, TimeSpan? deadline = null, CancellationToken stop = default) =>
-        new(definition, state, ProcessDriver.Connect(state, definition.Objectives, VirtualEventRun.Of(definition, default).Fingerprint(), processes, options, deadline, stop));
+        new(definition, state, ProcessDriver.Connect(state.On(definition.Clocks()), definition.Objectives, VirtualEventRun.Of(definition, default).Fingerprint(), processes, options, deadline, stop));
 
     /// <inheritdoc/>
     public void Abort(string line) => _driver.Abort(line);

@@ -25,6 +25,9 @@ internal sealed unsafe class EdgeEnd(int node, double* slots, int size)
     /// <summary>What carries messages where the peer lives in another process; null where it lives here.</summary>
     public RemoteEdge? Remote { get; set; }
 
+    /// <summary>The exchange that its last message belongs to.</summary>
+    public Clocks.Event Event { get; set; }
+
     /// <summary>How many messages this end has sent.</summary>
     public long Count => Volatile.Read(ref _sent);
 

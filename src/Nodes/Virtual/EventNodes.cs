@@ -32,7 +32,7 @@ internal sealed class EventNodes : ProcessNodes
         ClockTable all = new(definition.Schedule, definition.Seed, definition.Method.TakesGradients), clocks = all.Renumber(numbers);
         Graph graph = new(definition.Nodes, definition.Schedule.Union.Edges.Select(e => new Edge(numbers[e.I], numbers[e.J])));
         Partition partition = new(graph, options.NodesPerActor(_objectives, definition.Dimension), nodes.Length);
-        _state = NodeStates.Of(definition.Method, definition.Dimension, [.. nodes.Select(o => o.Start)]);
+        _state = NodeStates.Of(definition.Method, definition.Dimension, [.. nodes.Select(o => o.Start)]).On(clocks);
         EdgeEnds ends = new(clocks, partition.ShardOf, definition.Dimension);
         Edges = new(ends, global, definition.Dimension, lane, incarnation, patience, lost);
         _supervisor = new(partition, _objectives, _state, clocks,
@@ -77,7 +77,7 @@ internal sealed class EventNodes : ProcessNodes
     /// <inheritdoc/>
     public override void Put(int node, ReadOnlySpan<double> rows, double time, long gradients)
     {
-        if (Time > 0 || !_own.TryGetValue(node, out int k)) return;
+        if (Time > 0 || !_own.TryGetValue(node, out int k) || rows.Length != _state.NumbersOf(k) + _objectives[k].MemoryLength()) return;
         _state.Put(k, rows, time, gradients);
         _objectives[k].Recall(rows);
         _put.Add(node);

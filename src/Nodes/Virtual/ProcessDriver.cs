@@ -44,7 +44,7 @@ internal sealed class ProcessDriver : IDisposable
     /// <exception cref="RunFailedException">A process cannot be reached or has failed, a node is missing, or the starts differ.</exception>
     public static ProcessDriver Connect(StateVectors state, IReadOnlyList<IObjective> objectives, string fingerprint, IReadOnlyList<PeerAddress> processes, TransportOptions options, TimeSpan? deadline, CancellationToken stop)
     {
-        TransportOptions own = options with { MaxVector = Math.Max(state.RowCount * state.Dimension + objectives[0].MemoryLength(), 1) };
+        TransportOptions own = options with { MaxVector = Math.Max(Enumerable.Range(0, state.Nodes).Max(state.NumbersOf) + objectives[0].MemoryLength(), 1) };
         ProcessDriver driver = new(state, objectives, new(processes, own, Patience));
         try
         {
@@ -158,7 +158,7 @@ internal sealed class ProcessDriver : IDisposable
         lock (_gate)
         {
             if (header.Sequence != _wanted || header.From < 0 || header.From >= _processOf.Length || _processOf[header.From] >= 0) return;
-            if (rows.Length != _state.RowCount * _state.Dimension + _objectives[header.From].MemoryLength()) return;
+            if (rows.Length != _state.NumbersOf(header.From) + _objectives[header.From].MemoryLength()) return;
             _state.Put(header.From, rows, header.Time, (long)header.Epoch);
             _objectives[header.From].Recall(rows);
             _processOf[header.From] = process;

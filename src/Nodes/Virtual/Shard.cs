@@ -31,6 +31,7 @@ internal sealed unsafe class Shard : IDisposable
     private readonly IEventSource _source;
     private readonly EdgeEnds? _ends;
     private readonly Outbox? _outbox;
+    private readonly CodedJumps? _coded;
     private readonly ClockEnds[] _clockEnds;
     private readonly int[] _shardOf, _localOf;
 
@@ -75,7 +76,8 @@ internal sealed unsafe class Shard : IDisposable
         _v = _x + _padded;
         _w = _v + _padded;
         _isDual = _kernel.Method.IsDual;
-        _makesMessages = _isDual || outbox is not null;
+        _coded = _kernel.Method.Compression is { } compression ? new(compression, state, _clockEnds) : null;
+        _makesMessages = _isDual || outbox is not null || _coded is not null;
         ReadState();
         _prefetches = Sse.IsSupported && nodes.Length * (long)_nodeSize * sizeof(double) > SecondLevelCache && _nodeSize <= 512;
         int taken = _prefetches ? BatchesAhead * _batch : _batch;
@@ -125,7 +127,11 @@ internal sealed unsafe class Shard : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => _memory.Dispose();
+    public void Dispose()
+    {
+        _memory.Dispose();
+        _coded?.Dispose();
+    }
 
     /// <summary>
     /// Prepares the next batch of events: the spans of time since their nodes' last events, and the flow entries of all
@@ -285,7 +291,7 @@ internal sealed unsafe class Shard : IDisposable
             double* rows = Settled(i);
             _kernel.Estimate(rows, first, _x);
             _objectives[i].Gradient(new(_x, _padded), Slot(i)->Gradients++, new(_v, _padded));
-            _kernel.Gradient(rows, first, _v);
+            _kernel.Step(rows, first, _v, e.Time);
             Gradients++;
         }
         else if (_ends?.Of(_id, e.Clock) is { } end)
@@ -316,6 +322,11 @@ internal sealed unsafe class Shard : IDisposable
         _kernel.Message(rowsJ, second, _w);
         Finish(e, i, _x);
         Finish(e, j, _w);
+        if (_coded is not null)
+        {
+            _coded.AtBoth(e, _x, _w);
+            return;
+        }
         _kernel.Jump(rowsI, _x, _w);
         _kernel.Jump(rowsJ, _w, _x);
     }
@@ -351,13 +362,15 @@ internal sealed unsafe class Shard : IDisposable
             _kernel.Message(rows, entries, end.Next);
         }
         if (_makesMessages) Finish(e, end.Node, end.Next);
+        end.Event = e;
         end.Publish();
     }
 
-    /// <summary>Both messages of an exchange are there. The jump is left for the node's next event, which goes over the rows anyway.</summary>
+    /// <summary>Both messages of an exchange are there. A plain jump is left for the node's next event, which goes over the rows anyway.</summary>
     private void Complete(EdgeEnd end)
     {
-        Slot(end.Node)->OwesJump = true;
+        _coded?.AtOne(end.Event, end.Node, end.Last, end.PeersMessage);
+        Slot(end.Node)->OwesJump = _coded is null;
         _owed[_localOf[end.Node]] = end;
     }
 

@@ -30,7 +30,7 @@ public sealed record VirtualEventRun : VirtualRun
     /// <inheritdoc/>
     public override int Nodes => Schedule.Nodes;
 
-    internal override int Numbers => Method.Rows.Length * Dimension;
+    internal override int Numbers => Method.Rows.Length * Dimension + (Method.Compression is null ? 0 : new EdgeReferences(new(Schedule, Seed), 0, Dimension).Most);
 
     internal override int MessageLength => Dimension;
 
@@ -55,7 +55,8 @@ public sealed record VirtualEventRun : VirtualRun
             Add([.. matrix.Cast<double>()]);
         Add([.. Method.GradientGain, .. Method.ExchangeGain, .. Method.Message, .. Method.Estimate]);
         foreach (RecordedEvent e in Recorded?.Events ?? []) Add(e.Time, e.I, e.J);
-        if (Outbox is not null) hash.AppendData(Encoding.UTF8.GetBytes($"{Outbox}"));
+        Add([.. Method.ExchangeMatrix?.Cast<double>() ?? []]);
+        hash.AppendData(Encoding.UTF8.GetBytes($"{Outbox}{Method.Schedule}{Method.Compression}"));
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 

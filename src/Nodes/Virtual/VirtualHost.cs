@@ -18,7 +18,6 @@ public sealed class VirtualHost : ClusterHost
     private readonly ProcessNodes _nodes;
     private readonly RunCommandHandler _desk;
     private readonly ReportHandler _reports;
-    private readonly int _numbers;
     private readonly SemaphoreSlim _slice = new(1, 1);
     private readonly ConcurrentDictionary<PeerAddress, string> _names = [];
     private readonly TimeSpan _patience;
@@ -30,7 +29,7 @@ public sealed class VirtualHost : ClusterHost
         // every edge may have two messages and their repetition under way
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Math.Max(numbers, definition.MessageLength), incarnation, Math.Max(4096, 4 * definition.EdgeCount))
     {
-        (Definition, Fingerprint, _numbers) = (definition, definition.Fingerprint(), numbers);
+        (Definition, Fingerprint) = (definition, definition.Fingerprint());
         _nodes = definition.Populate(own, Wire, incarnation, actors, patience, process => Lose(process.Address, process.Nodes));
         (_desk, _reports) = (new(this, Wire, incarnation), new(Wire, Report, Stop, order => throw InputException.At("order", order.Word, "none: runs in virtual time accept no commands")));
         Wire.Received = Take;
@@ -166,7 +165,7 @@ public sealed class VirtualHost : ClusterHost
     private void Take(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         if (header.From >= 0) _nodes.Edges.Take(from, header, vector);
-        else if (vector.Length == _numbers) _nodes.Put(header.To, vector, header.Time, (long)header.Epoch);
+        else _nodes.Put(header.To, vector, header.Time, (long)header.Epoch);
     }
 
     private void Lose(PeerAddress lane, IReadOnlyList<int> nodes)

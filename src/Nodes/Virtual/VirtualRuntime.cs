@@ -9,8 +9,8 @@ public abstract class VirtualRuntime : IRuntime
     {
         if (state.Nodes != definition.Nodes || definition.Schedule.Nodes != definition.Nodes)
             throw new ArgumentException($"{definition.Nodes} objectives, {state.Nodes} states and a graph on {definition.Schedule.Nodes} nodes do not match");
-        (Definition, OwnState) = (definition, state);
         Clocks = definition.Clocks();
+        (Definition, OwnState) = (definition, state.On(Clocks));
     }
 
     /// <inheritdoc/>

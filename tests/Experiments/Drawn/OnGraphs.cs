@@ -14,6 +14,9 @@ internal static class OnGraphs
         JsonObject method = draft.Text["method"]!.AsObject(), record = draft.Text["record"]!.AsObject();
         if (name == "dadao") draft.Maybe(method, "chi1", 0.08, 1, 3, 10);
         if (name == "dadao") draft.Maybe(draft.Text, "start", 0.2, "gradient", "zero");
+        if (name == "ad-psgd") draft.Maybe(method, "memory", 0.4, true);
+        if (name == "ad-psgd") draft.Maybe(method, "outer", 0.4, "nesterov");
+        draft.Maybe(draft.Text, "exchange", 0.25, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
         draft.RunsOnProcesses &= name is "dadao" or "a2cid2" or "ad-psgd";
         draft.Maybe(record, "events", 0.4, true);
         draft.Maybe(draft.Text, "rates", 0.4, "uniform", "optimal", new JsonObject { ["total"] = draft.Dice.Scale(nodes, 60 * nodes) }, new JsonObject { ["kind"] = "optimal", ["objective"] = "connectivity", ["total"] = 10 * nodes });
@@ -42,7 +45,12 @@ internal static class OnGraphs
         bool averages = name.Contains("gossip");
         if (averages) problem.Remove("batch");
         JsonObject method = new() { ["name"] = name };
-        if (name is "a2cid2" or "ad-psgd" or "dgd" or "extra" or "gradient-tracking" or "allreduce-gd") draft.Maybe(method, "rate", losses is ["torch"] ? 0.8 : 0.2, dice.Scale(1e-4, 0.01));
+        if (name is "a2cid2" or "ad-psgd" or "dgd" or "extra" or "gradient-tracking" or "allreduce-gd")
+        {
+            draft.Maybe(method, "rate", losses is ["torch"] ? 0.8 : 0.2, dice.Scale(1e-4, 0.01));
+            draft.Maybe(method, "decay", 0.2, 0.25, 1);
+            draft.Maybe(method, "warm-up", 0.1, 0.1);
+        }
         draft.Text["method"] = method;
         if (!averages && dice.Chance(0.2)) DrawMachines(draft, nodes);
         draft.RunsOnProcesses = nodes > 1 && !draft.Text.ContainsKey("nodes") && !draft.Text.ContainsKey("links");

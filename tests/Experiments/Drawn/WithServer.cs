@@ -46,7 +46,8 @@ internal static class WithServer
         Dice dice = draft.Dice;
         JsonObject local = new() { ["steps"] = dice.Between(1, 5) };
         draft.Maybe(local, "rate", 0.5, dice.Scale(1e-4, 0.01));
-        draft.Maybe(local, "optimizer", 0.5, "sgd", "momentum", "adam", "diffgrad");
+        draft.Maybe(local, "optimizer", 0.5, "sgd", "momentum", "adam", "adamw", "diffgrad");
+        draft.Maybe(local, "decay", 0.2, 0.25, 1);
         if (local.ContainsKey("optimizer") && (string?)local["optimizer"] != "sgd") draft.Maybe(local, "state", 0.4, "restart", "keep");
         draft.Maybe(local, "clip", 0.15, 0.1, 1, 100);
         if (!dice.Chance(0.3)) return local;

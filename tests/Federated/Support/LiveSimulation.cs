@@ -184,7 +184,7 @@ internal sealed class LiveSimulation : IDisposable
             At(Now + 0.02 * _draws.Uniform(), life, () =>
             {
                 using LocalRound work = new(Federation);
-                work.Run(client, round, slot, []);
+                work.Run(client, round, 0, slot, []);
                 life.Process.Computed(client, Time, Now);
             });
         }

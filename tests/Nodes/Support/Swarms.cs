@@ -39,6 +39,9 @@ internal static class Swarms
         };
     }
 
+    public static RunDefinition InBits(this RunDefinition definition, int bits) =>
+        definition with { Method = definition.Method with { Compression = new(new Methods.Messages.RotatedCoder(bits), definition.Seed) } };
+
     public static NodeStates Start(this RunDefinition definition, bool warm = false) => NodeStates.Start(definition.Method, definition.Objectives, warm: warm);
 
     private static Logistic Logistic(int node, int d, ulong seed)

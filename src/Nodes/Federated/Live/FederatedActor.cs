@@ -25,8 +25,8 @@ internal sealed class FederatedActor : UntypedActor
         host.Compute = (client, round, slot) =>
         {
             // a run without clocks goes on with what its clients compute: while it is held they begin nothing
-            if (host.IsHeld) _held.Add(new(client, round, slot));
-            else Begin(new(client, round, slot));
+            if (host.IsHeld) _held.Add(new(client, round, host.Time, slot));
+            else Begin(new(client, round, host.Time, slot));
         };
     }
 

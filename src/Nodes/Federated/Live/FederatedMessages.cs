@@ -4,7 +4,7 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>Make a difference of the model in a client's slot.</summary>
-internal sealed record RoundTask(int Client, long Round, double[] Slot);
+internal sealed record RoundTask(int Client, long Round, double Time, double[] Slot);
 
 /// <summary>It is made.</summary>
 internal sealed record RoundDone(int Client, double Seconds, Exception? Failure);

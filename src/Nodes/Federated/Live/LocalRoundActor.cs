@@ -15,7 +15,7 @@ internal sealed class LocalRoundActor(Federation federation, LocalRound local) :
         Exception? failure = null;
         try
         {
-            local.Run(task.Client, task.Round, task.Slot, Kept(task));
+            local.Run(task.Client, task.Round, task.Time, task.Slot, Kept(task));
         }
 #pragma warning disable CA1031 // whatever an objective throws is the process's to tell
         catch (Exception cause)

@@ -1,0 +1,21 @@
+using Gossip.Core;
+using Gossip.Methods.Messages;
+
+namespace Gossip.Experiments.Settings;
+
+/// <summary>The section <c>exchange</c>: in how many bits two nodes agree.</summary>
+public sealed record ExchangeSettings(
+    [Key("bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven")] int? Bits = null) : IChecked
+{
+    /// <summary>The compressor; null for none.</summary>
+    public Coder? Coder => Bits is { } bits ? new RotatedCoder(bits) : null;
+
+    /// <summary>How many times as often a method has to exchange whose rates have a lower limit; by measurement, see docs/methods/compression.md.</summary>
+    public double RateFactor => Bits == 2 ? 1.3 : 1;
+
+    /// <inheritdoc/>
+    public IEnumerable<Mistake> Mistakes()
+    {
+        if (Bits is not (null or 2 or 4 or 8)) yield return new("bits", "8, 4 or 2");
+    }
+}

@@ -1,0 +1,41 @@
+using Gossip.Core;
+using Gossip.Methods.Messages;
+using Gossip.Nodes.Clocks;
+
+namespace Gossip.Nodes.Virtual;
+
+/// <summary>Compressed exchanges of one shard. Both messages are at hand there, so it plays offer and answer by itself.</summary>
+internal sealed unsafe class CodedJumps(Compression compression, NodeStates state, ClockEnds[] ends) : IDisposable
+{
+    private readonly int _padded = Padding.Of(state.Dimension);
+    private readonly AlignedBuffer _w = new(Padding.Of(state.Dimension)), _zero = new(Padding.Of(state.Dimension));
+    private readonly byte[] _code = new byte[compression.Coder.Bytes(state.Dimension)];
+
+    /// <summary>An exchange at one of its nodes.</summary>
+    public void AtOne(in Event e, int node, double* own, double* peers)
+    {
+        bool offers = node == ends[e.Clock].I;
+        Span<double> r = state.References!.At(node, e.Clock), w = _w.Slice(0, _padded);
+        CodedExchange exchange = compression.Of(e.Clock, BitConverter.DoubleToInt64Bits(e.Time), state.Dimension);
+        exchange.Offer(new(offers ? own : peers, _padded), r, _code, w);
+        exchange.Answer(new(offers ? peers : own, _padded), r, _code, w);
+        Jump(node, offers);
+    }
+
+    /// <summary>An exchange at both of them.</summary>
+    public void AtBoth(in Event e, double* ofI, double* ofJ)
+    {
+        (int i, int j) = ends[e.Clock];
+        AtOne(e, i, ofI, ofJ);
+        state.References!.At(i, e.Clock).CopyTo(state.References.At(j, e.Clock));
+        Jump(j, offers: false);
+    }
+
+    public void Dispose()
+    {
+        _w.Dispose();
+        _zero.Dispose();
+    }
+
+    private void Jump(int node, bool offers) => state.Kernel.Jump(state.Rows(node), (offers ? _w : _zero).Pointer, (offers ? _zero : _w).Pointer);
+}

@@ -1,0 +1,116 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>Memory, outer steps, falling steps and few bits, from experiment files: against NumPy and closed forms.</summary>
+public sealed class Training_with_few_messages : IDisposable
+{
+    private const string Parabolas = "problem={ loss: quadratic, data: ../federated/parabolas.csv }", Cancer = "problem={ loss: logistic, data: cancer.csv, client-column: client, target: label, l2: 0.1 }",
+        Ring = "graph=ring:8", WithMemory = "method={ name: ad-psgd, memory: true }";
+    private readonly TempFolder _temp = new();
+
+    public static TheoryData<int> RowsOf(string file) => [.. Enumerable.Range(0, Reference.Rows("training", file).Count())];
+
+    [Theory]
+    [MemberData(nameof(RowsOf), "ad_psgd.csv")]
+    public void Memory_and_outer_steps_meet_the_reference(int number)
+    {
+        Dictionary<string, string> row = Reference.Rows("training", "ad_psgd.csv").ElementAt(number);
+        string keys = row["settings"].Contains("kappa") ? ", memory: true, kappa: 1.1" : row["settings"].Contains("outer") ? ", outer: nesterov" : "";
+        ShouldMeet(row, Ring, "replay-events=events.csv", $"method={{ name: ad-psgd, step-size: 0.2{keys} }}");
+    }
+
+    [Theory]
+    [MemberData(nameof(RowsOf), "server.csv")]
+    public void DiLoCo_and_FedDyn_meet_the_reference(int number)
+    {
+        Dictionary<string, string> row = Reference.Rows("training", "server.csv").ElementAt(number);
+        ShouldMeet(row, row["method"] == "diloco"
+            ? $"method={{ name: fedavg, server: nesterov, local: {{ steps: 5, step-size: 0.05, optimizer: adamw, weight-decay: 0.1, state: {(row["settings"].Contains("kept") ? "keep" : "restart")} }} }}"
+            : $"method={{ name: fedavg, local: {{ steps: 5, step-size: {(row["problem"] == "cancer" ? "0.5" : "0.2")}, correction: fedspeed, proximal: 0.5, ascent: 0, mix: 0 }} }}");
+    }
+
+    [Theory]
+    [MemberData(nameof(RowsOf), "schedules.csv")]
+    public void Falling_steps_meet_the_reference(int number)
+    {
+        Dictionary<string, string> row = Reference.Rows("training", "schedules.csv").ElementAt(number);
+        Run(["problem={ loss: quadratic, data: nodes.csv }", Ring, $"method={row["case"]}", $"stop.time={row["step"]}", .. row["settings"].Split(' ')[..3].Select(key => $"method.{key}"),
+            .. row["case"] == "dgd" ? [] : (string[])["replay-events=schedule_events.csv"]]);
+        Models().SelectMany(x => x).ShouldBe(Reference.Numbers(row["values"]), 1e-12);
+    }
+
+    /// <summary>The round that begins at time t multiplies the distance by (1 − ηs(t))^K.</summary>
+    [Fact]
+    public void A_client_takes_the_step_size_of_the_moment_when_it_gets_the_model()
+    {
+        File.WriteAllText(_temp["one.csv"], "1,1\n");
+        Run($"problem={{ loss: quadratic, data: {_temp["one.csv"]} }}", "method={ name: fedavg, local: { steps: 2, step-size: 0.4, decay: 1 } }", "stop.time=4");
+        Models()[0][0].ShouldBe(1 - Math.Pow(0.6 * 0.7 * 0.8 * 0.9, 2), 1e-14);
+    }
+
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("method.outer=nesterov")]
+    [InlineData("exchange.bits=2")]
+    [InlineData("nodes.speed=[1, 0.2, 1, 0.5]")]
+    [InlineData("nodes.downtime={ fraction: 0.5, mean-duration: 10 }", "stop.time=30000")]
+    public void Memory_takes_the_bias_away_with_the_same_bytes(params string[] changes)
+    {
+        string[] all = [Parabolas, Ring, WithMemory, "stop.time=4000", .. changes];
+        Summary exact = Run(all), plain = Run([.. all, "method.memory=false"]);
+        exact.Error.ShouldBeLessThan(1e-20);
+        plain.Error.ShouldBeGreaterThan(1e-3);
+        exact.BytesSent.ShouldBe(plain.BytesSent);
+    }
+
+    /// <summary>On flat objectives and edges of one resistance R, it is stable if and only if γκ &lt; 1/(R + (1 − 1/n)/2). Here R = 7/8.</summary>
+    [Theory]
+    [InlineData(0.97, true)]
+    [InlineData(1.03, false)]
+    public void The_forecast_knows_how_much_memory_is_stable(double share, bool converges)
+    {
+        File.WriteAllLines(_temp["flat.csv"], Enumerable.Range(0, 8).Select(i => $"1e-4,{i}"));
+        using GossipSetup setup = GossipSetup.Of(Read($"problem={{ loss: quadratic, data: {_temp["flat.csv"]} }}", Ring, "edge-rates.total=8", WithMemory, "method.step-size=1", $"method.kappa={share / (1.5 * 7 / 8)}"));
+        Forecasts.Of(setup).Converges.ShouldBe(converges);
+    }
+
+    [Theory]
+    [InlineData(8, 7.4)]
+    [InlineData(4, 14.5)]
+    [InlineData(2, 21)]
+    public void Few_bits_reach_the_same_error_in_fewer_bytes(int bits, double times)
+    {
+        Draws draws = new CounterStream(1).From();
+        File.WriteAllLines(_temp["wide.csv"], Enumerable.Range(0, 8).Select(i => $"{1 + i},{string.Join(',', Enumerable.Range(0, 128).Select(_ => draws.Normal()))}"));
+        string[] all = [$"problem={{ loss: quadratic, data: {_temp["wide.csv"]} }}", Ring, "stop={ error: 1e-24, time: 3000 }", "record.every=5"];
+        Summary whole = Run(all), coded = Run([.. all, $"exchange.bits={bits}"]);
+        (coded.StopReason, coded.ProvenRate).ShouldBe((StopReason.Error, null));
+        ((double)whole.BytesSent / coded.BytesSent).ShouldBeGreaterThan(times);
+    }
+
+    [Theory]
+    [InlineData("expected 8, 4 or 2", "exchange.bits=3")]
+    [InlineData("either bits or messages", "exchange.bits=4", "messages=float32")]
+    [InlineData("continuized sends whole gradients", "exchange.bits=4", "method=continuized")]
+    [InlineData("at most 0.295858", "exchange.bits=2", "edge-rates.total=10")]
+    [InlineData("stop.time as well", "method={ name: dgd, decay: 1 }", "stop.error=1e-3")]
+    [InlineData("at most 1 together with decay", "method={ name: a2cid2, decay: 1, warm-up: 0.1 }")]
+    [InlineData("memory: true as well", "method={ name: ad-psgd, kappa: 1 }")]
+    public void What_does_not_fit_is_refused(string expected, params string[] changes) => Should.Throw<InputException>(() => Run([Parabolas, Ring, .. changes])).Message.ShouldContain(expected);
+
+    public void Dispose() => _temp.Dispose();
+
+    private static Experiment Read(params string[] changes) => Experiment.Parse("record: { state: true, every: 100 }", Repository.Data("training", "run.yaml"), changes);
+
+    private Summary Run(params string[] changes) => Runner.Run(Read(changes), new() { Folder = _temp["out"], Predicts = false }).Summary;
+
+    private double[][] Models() => [.. File.ReadLines(_temp["out/state.csv"]).Select(line => line.Split(',')).Where(cells => cells[2] == "x").Select(cells => cells[3..].Select(Reference.Number).ToArray())];
+
+    private void ShouldMeet(Dictionary<string, string> row, params string[] changes)
+    {
+        Run([row["problem"] == "cancer" ? Cancer : Parabolas, $"stop.time={row["rounds"]}", .. changes]);
+        Models()[0].ShouldBe(row.Where(cell => cell.Key[0] == 'x' && cell.Value != "").Select(cell => Reference.Number(cell.Value)), 1e-10);
+    }
+}
