@@ -13,12 +13,12 @@ A class becomes the objectives of all nodes:
 Online learners (problem: { stream: { command: ... } }) ask for `loss(x, draw)`, the loss that belongs to a draw alone, instead of `measure`.
 
 It may also have `mu`, `l` (strong convexity and smoothness), `hash` (of its data), `train(x, draw, steps)` and `save(x, folder)`. A third parameter
-of `gradient`, out, is where to write a long result without a copy. Answers may depend on nothing but the arguments: several copies of the program
+of `gradient`, out, is where to write all of a long result without a copy. Answers may depend on nothing but the arguments: several copies of the program
 run at once, and any of them may be asked. Ready-made are `from_function`, `from_torch` and `from_jax`.
 
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`.
 """
-import csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
+import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
 import numpy as np
 
 nodes = int(os.environ.get("OBJECTIVE_NODES", 1))       # of the whole run
@@ -47,6 +47,8 @@ def _take_streams():
     """Keeps the standard streams for the protocol; what the model prints goes to the log."""
     streams = os.dup(0), os.dup(1)
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)
+    if hasattr(os, "register_at_fork"):    # workers that held the streams would hide the death of this program
+        os.register_at_fork(after_in_child=lambda: [os.dup2(0, stream) for stream in streams])
     os.dup2(2, 1)
     sys.stdout = sys.stderr = _Log()
     return streams
@@ -144,7 +146,7 @@ class _Server:
     """Answers Gossip's questions one by one."""
 
     def __init__(self, make):
-        self.make, self.models = make, {}
+        self.make, self.models, self.asked, self.starts = make, {}, collections.Counter(), set()
         self.operations = [self.describe, self.start, self.gradient, self.train, self.measure, self.save, self.loss, self.train_all]
 
     def run(self, requests, answers):
@@ -166,7 +168,12 @@ class _Server:
 
     def describe(self, node, draw, steps, text):
         model = self.model(node)
-        layout = _Layout(model.start())
+        start = model.start()
+        layout = _Layout(start)
+        if len(self.starts) < 2:
+            self.starts.add(hash((_joined(start) if layout.is_dict else np.asarray(start)).tobytes()))
+            if len(self.starts) == 2:
+                print("start() differs between nodes, but only that of a process's first node is used: return the same for all")
         said = {"protocol": PROTOCOL, "dimension": layout.size, "dtype": _kind(model), "parameters": layout.shapes, "trains": hasattr(model, "train"), "saves": hasattr(model, "save")}
         optional = ("mu", float), ("l", float), ("hash", str), ("together", int)
         said.update((key, kind(getattr(model, key))) for key, kind in optional if getattr(model, key, None) is not None)
@@ -193,7 +200,10 @@ class _Server:
     def gradient(self, node, draw, steps, text):
         gradient = self.model(node).gradient
         if self.fills:
-            self.vectors[1][[0, -1]] = math.nan    # what is not written must not pass for an answer
+            # what is not written must not pass for an answer; of long vectors, later answers are checked in samples
+            y = self.vectors[1]
+            self.asked[node] += 1
+            y[-1] = y[::1 if self.asked[node] < 3 else 1 + len(y) // 16384] = math.nan
             gradient(self.x, draw, self.y)
         else:
             _fill(self.y, gradient(self.x, draw))
@@ -229,7 +239,8 @@ def _read(stream, length):
     """So many bytes; none at the end."""
     read = os.read(stream, length)
     while read and len(read) < length:
-        read += os.read(stream, length - len(read))
+        more = os.read(stream, length - len(read))
+        read = more and read + more
     return read
 
 
@@ -266,15 +277,18 @@ def from_function(loss, start, gradient=None):
 
 def differences(loss, x):
     """The slopes of loss(x) by central differences. x is an array or a dict of arrays, and changes meanwhile."""
+    value = lambda: loss({name: array.copy() for name, array in x.items()} if isinstance(x, dict) else x.copy())    # it may change its argument
+    # the cube root of the precision of the loss
+    unit = 5e-3 if str(getattr(value(), "dtype", "")).endswith("float32") else 6e-6
     slopes = {name: np.zeros_like(array) for name, array in x.items()} if isinstance(x, dict) else np.zeros_like(x)
     for array, slope in zip(x.values(), slopes.values()) if isinstance(x, dict) else [(x, slopes)]:
         for place in np.ndindex(array.shape):
             at = array[place]
-            step = 6e-6 * max(1, abs(at))
+            step = unit * max(1, abs(at))
             array[place] = at + step
-            above = loss(x)
+            above = value()
             array[place] = at - step
-            slope[place] = (above - loss(x)) / (2 * step)
+            slope[place] = (above - value()) / (2 * step)
             array[place] = at
     return slopes
 

@@ -14,6 +14,7 @@ public sealed class Programs_that_fail : IDisposable
     [InlineData("raise ValueError('no such\\nthing')", "node 2, draw 3: PYTHON model.py: ValueError: no such thing (model.py, line 13)")]
     [InlineData("print('good bye', file=sys.stderr); os._exit(3)", "node 2, draw 3: PYTHON model.py ended with code 3; it last said: good bye")]
     [InlineData("os.kill(os.getpid(), 9)", "node 2, draw 3: PYTHON model.py was ended by signal 9")]
+    [InlineData("os.fork() and os._exit(3); os.close(1); os.close(2); import time; any(time.sleep(1) for _ in iter(lambda: os.path.exists('model.py'), False)); os._exit(0)", "node 2, draw 3: PYTHON model.py ended with code 3")]
     [InlineData("return x[1:]", "node 2, draw 3: PYTHON model.py: ValueError: the answer has shape (2,), expected (3,)")]
     [InlineData("return", "node 2, draw 3: PYTHON model.py: ValueError: the answer has shape (), expected (3,)")]
     [InlineData("return x * math.nan", "node 2, draw 3: PYTHON model.py answered NaN as number 1 of 3, at an x with numbers up to")]
@@ -28,7 +29,7 @@ public sealed class Programs_that_fail : IDisposable
     [Fact]
     public void Have_to_write_what_they_are_to_write_themselves()
     {
-        string experiment = Write("return");
+        string experiment = Write("out[0] = out[2] = 0; return");
         File.WriteAllText(_temp["model.py"], File.ReadAllText(_temp["model.py"]).Replace("def gradient(self, x, draw):", "def gradient(self, x, draw, out):", StringComparison.Ordinal).Replace("return x\n", "out[:] = x\n", StringComparison.Ordinal));
         Should.Throw<RunFailedException>(() => Run(experiment)).Message.ShouldContain("node 2, draw 3: ");
     }
@@ -77,6 +78,20 @@ public sealed class Programs_that_fail : IDisposable
         File.WriteAllText(_temp["model.py"], model.Replace(usual, mistake, StringComparison.Ordinal));
         Should.Throw<InputException>(() => Run(experiment)).Message.ShouldContain(expected);
     }
+
+    [Fact]
+    public void Are_told_that_all_nodes_have_one_start()
+    {
+        string experiment = Write("pass");
+        File.WriteAllText(_temp["model.py"], File.ReadAllText(_temp["model.py"]).Replace("np.zeros(3)", "np.full(3, self.node)", StringComparison.Ordinal));
+        List<string> log = [];
+        Runner.Run(Parse(experiment), new() { Folder = _temp["out"], Cluster = new() { Command = [], Told = log.Add } });
+        log.ShouldHaveSingleItem().ShouldStartWith("node 1: start() differs between nodes");
+    }
+
+    [Fact]
+    public void Get_right_slopes_of_losses_that_change_their_argument_or_have_32_bits() => Run(Write(
+        "assert all(np.allclose(gossip.differences(f, np.zeros(2)), -1, 0.02) for f in (lambda v: (v.__isub__(1) ** 2).sum() / 2, lambda v: np.float32(1000 - v.sum())))")).StopReason.ShouldBe(StopReason.Time);
 
     [Fact]
     public void Count_as_much_as_they_say_themselves() =>

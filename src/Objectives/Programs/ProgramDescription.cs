@@ -50,7 +50,8 @@ internal sealed record ProgramDescription
     {
         try
         {
-            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, Dtype: "float64" or "float32" } said && said.Arrays.Sum(array => array.Size) == said.Dimension ? said : null;
+            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, Dtype: "float64" or "float32" } said
+                && said.Parameters?.Values.Any(shape => shape is null || shape.Any(size => size < 0)) != true && said.Arrays.Sum(array => array.Size) == said.Dimension ? said : null;
         }
         catch (Exception error) when (error is JsonException or OverflowException)
         {
