@@ -97,6 +97,7 @@ public sealed class Training_with_few_messages : IDisposable
     [InlineData("at most 0.295858", "exchange.bits=2", "edge-rates.total=10")]
     [InlineData("stop.time as well", "method={ name: dgd, decay: 1 }", "stop.error=1e-3")]
     [InlineData("at most 1 together with decay", "method={ name: a2cid2, decay: 1, warm-up: 0.1 }")]
+    [InlineData("it belongs to", "method={ name: extra, decay: 1 }")]
     [InlineData("memory: true as well", "method={ name: ad-psgd, kappa: 1 }")]
     public void What_does_not_fit_is_refused(string expected, params string[] changes) => Should.Throw<InputException>(() => Run([Parabolas, Ring, .. changes])).Message.ShouldContain(expected);
 
