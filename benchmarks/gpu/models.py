@@ -18,7 +18,7 @@ def characters(device, length=32):
     """The text of gossip.py: 32 characters, and those after them."""
     with open(gossip.__file__, "rb") as file:
         text = torch.frombuffer(bytearray(file.read()), dtype=torch.uint8).long().clamp(max=127)
-    parts = text.unfold(0, length + 1, 7)
+    parts = text.unfold(0, length + 1, 2 * length)
     return TensorDataset(parts[:, :-1].contiguous().to(device), parts[:, 1:].contiguous().to(device))
 
 

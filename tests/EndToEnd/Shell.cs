@@ -112,7 +112,7 @@ public sealed class Shell : IDisposable
         Task<string> output = process.StandardOutput.ReadToEndAsync(), error = process.StandardError.ReadToEndAsync();
         if (!process.WaitForExit(Effort.Patience(60)))
         {
-            process.Kill();
+            process.Kill(entireProcessTree: true);
             throw new TimeoutException("gossip did not end");
         }
         return new(process.ExitCode, output.GetAwaiter().GetResult(), error.GetAwaiter().GetResult());
