@@ -87,7 +87,7 @@ public sealed class Gossip_and_Python : IDisposable
     /// <summary>Nodes 3 and 4 are in the process that dies. The loss of the others alone can become as small as the run asks for.</summary>
     [LongFact]
     public void The_others_continue_where_a_process_dies() => Train(
-        [("processes=8", "processes=2"), ("ring:8", "ring:5"), ("\"time\": 200", "\"loss\": goal"), ("self.answers = ", "self.node, self.answers = node, "),
+        [("processes=8", "processes=2"), ("ring:8", "ring:5"), ("0.25", "0.02"), ("\"time\": 200", "\"loss\": goal"), ("self.answers = ", "self.node, self.answers = node, "),
         ("        return x -", "        if self.node == 4 and draw > 2:\n            import os; os.kill(os.getppid(), 9)\n        return x -"),
         ("\nexperiment =", "\nothers = [Survey(node) for node in range(3)]\nbest = sum(f.answers.mean(0) for f in others) / 3\ngoal = sum(f.measure(best) for f in others) / 3 + 1e-4\nexperiment =")]).ShouldContain("from 3 nodes");
 

@@ -129,7 +129,7 @@ internal static class Execution
         Console.Out.WriteLine($"  rounds          {Display.Count(rounds)}, of {Display.Count(summary.Updates!.Value)} updates");
         Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss!.Value)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
         PrintAccuracy(summary);
-        if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  surrogate       its optimum is {(distance == 0 ? "the true one" : $"{NumberFormat.Number(distance)} from the true one")}");
+        if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by {NumberFormat.Number(distance)}")}");
         Console.Out.WriteLine($"  speed           {Display.Count((long)summary.EventsPerSecond)} updates/s ({summary.Runtime})");
     }
 

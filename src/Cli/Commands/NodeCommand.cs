@@ -87,7 +87,7 @@ internal static class NodeCommand
             Speeds = NodeSetup.Speeds(experiment),
             CheckpointFolder = checkpoints,
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
-            Unit = experiment.Cluster.TimeScale,
+            Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
             LeastUnit = experiment.Cluster.MinTimeScale,
             Notice = line =>
             {

@@ -61,6 +61,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private async Task<Outcome> Finish(StopReason reason, ClusterPoller watch)
     {
         (double seconds, double speed, int alive) = (Seconds, EventsPerSecond, supervisor.Alive);
+        int[] living = [.. supervisor.Expected];
         IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
         Measurement? end = meter.End(reports, _counters);
         if (end is not null)
@@ -68,6 +69,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             _reading = end;
             if (end.Point.Time > _points[^1].Time) Add(end.Point);
         }
+        Shortfall shortfall = reason == StopReason.Time ? ShortfallOf(living) : Shortfall.None;
+        string[] notes = [.. shortfall.Notes(setup.Words.Node)];
+        foreach (string note in notes) options.Notice?.Invoke(note);
         return new()
         {
             Witness = meter,
@@ -80,11 +84,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             BytesSent = _counters.BytesSent,
             Why = _why,
             Missing = Missing(),
-            Cluster = Facts(alive),
+            Cluster = Facts(alive, shortfall.Lost.Count),
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
-            Warnings = [.. Warnings()],
+            Warnings = [.. Warnings(), .. notes],
         };
     }
+
+    private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients,
+        setup is GossipSetup { Machines.Speeds: var speeds } ? _counters.Time * _reading.Members.Intersect(living).Sum(node => speeds[node]) : 0);
 
     /// <summary>Whether a measurement ends the run.</summary>
     private StopReason? Judge(Measurement reading)
@@ -136,11 +143,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     /// <summary>What a summary says of the cluster.</summary>
-    private ClusterFacts Facts(int alive) => new()
+    private ClusterFacts Facts(int alive, int lost) => new()
     {
         Processes = processes,
         ProcessesAlive = alive,
-        NodesAlive = _reading?.State.Nodes ?? 0,
+        NodesAlive = (_reading?.State.Nodes ?? 0) - lost,
         Deaths = supervisor.Deaths,
         Left = supervisor.Left,
         Restarts = supervisor.Restarts,
@@ -200,7 +207,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
         if (Stopwatch.GetElapsedTime(_movedAt) < Patience) return null;
         string paused = reports.Select(r => r.Paused).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
-        return $"no progress for {Patience.TotalSeconds:0} s ({paused})";
+        return $"no progress for {Patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
     }
 
     private void Tell(Measurement reading)
