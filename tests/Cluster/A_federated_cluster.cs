@@ -129,7 +129,7 @@ public sealed class A_federated_cluster : IDisposable
             seed = JsonNode.Parse(nodes[k].Prints("address"))!["address"]!.GetValue<string>();
         }
         string lane = JsonNode.Parse(nodes[0].Prints("^{"))!["lane"]!.GetValue<string>();
-        _lab.Write("look.yaml", File.ReadAllText(_lab["fed.yaml"]).Replace("data: shards, l2: 4, mu: 4, l: 10", "data: machine-0, l2: 4", StringComparison.Ordinal).Replace("times: F80", "count: 8, times: F80", StringComparison.Ordinal));
+        _lab.Write("look.yaml", File.ReadAllText(_lab["fed.yaml"]).Replace("data: shards, l2: 4, mu: 4, l: 10", "data: machine-0, l2: 4", StringComparison.Ordinal).Replace("clients: { ", "clients: { count: 8, ", StringComparison.Ordinal));
         await using Gossip.Nodes.Live.ClusterClient client = Observer.Of(_lab, "apart", "look.yaml");
         await Observer.ServerShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
     }
