@@ -14,16 +14,15 @@ plugins: null               # files that add methods, losses and other choices: 
 method:                     # the method: on a graph (docs/methods), with a server (docs/how-to/federated.md) or online (docs/how-to/online.md). A
                             #   list of online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
-                            #   chebyshev-gossip | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix | gossip | gradient-tracking | msda |
-                            #   oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
+                            #   chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix | gossip | gradient-tracking
+                            #   | lead | msda | oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
-                            #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov: the step size; default
-                            #   1/L | dgd, extra: the step size; default (1 + λ_min(W))/(2L) | gradient-tracking: the step size; default (1 +
-                            #   λ_min(W))²/(8L)
-  decay: null               # a2cid2, ad-psgd, allreduce-gd, dgd, extra, gradient-tracking: the last share of stop.time, in which the step size falls
-                            #   to zero: 1 for convex losses, 0.25 for networks
-  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, dgd, extra, gradient-tracking: the first share of stop.time, in which the step size rises
-                            #   from zero
+                            #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead: the step size;
+                            #   default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
+                            #   gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
+  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the last share of stop.time, in which the step size falls to zero: 1 for
+                            #   convex losses, 0.25 for networks
+  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the first share of stop.time, in which the step size rises from zero
   memory: null              # ad-psgd: nodes remember their drift and reach the exact optimum, with the same bytes; measured, not proven; default
                             #   false
   kappa: null               # ad-psgd: (memory: true) how fast the memory learns; default 1/(step-size (4 chi2 + 1)), half of the stable limit
@@ -63,12 +62,14 @@ method:                     # the method: on a graph (docs/methods), with a serv
   # for a method with a server:
   aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far) | identical
                             #   | a list of the clients' shares in the result, summing to 1
-  server-step-size: null    # the factor of the aggregated update; default 1, for nesterov 0.7, for adam, yogi and adagrad 0.03
+  server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03
   server:                   # how the server applies the aggregated update
-    kind: null              # adagrad | adam | momentum | nesterov | plain | sea-omd | yogi
+    kind: null              # adagrad | adam | delayed-nesterov | momentum | nesterov | plain | sea-omd | yogi
     tau: null               # adagrad, adam, yogi: added to the denominator; default 0.001
-    beta: null              # adam, momentum, nesterov, yogi: the decay of the direction per round; default 0.9
+    beta: null              # adam, momentum, nesterov, yogi: the decay of the direction per round; default 0.9 | delayed-nesterov: the decay of the
+                            #   direction per step of momentum; default 0.5
     beta2: null             # adam, yogi: the decay of the squares per round; default 0.99
+    every: null             # delayed-nesterov: rounds with updates between two steps of momentum: as many as the slowest client takes; default 4
     optimism: null          # sea-omd: the predicted next update: last-gradient (default) | none (the plain step) | average
     averaging: null         # sea-omd: the decay of the average per round; default 0.9
     diameter: null          # sea-omd: the largest distance between models; replaces server-step-size
@@ -87,11 +88,12 @@ method:                     # the method: on a graph (docs/methods), with a serv
     state: null             # restart (default): every local round starts with a new optimizer | keep: clients keep its state
     clip: null              # the largest norm of a step's direction, corrections included; longer ones are clipped
     batch: null             # rows per gradient; replaces problem.batch; default full
-    correction: null        # the correction against client drift: fedprox | fedspeed | none; default none
+    correction: null        # the correction against client drift: fedprox | fedspeed | none | scaffold; default none
     proximal: null          # fedprox: the weight of the proximal term; default 0.1 | fedspeed: the weight of the proximal term; default 0.1, more for
                             #   stale models
     ascent: null            # fedspeed: the ascent step to the perturbed gradient; default 0.1
     mix: null               # fedspeed: the share of the perturbed gradient; default 1
+  consensus-step: null      # choco: the step towards the neighbours; default 0.5 | lead: the step of the correction towards the neighbours; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1

@@ -73,7 +73,7 @@ public sealed record Experiment
     public MessageTransform? Messages { get; init; }
 
     /// <summary>In how many bits nodes exchange.</summary>
-    [Key("compressed exchanges (docs/methods/compression.md)", For = typeof(EventOptions))]
+    [Key("compressed exchanges (docs/methods/compression.md)", For = typeof(GossipOptions))]
     public ExchangeSettings Exchange { get; init; } = new();
 
     /// <summary>Among whom, where that is a cluster.</summary>
@@ -179,6 +179,8 @@ public sealed record Experiment
         if (method.Local.Batch is not null && experiment.Problem.Batch is not null) root.Child("problem").Refuse("batch", "no batch: method.local.batch replaces it");
         if (experiment.Problem.Program is not null && method.Local.Batch is not null) chosen.Child("local").Refuse("batch", "no batch: your program chooses the rows of each gradient");
         if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the server's first model");
+        if (method.Local.Correction is Scaffold && (experiment.Runtime.Kind == RuntimeSettings.Cluster || experiment.Graph.Specs.Count > 0))
+            chosen.Child("local").Refuse("correction", "another correction: scaffold runs with one server, on the sequential and actors runtimes");
         if (experiment.Runtime.IsVirtualCluster)
             throw InputException.At(experiment.Source.PlaceOf("runtime.time"), $"'{RuntimeSettings.Virtual}' with {method.Name}", $"{RuntimeSettings.Real}; for virtual time, use {RuntimeSettings.Sequential} or {RuntimeSettings.Actors}");
         if (experiment.Clients.IsMeasured && !experiment.Runtime.IsReal)
@@ -194,8 +196,10 @@ public sealed record Experiment
             chosen.Refuse("name", isInRounds
                 ? $"runtime.time: {RuntimeSettings.Virtual} (gossip cluster --time {RuntimeSettings.Virtual}): {name} does not run on a cluster in real time"
                 : $"runtime: {RuntimeSettings.Sequential} or {RuntimeSettings.Actors} (gossip run): {name} does not run on a cluster");
-        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || method.Is(Traits.Dual)))
-            root.Child("exchange").Refuse("bits", method.Is(Traits.Dual) ? $"no bits: {name} sends whole gradients" : "either bits or messages: both shorten what nodes send");
+        bool sendsWhole = method.Is(Traits.Dual) || isInRounds && !method.Is(Traits.SendsDifferences);
+        if (experiment.Messages is not null && method.Is(Traits.SendsDifferences)) root.Refuse("messages", $"no messages: {name} is compressed by exchange.bits");
+        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || sendsWhole))
+            root.Child("exchange").Refuse("bits", sendsWhole ? $"no bits: {name} sends whole vectors; dadao and lead can compress" : "either bits or messages: both shorten what nodes send");
         if (experiment.Start.Kind == StartSettings.Gradient && !method.Is(Traits.StartsWarm)) root.Refuse("start", $"zero, or a file: {name} cannot start with a gradient");
         if (method.Is(Traits.Dual) && experiment.Start.From != StartSettings.Auto) root.Refuse("start", $"no start: {name} starts at the optima of the nodes' own objectives");
         if (method.Is(Traits.Averages) && experiment.Start.From == StartSettings.Origin)
@@ -262,7 +266,7 @@ public sealed record Experiment
     }
 
     /// <summary>The same with the seed that its random numbers follow from.</summary>
-    internal Outbox? Outbox => Messages is null ? null : new(Messages, Seed);
+    internal Outbox? Outbox => Method is RoundOptions && Exchange.Coder is { } coder ? new(new CodedMessages(coder), Seed) : Messages is null ? null : new(Messages, Seed);
 
     /// <summary>How step sizes rise and fall; null where they are constant.</summary>
     internal StepSchedule? StepSchedule => Scheduled?.Over(Stop.Time);

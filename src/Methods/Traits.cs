@@ -30,4 +30,7 @@ public enum Traits
 
     /// <summary>Each of several graphs that take turns has to be connected.</summary>
     NeedsConnected = 128,
+
+    /// <summary>In rounds, it sends only what its neighbours do not know yet, which bears compression.</summary>
+    SendsDifferences = 256,
 }

@@ -20,6 +20,8 @@ public sealed class Defaults_never_diverge
     [InlineData("dadao\nexchange: { bits: 2 }")]
     [InlineData("a2cid2\nexchange: { bits: 2 }")]
     [InlineData("a2cid2")]
+    [InlineData("lead\nexchange: { bits: 2 }")]
+    [InlineData("choco\nexchange: { bits: 2 }")]
     [InlineData("dgd")]
     [InlineData("extra")]
     [InlineData("gradient-tracking")]
@@ -91,7 +93,8 @@ public sealed class Defaults_never_diverge
         int clients = draw.Next(2, 12);
         string[] optimizers = ["sgd", "sgd", "momentum", "momentum, state: keep", "adam", "adam, state: keep", "adamw", "diffgrad"], corrections = ["none", "none", "fedprox", "fedspeed"];
         string optimizer = optimizers[draw.Next(optimizers.Length)];
-        string[] servers = ["plain", "plain", "plain", "sea-omd", "momentum", "nesterov", "adagrad", "adam", "yogi"];
+        if (optimizer == "sgd") corrections = [.. corrections, "scaffold", "scaffold"];
+        string[] servers = ["plain", "plain", "plain", "sea-omd", "momentum", "nesterov", "delayed-nesterov", "adagrad", "adam", "yogi"];
         string[] times = ["F0", "F80", "F95", $"[{string.Join(", ", Enumerable.Range(0, clients).Select(_ => Text(Math.Pow(10, -1.5 * draw.NextDouble()))))}]"];
         string[] laws = ["fixed", "fixed", "exponential", "log-normal"], importances = ["uniform", "uniform", "samples"];
         Experiment experiment = Experiment.Parse($$"""

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Federated;
 
 namespace Gossip.Experiments.Tests;
 
@@ -7,7 +8,8 @@ namespace Gossip.Experiments.Tests;
 public sealed class Training_with_few_messages : IDisposable
 {
     private const string Parabolas = "problem={ loss: quadratic, data: ../federated/parabolas.csv }", Cancer = "problem={ loss: logistic, data: cancer.csv, client-column: client, target: label, l2: 0.1 }",
-        Ring = "graph=ring:8", WithMemory = "method={ name: ad-psgd, memory: true }";
+        Ring = "graph=ring:8", WithMemory = "method={ name: ad-psgd, memory: true }", FiveSteps = "method={ name: fedavg, local: { steps: 5, step-size: 0.2 } }", Scaffold = "method.local.correction=scaffold";
+    private static readonly string[] Periods = ["method.name=fedfix", "method.interval=1", "clients.round-times=[1, 1, 1, 1, 2, 2, 3, 4]"];
     private readonly TempFolder _temp = new();
 
     public static TheoryData<int> RowsOf(string file) => [.. Enumerable.Range(0, Reference.Rows("training", file).Count())];
@@ -23,12 +25,62 @@ public sealed class Training_with_few_messages : IDisposable
 
     [Theory]
     [MemberData(nameof(RowsOf), "server.csv")]
-    public void DiLoCo_and_FedDyn_meet_the_reference(int number)
+    public void Servers_and_clients_meet_the_reference(int number)
     {
         Dictionary<string, string> row = Reference.Rows("training", "server.csv").ElementAt(number);
-        ShouldMeet(row, row["method"] == "diloco"
-            ? $"method={{ name: fedavg, server: nesterov, local: {{ steps: 5, step-size: 0.05, optimizer: adamw, weight-decay: 0.1, state: {(row["settings"].Contains("kept") ? "keep" : "restart")} }} }}"
-            : $"method={{ name: fedavg, local: {{ steps: 5, step-size: {(row["problem"] == "cancer" ? "0.5" : "0.2")}, correction: fedspeed, proximal: 0.5, ascent: 0, mix: 0 }} }}");
+        string settings = row["settings"];
+        string[] changes = row["method"] switch
+        {
+            "diloco" => ["method.server=nesterov", $"method.local={{ steps: 5, step-size: 0.05, optimizer: adamw, weight-decay: 0.1, state: {(settings.Contains("kept") ? "keep" : "restart")} }}"],
+            "feddyn" => ["method.local.correction=fedspeed", "method.local.proximal=0.5", "method.local.ascent=0", "method.local.mix=0"],
+            // clients in turn, and a round is an update; the reference divides it by N = 4
+            "delayed-nesterov" => ["method.name=async-fedavg", "method.aggregation-weights=identical", "method.server=delayed-nesterov", "method.server-step-size=0.175",
+                "clients.round-times=[1, 1.001, 1.002, 1.003, 1.004, 1.005, 1.006, 1.007]", $"stop.time={(row["rounds"] == "3" ? "1.0025" : "5.5")}"],
+            _ => [Scaffold, .. settings.Contains("periods") ? Periods : settings.Contains("nesterov") ? ["method.server={ kind: nesterov, beta: 0.5 }", "method.server-step-size=0.4"] : []],
+        };
+        ShouldMeet(row, [FiveSteps, $"method.local.step-size={(row["problem"] == "cancer" ? "0.5" : "0.2")}", .. changes]);
+    }
+
+    [Fact]
+    public void Scaffold_ends_at_the_optimum_with_sampled_clients_for_twice_the_bytes()
+    {
+        string[] all = [Parabolas, FiveSteps, "method.sampling=uniform", "method.sample=3", "clients.lost-updates=0.1", "clients.weights=[0.3, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1, 0.1]", "stop.time=600"];
+        Summary exact = Run([.. all, Scaffold]), plain = Run(all);
+        exact.Error.ShouldBeLessThan(1e-20);
+        plain.Error.ShouldBeGreaterThan(1e-3);
+        exact.BytesSent.ShouldBe(2 * plain.BytesSent);
+    }
+
+    [Theory]
+    [MemberData(nameof(RowsOf), "stability.csv")]
+    public void The_limit_of_momentum_meets_the_reference(int number)
+    {
+        Dictionary<string, string> row = Reference.Rows("training", "stability.csv").ElementAt(number);
+        int[] periods = [.. row["periods"].Split(' ').Select(int.Parse)];
+        // the reference counts rounds without updates too
+        MomentumLimit limit = new(Reference.Number(row["beta"]), row["rule"] == "nesterov", Math.Max(1, int.Parse(row["every"]) / periods.Min()));
+        limit.Of(periods.Select(p => (p, p / 8.0)), 8).ShouldBe(Reference.Number(row["largest"]), 1e-8);
+    }
+
+    /// <summary>The limit is 0.465, and one step of length 1 covers the whole way.</summary>
+    [Theory]
+    [InlineData(0.44, false)]
+    [InlineData(0.49, true)]
+    public void Momentum_that_will_diverge_is_told_before_the_run(double rate, bool diverges)
+    {
+        File.WriteAllLines(_temp["equal.csv"], Enumerable.Range(0, 8).Select(i => $"1,{i}"));
+        string[] all = [$"problem={{ loss: quadratic, data: {_temp["equal.csv"]} }}", .. Periods, "method.local.step-size=1", "method.server=nesterov", $"method.server-step-size={rate}", "stop.time=9000"];
+        using Setup setup = Setup.Of(Read(all));
+        setup.Warnings.Any(note => note.Contains("stable up to a server-step-size of 0.465")).ShouldBe(diverges);
+        (Run(all).StopReason == StopReason.Diverged).ShouldBe(diverges);
+    }
+
+    [Fact]
+    public void Lead_is_exact_in_two_bits()
+    {
+        Summary run = Run(Cancer, Ring, "method=lead", "exchange.bits=2", "stop.time=600");
+        run.Error.ShouldBeLessThan(1e-20);
+        run.BytesSent.ShouldBe(600 * 16 * (4 + 2));
     }
 
     [Theory]
@@ -93,7 +145,7 @@ public sealed class Training_with_few_messages : IDisposable
     [Theory]
     [InlineData("expected 8, 4 or 2", "exchange.bits=3")]
     [InlineData("either bits or messages", "exchange.bits=4", "messages=float32")]
-    [InlineData("continuized sends whole gradients", "exchange.bits=4", "method=continuized")]
+    [InlineData("continuized sends whole vectors", "exchange.bits=4", "method=continuized")]
     [InlineData("at most 0.295858", "exchange.bits=2", "edge-rates.total=10")]
     [InlineData("stop.time as well", "method={ name: dgd, decay: 1 }", "stop.error=1e-3")]
     [InlineData("at most 1 together with decay", "method={ name: a2cid2, decay: 1, warm-up: 0.1 }")]

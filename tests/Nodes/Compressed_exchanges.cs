@@ -2,8 +2,10 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
+using Gossip.Methods.Rounds;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Live;
+using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 
@@ -33,6 +35,29 @@ public class Compressed_exchanges
         run.Advance(double.MaxValue);
         (run.State.Row(0, 0)[0] / Reference.Number(row["x0_1"])).ShouldBe(1, 1e-8);
         (run.State.Row(5, 5)[3] / Reference.Number(row["zt5_4"])).ShouldBe(1, 1e-8);
+    }
+
+    [Fact]
+    public void In_rounds_LEAD_and_CHOCO_meet_it_too()
+    {
+        foreach (IGrouping<(string Method, string Kind, string Parameter, double Eta, double Gamma), Dictionary<string, string>> rows in Reference.Rows("training", "rounds_compressed.csv")
+            .GroupBy(row => (row["method"], row["compressor"], row["par"], Reference.Number(row["eta"]), Reference.Number(row["gamma"]))))
+        {
+            RoundRunDefinition definition = new()
+            {
+                Method = rows.Key.Method == "lead" ? Lead.Create(rows.Key.Eta, rows.Key.Gamma) : Choco.Create(rows.Key.Eta, rows.Key.Gamma),
+                Objectives = ReferenceProblem.Objectives,
+                Weights = TimeVaryingGraph.Constant(MixingWeights.AsRates(GraphSpec.Parse("ring:16", 0))),
+                Outbox = new(new CodedMessages(new Plain(rows.Key.Kind, int.Parse(rows.Key.Parameter), [])), 0),
+            };
+            using RoundState state = RoundState.Start(definition, ReferenceProblem.Start);
+            using SequentialRounds run = new(definition, state);
+            foreach (Dictionary<string, string> row in rows)
+            {
+                run.Advance(int.Parse(row["round"]));
+                (state.Row(0, 0)[0] / Reference.Number(row["x0_1"])).ShouldBe(1, 1e-8, $"{rows.Key}, round {row["round"]}");
+            }
+        }
     }
 
     [Theory]
@@ -119,10 +144,10 @@ public class Compressed_exchanges
 
         public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws)
         {
-            int first = FirstDraws.Dequeue();
+            FirstDraws.TryDequeue(out int first);
             PlainCompressors.Of(Kind, Parameter, [.. v], k => (first + k) * 0.6180339887498949 % 1 < 0.5).CopyTo(MemoryMarshal.Cast<byte, double>(code));
         }
 
-        public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws) => MemoryMarshal.Cast<byte, double>(code).CopyTo(v);
+        public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws) => MemoryMarshal.Cast<byte, double>(code)[..v.Length].CopyTo(v);
     }
 }

@@ -194,6 +194,7 @@ public sealed class FederatedSetup : Setup
     internal long BytesSent(FederationState state, long rounds, long updates)
     {
         (long sent, long models) = Federation.Graph is { } graph ? (state.Deliveries - updates, 2L * graph.Edges.Length * rounds) : (updates, updates);
+        if (Federation.Method.Local.Correction.HasControls) models += 2 * updates;
         return sent * Outbox.Bytes(Federation.Outbox, Dimension) + models * Outbox.Bytes(null, Dimension);
     }
 
@@ -248,6 +249,7 @@ public sealed class FederatedSetup : Setup
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
         if (Federation.Method.Local is { Steps: 1, KeepsState: false, Optimizer: { IsNormalised: true } optimizer })
             yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set local.state: keep, or more local.steps";
+        if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         double[] expected = Federation.ExpectedSurrogate();
         double bias = Surrogate.Bias(expected, Federation.Importance);
         if (bias < 1e-6) yield break;

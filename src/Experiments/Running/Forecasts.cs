@@ -73,6 +73,7 @@ public static class Forecasts
         if (schedule.Graphs.Length > 1) return (experiment.Source.Root.Place("graph"), "a time-varying graph", "one graph: predictions assume constant rates");
         if (experiment.Clocks is not null) return (experiment.Source.Root.Place("replay-events"), "recorded events", "no replay-events: predictions average over random events");
         if (experiment.Messages is not null) return (experiment.Source.Root.Place("messages"), experiment.Source.Found("messages"), "no messages: predictions assume uncompressed messages");
+        if (experiment.Method is GossipOptions method && method.Is(Traits.SendsDifferences)) return (experiment.Source.Root.Place("method"), $"'{method.Name}'", "another method: predictions do not cover compression");
         if (experiment.Exchange.Bits is { } bits) return (experiment.Place("exchange", "bits"), $"{bits}", "no bits: predictions assume uncompressed exchanges");
         if (experiment.StepSchedule is not null) return (experiment.Source.Root.Place("method"), "decay or warm-up", "a constant step size, which predictions assume");
         if (experiment.Method is GossipSgd { Outer: not null }) return (experiment.Place("method", "outer"), "an outer step", "no outer: predictions do not cover it");

@@ -28,6 +28,9 @@ public sealed class FederatedServer(
     /// <summary>Where it stands.</summary>
     public ServerState State => state;
 
+    /// <summary>pᵢ.</summary>
+    public double ImportanceOf(int client) => _importance[client];
+
     /// <summary>Who gets the first model.</summary>
     public ReadOnlySpan<int> Open()
     {

@@ -54,6 +54,7 @@ public sealed record LocalOptions : IChecked, IScheduled
         if (Optimizer is ProgramOptimizer)
             foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("decay", Decay > 0), ("warm-up", WarmUp > 0), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
                 if (isGiven) yield return new(key, $"no {key}: the program takes the steps itself");
+        if (Correction is Scaffold && Optimizer is not Sgd) yield return new("optimizer", "sgd, which scaffold is made for");
         if (State is not null && Optimizer.Rows == 0) yield return new("state", $"no state: {Catalogue.NameOf(Optimizer)} has none");
         if (State == OptimizerState.Keep && Correction is FedSpeed) yield return new("state", "restart: fedspeed has its own state, and the two amplify each other");
     }

@@ -32,7 +32,7 @@ public sealed record LocalUpdate
     /// <summary>Longer gradients are shortened to this norm.</summary>
     public double Clip { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Numbers that a client keeps from one local round to the next: its correction's ĝ, its optimizer's rows, and how many steps these have seen.</summary>
+    /// <summary>Numbers that a client keeps from one local round to the next: its correction's controls and ĝ, its optimizer's rows, and how many steps these have seen.</summary>
     /// <param name="length">The padded length of a model.</param>
-    public int MemoryLength(int length) => (Correction.Remembers ? length : 0) + (KeepsState ? Optimizer.Rows * length + Padding.Lanes : 0);
+    public int MemoryLength(int length) => (Correction.HasControls ? 2 * length : 0) + (Correction.Remembers ? length : 0) + (KeepsState ? Optimizer.Rows * length + Padding.Lanes : 0);
 }

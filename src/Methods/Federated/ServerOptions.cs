@@ -11,7 +11,7 @@ public abstract record ServerOptions : MethodOptions, IChecked
     public WeightPolicy Weights { get; init; } = new UnbiasedWeights();
 
     /// <summary>η_g; null takes the usual one of the server's rule.</summary>
-    [Key("the factor of the aggregated update; default 1, for nesterov 0.7, for adam, yogi and adagrad 0.03", Name = "server-step-size", Also = "server-rate", Above = 0)]
+    [Key("the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03", Name = "server-step-size", Also = "server-rate", Above = 0)]
     public double? ServerRate { get; init; }
 
     /// <summary>What the server does with what a round has gathered.</summary>
@@ -54,6 +54,7 @@ public abstract record ServerOptions : MethodOptions, IChecked
     /// <inheritdoc/>
     public virtual IEnumerable<Mistake> Mistakes()
     {
+        if (Local.Correction is Scaffold && Weights is GivenWeights) yield return new("aggregation-weights", "unbiased: with scaffold, clients.weights decides the shares");
         if (ServerRate is not null && Server is SeaServer { Diameter: not null }) yield return new("server-step-size", "no server-step-size: the diameter determines the steps");
     }
 }

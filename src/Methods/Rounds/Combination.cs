@@ -25,6 +25,9 @@ public sealed class Combination
     /// <summary>The k-th vector that the step brings in.</summary>
     public static Combination Vector(int k = 0) => new(ImmutableSortedDictionary<int, double>.Empty.Add(-1 - k, 1));
 
+    /// <summary>In a gossip step with one message: that message, as the neighbours receive it.</summary>
+    public static Combination Sent => Vector(1);
+
     /// <summary>The sum.</summary>
     public static Combination operator +(Combination a, Combination b) => Sum(a, 1, b);
 

@@ -95,6 +95,7 @@ internal sealed class FederatedEngine
         {
             FederatedServer server = _servers[ear.Server];
             double weight = server.Receive(ear.Place, _state.Slot(client));
+            if (_state.Control.Length > 0) Methods.Vectors.Add(server.ImportanceOf(ear.Place), _state.ControlMessage(client), _state.Control);
             Received?.Invoke(ear.Server, new(time, client, server.State.Rounds, _state.Base[client], weight));
             isFull |= server.IsFull;
         }
@@ -131,6 +132,7 @@ internal sealed class FederatedEngine
         _queue.Add(_state.Arrival[client], client);
         if (isLost) return;
         home.Model.CopyTo(_state.Slot(client));
+        _state.Control.CopyTo(_state.ControlMessage(client));
         _state.Began[client] = time;
         _begun.Add((client, round));
         if (_begun.Count == Together) Begin();

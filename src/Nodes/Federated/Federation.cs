@@ -106,6 +106,8 @@ public sealed record Federation
     /// <summary>Mixing keeps the mean of the models, so what a client counts for it is what it counts at all servers together.</summary>
     private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts)
     {
+        // with controls, every client goes along the gradient of all
+        if (Method.Local.Correction.HasControls) return [.. Importance];
         ClientRouting around = ClientRouting.Of(Graph, Clients);
         double[] q = new double[Clients];
         foreach ((int s, IReadOnlyList<double> at) in counts.Index())

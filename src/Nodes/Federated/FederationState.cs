@@ -27,6 +27,7 @@ public sealed class FederationState : IDisposable
         _kept = local?.MemoryLength(_length) ?? 0;
         _memory = _kept > 0 ? new AlignedBuffer((long)clients * _kept) : null;
         (Arrival, LocalRounds, Base, IsLost) = (new double[clients], new long[clients], new long[clients], new bool[clients]);
+        Control = new double[local?.Correction.HasControls == true ? _length : 0];
         Began = new double[clients];
         Array.Fill(Arrival, double.NaN);
     }
@@ -84,6 +85,12 @@ public sealed class FederationState : IDisposable
     /// <summary>What client i keeps from one local round to the next; empty where that is nothing.</summary>
     internal Span<double> Memory(int client) => _memory is null ? [] : _memory.Slice((long)client * _kept, _kept);
 
+    /// <summary>The server's c of <see cref="Scaffold"/>, padded; empty for other methods.</summary>
+    internal double[] Control { get; }
+
+    /// <summary>Where c goes to client i, and the change of cᵢ comes back.</summary>
+    internal Span<double> ControlMessage(int client) => new ControlVariates(Memory(client), Control.Length).Message;
+
     /// <summary>The mean of the servers' models, length d.</summary>
     public double[] MeanModel()
     {
@@ -126,6 +133,7 @@ public sealed class FederationState : IDisposable
         to.Write(Time);
         to.Write(IsOpen);
         foreach (ServerState server in Servers) server.Save(to);
+        to.Write(MemoryMarshal.AsBytes<double>(Control));
         to.Write(MemoryMarshal.AsBytes<double>(Arrival));
         to.Write(MemoryMarshal.AsBytes<long>(LocalRounds));
         to.Write(MemoryMarshal.AsBytes<long>(Base));
@@ -142,6 +150,7 @@ public sealed class FederationState : IDisposable
     {
         (Time, IsOpen) = (from.ReadDouble(), from.ReadBoolean());
         foreach (ServerState server in Servers) server.Load(from);
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Control.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Arrival.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(LocalRounds.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Base.AsSpan()));

@@ -18,7 +18,7 @@ internal sealed class LocalRound : IDisposable
     {
         (_federation, _local) = (federation, federation.Method.Local);
         _length = Padding.Of(federation.Dimension);
-        _memory = new AlignedBuffer((4L + _local.Optimizer.Rows) * _length);
+        _memory = new AlignedBuffer((5L + _local.Optimizer.Rows) * _length);
     }
 
     /// <summary>The local rounds of one client, or of several whose program trains them at once.</summary>
@@ -50,8 +50,11 @@ internal sealed class LocalRound : IDisposable
         Span<double> x = _memory.Slice(0, _length), g = _memory.Slice(_length, _length);
         Span<double> above = _memory.Slice(2L * _length, _length), second = _memory.Slice(3L * _length, _length);
         LocalCorrection c = _local.Correction;
-        Span<double> kept = c.Remembers ? memory[.._length] : [], state = memory[kept.Length..];
-        Span<double> rows = _local.KeepsState ? state[..^Padding.Lanes] : _memory.Slice(4L * _length, _local.Optimizer.Rows * _length);
+        ControlVariates controls = new(memory, c.HasControls ? _length : 0);
+        Span<double> mean = _memory.Slice(4L * _length, controls.Message.Length);
+        mean.Clear();
+        Span<double> kept = c.Remembers ? controls.Rest[.._length] : [], state = controls.Rest[kept.Length..];
+        Span<double> rows = _local.KeepsState ? state[..^Padding.Lanes] : _memory.Slice(5L * _length, _local.Optimizer.Rows * _length);
         int seen = 0;
         if (_local.KeepsState) state[^1] = (seen = (int)state[^1]) + steps;
         else rows.Clear();
@@ -76,6 +79,11 @@ internal sealed class LocalRound : IDisposable
                 objective.Gradient(above, draw, second);
                 Vectors.Mix(c.Mix, second, g);
             }
+            if (c.HasControls)
+            {
+                Vectors.Add(1.0 / steps, g, mean);
+                controls.Correct(g);
+            }
             if (c.Proximal != 0)
             {
                 Vectors.Add(c.Proximal, x, g);
@@ -86,6 +94,7 @@ internal sealed class LocalRound : IDisposable
             _local.Optimizer.Step(rate, seen + k + 1, x, g, rows);
         }
         Vectors.SubtractFrom(x, slot);
+        if (c.HasControls) controls.Renew(mean);
         if (c.Remembers)
         {
             Vectors.Add(-c.Proximal, slot, kept);

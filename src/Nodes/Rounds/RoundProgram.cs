@@ -23,7 +23,7 @@ internal sealed unsafe class RoundProgram : IDisposable
         {
             string shape = RoundKernel.Shape(step);
             if (!kernels.TryGetValue(shape, out RoundKernel? kernel)) kernels[shape] = kernel = new(step, padded, stride);
-            Step compiled = new(step.Kind, kernel, (nint)next, step.Takes.Length);
+            Step compiled = new(step.Kind, kernel, (nint)next, step.Takes.Length, step.Takes.Length == 1 && step.Changes.Any(change => change.Value.Terms.ContainsKey(Combination.Sent.Terms.Keys.Single())));
             RoundKernel.Write(step, next);
             next += 8 * RoundKernel.Count(step);
             return compiled;
@@ -39,7 +39,7 @@ internal sealed unsafe class RoundProgram : IDisposable
     public void Dispose() => _factors.Dispose();
 
     /// <summary>A compiled step; its factors lie at an address.</summary>
-    internal readonly record struct Step(StepKind Kind, RoundKernel Kernel, nint Factors, int Messages);
+    internal readonly record struct Step(StepKind Kind, RoundKernel Kernel, nint Factors, int Messages, bool ReadsSent);
 
     /// <summary>A round, which falls into parts: each ends with messages that are sent, and the next begins when all are there.</summary>
     internal sealed class Round

@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Rounds;
 /// <summary>Runs the parts of rounds for some nodes. Allocates nothing.</summary>
 internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDisposable
 {
-    private readonly AlignedBuffer _memory = new(2L * Math.Max(engine.MessageSize, engine.Padded));
+    private readonly AlignedBuffer _memory = new(3L * Math.Max(engine.MessageSize, engine.Padded));
 
     private double* Taken => _memory.Pointer;
 
@@ -30,6 +30,7 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
             {
                 RoundProgram.Step step = round.Steps[s++];
                 if (weights is not null) Differences(node, weights, step.Messages * engine.Padded);
+                if (step.ReadsSent) new Span<double>(engine.Incoming(node), engine.Padded).CopyTo(new(Vectors + engine.Padded, engine.Padded));
                 step.Kernel.Change(rows, (double*)step.Factors, averages ? engine.Mean : Vectors);
             }
             for (; s < round.Steps.Length && round.Steps[s].Kind == StepKind.Gradient; s++) Gradient(node, rows, round.Steps[s]);

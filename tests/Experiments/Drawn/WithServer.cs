@@ -29,7 +29,7 @@ internal static class WithServer
         if (name == "fedavg" && dice.Chance(0.3)) (method["sampling"], method["sample"]) = (dice.Pick("md", "uniform"), dice.Between(1, clients));
         else draft.Maybe(method, "weights", 0.5, "unbiased", "estimated", "identical");
         draft.Maybe(method, "server-rate", 0.2, 0.5, 1);
-        draft.Maybe(method, "server", 0.4, "plain", "momentum", "nesterov", "adagrad", "adam", "yogi", "sea-omd", new JsonObject { ["kind"] = "sea-omd", ["optimism"] = dice.Pick("none", "average") }, new JsonObject { ["kind"] = "sea-omd", ["diameter"] = 5, ["gradient-bound"] = 0.5 });
+        draft.Maybe(method, "server", 0.4, "plain", "momentum", "nesterov", "delayed-nesterov", "adagrad", "adam", "yogi", "sea-omd", new JsonObject { ["kind"] = "sea-omd", ["optimism"] = dice.Pick("none", "average") }, new JsonObject { ["kind"] = "sea-omd", ["diameter"] = 5, ["gradient-bound"] = 0.5 });
         draft.Maybe(method, "local", 0.8, Local(draft));
         draft.Text["method"] = method;
         if (clients > 1 && name is "fedavg" or "fedfix") draft.Maybe(draft.Text, "graph", 0.2, Graphs.Draw(dice, clients).Spec);
@@ -51,9 +51,9 @@ internal static class WithServer
         if (local.ContainsKey("optimizer") && (string?)local["optimizer"] != "sgd") draft.Maybe(local, "state", 0.4, "restart", "keep");
         draft.Maybe(local, "clip", 0.15, 0.1, 1, 100);
         if (!dice.Chance(0.3)) return local;
-        string correction = dice.Pick("fedprox", "fedspeed");
+        string correction = dice.Pick("fedprox", "fedspeed", "scaffold");
         local["correction"] = correction;
-        draft.Maybe(local, "proximal", 0.5, 0.1, 1);
+        if (correction != "scaffold") draft.Maybe(local, "proximal", 0.5, 0.1, 1);
         if (correction == "fedspeed") draft.Maybe(local, "mix", 0.5, 0, 0.5, 1);
         return local;
     }

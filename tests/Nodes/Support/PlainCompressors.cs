@@ -19,6 +19,7 @@ internal static class PlainCompressors
         {
             "none" => w,
             "round" => [.. w.Select(v => step * Math.Round(v / step))],
+            "top" => [.. w.Select(v => w.Count(other => Math.Abs(other) > Math.Abs(v)) < parameter ? v : 0)],
             "sign" => [.. w.Select(v => (v < 0 ? -1 : 1) * w.Average(Math.Abs))],
             "lloyd" => [.. w.Select(v => (v < 0 ? -size : size) * Levels[parameter].MinBy(level => Math.Abs(level - Math.Abs(v) / size)))],
             _ => Rotated(parameter, w, flips),

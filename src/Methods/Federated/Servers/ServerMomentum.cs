@@ -14,6 +14,9 @@ public sealed record ServerMomentum([Key("the decay of the direction per round",
     public override double Lasting => 1 / (1 - Beta);
 
     /// <inheritdoc/>
+    public override MomentumLimit Limit => new(Beta, LooksAhead: false);
+
+    /// <inheritdoc/>
     protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
     {
         Vectors.Combine(displacement, Beta, rows, rows);

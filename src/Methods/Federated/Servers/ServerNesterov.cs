@@ -17,6 +17,9 @@ public sealed record ServerNesterov([Key("the decay of the direction per round",
     public override double Lasting => 1 / (1 - Beta);
 
     /// <inheritdoc/>
+    public override MomentumLimit Limit => new(Beta, LooksAhead: true);
+
+    /// <inheritdoc/>
     protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
     {
         Vectors.Combine(displacement, Beta, rows, rows);

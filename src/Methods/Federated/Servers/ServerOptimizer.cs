@@ -25,7 +25,11 @@ public abstract record ServerOptimizer : ServerRule
 
         private Span<double> Rows => _rows.Slice(0, rule.Rows * length);
 
-        public void Take(Span<double> displacement, Span<double> model) => rule.Step(rate, displacement, model, Rows);
+        public void Take(Span<double> displacement, Span<double> model)
+        {
+            // schedules are played without a model
+            if (length > 0) rule.Step(rate, displacement, model, Rows);
+        }
 
         public void Save(BinaryWriter to) => to.Write(MemoryMarshal.AsBytes(Rows));
 

@@ -14,6 +14,9 @@ public abstract record ServerRule
     /// </summary>
     public virtual double Lasting => 1;
 
+    /// <summary>What tells its largest stable rate; null where nothing does.</summary>
+    public virtual MomentumLimit? Limit => null;
+
     /// <summary>Whether the length of its steps does not follow from D.</summary>
     public virtual bool IsNormalised => false;
 
