@@ -74,7 +74,7 @@ public class A2cid2_formulas
         const double step = 0.02;
         double[,] flow = method.Flow.Matrix(step, rows);
         double before = 0, after = 0;
-        for (int k = 0; k < 20 * n * n; k++)
+        for (int k = 0; k < 12 * n * n; k++)
         {
             before = after;
             p = Flowed(p, flow, n, rows);

@@ -87,7 +87,7 @@ public sealed record LinearMethod
     }
 
     /// <summary>This method with further rows, which begin at <paramref name="start"/>·x₀ and take part in nothing yet.</summary>
-    internal LinearMethod WithRows(string[] names, double[] start)
+    public LinearMethod WithRows(string[] names, double[] start)
     {
         double[] zeros = new double[names.Length];
         return this with
