@@ -17,9 +17,10 @@ internal static class Nodes
 
     public static void Print(int rounds)
     {
+        rounds *= 5; // many short turns: the speed of a shared machine changes within seconds
         Console.WriteLine($"Steps per second of eight nodes with A²CiD², beside a plain PyTorch loop; medians of {rounds} turns, one thread");
         Console.WriteLine($"{"images",10}{"batch",7}{"PyTorch",12}{"served",12}{"ratio",8}{"built-in",12}{"ratio",8}");
-        foreach ((int side, int batch, int time) in new[] { (8, 16, 50), (28, 64, 10) })
+        foreach ((int side, int batch, int time) in new[] { (8, 16, 10), (28, 64, 2) })
         {
             string folder = Directory.CreateTempSubdirectory("gossip-nodes").FullName;
             Write(Path.Combine(folder, "images.csv"), side * side);
