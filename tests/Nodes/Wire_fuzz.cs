@@ -51,12 +51,12 @@ public class Wire_fuzz
         for (int k = 0; k < 100_000; k++)
         {
             // sealed as by a peer that knows the format, with any type, any length and any count
-            byte[] frame = new byte[16 + 56 + 8];
+            byte[] frame = new byte[8 + 24 + 8];
             FrameType type = (FrameType)draws.Below(7);
-            new EdgeHeader((EdgeMessageKind)(1 + draws.Below(5)), 0, 0, 0, 0, 0, 0, 0).Write(frame.AsSpan(16), (int)draws.Bits());
-            Frame.WriteHeader(frame, type, (byte)draws.Below(3), 56 + draws.Below(9));
-            if (draws.Below(2) == 0) BinaryPrimitives.WriteInt32LittleEndian(frame.AsSpan(8), (int)draws.Bits());
-            BinaryPrimitives.WriteUInt32LittleEndian(frame.AsSpan(0), Checksum.Of(frame.AsSpan(4, 12), frame.AsSpan(16)));
+            new EdgeHeader((EdgeMessageKind)(1 + draws.Below(5)), 0, 0, 0, 0, 0, 0, 0).Write(frame.AsSpan(8), (int)draws.Bits());
+            Frame.WriteHeader(frame, type, (byte)draws.Below(3), draws.Below(33));
+            if (draws.Below(2) == 0) BinaryPrimitives.WriteInt32LittleEndian(frame.AsSpan(4), (int)draws.Bits() << 8 | frame[4]);
+            BinaryPrimitives.WriteUInt32LittleEndian(frame.AsSpan(0), Checksum.Of(frame.AsSpan(4), frame.AsSpan(8, Math.Min(32, Frame.Padded(Frame.ReadHeader(frame).Length))), 0));
             decoder.Reset();
             Feed(decoder, frame, frame.Length);
         }
@@ -64,10 +64,25 @@ public class Wire_fuzz
     }
 
     [Fact]
+    public void Headers_arrive_as_they_are_and_those_of_exchanges_take_24_bytes()
+    {
+        EdgeHeader usual = new EdgeHeader(EdgeMessageKind.Offer, 99, 100, ulong.MaxValue, 5, 16_000, 12345.678, 0.0123456).Rough();
+        usual.Time.ShouldBeInRange(12345.66, 12345.678);
+        usual.Unit.ShouldBeInRange(0.01234, 0.0123456);
+        foreach ((EdgeHeader header, int count, int size) in new[] { (usual, 100, 24), (new(EdgeMessageKind.Deny, -1, -1, 0, ulong.MaxValue, -1, double.MaxValue, double.MinValue), int.MaxValue, 64) })
+        {
+            byte[] bytes = new byte[EdgeHeader.MaxSize];
+            header.Write(bytes, count).ShouldBe(size);
+            ReadOnlySpan<byte> rest = bytes;
+            (EdgeHeader.Read(ref rest, out int found), found, rest.Length).ShouldBe((header, count, bytes.Length - size));
+        }
+    }
+
+    [Fact]
     public void The_checksum_is_CRC_32C()
     {
         byte[] bytes = [.. Enumerable.Range(0, 20_012).Select(i => (byte)(i * i >> 3))];
-        foreach (int length in new[] { 12, 20, 44, 4100, 4108, 4116, 8204, 8212, 20_012 })
+        foreach (int length in new[] { 8, 16, 40, 4096, 4104, 4112, 8200, 8208, 20_008 })
         {
             // bit by bit, with the reflected polynomial of Castagnoli
             uint state = uint.MaxValue;
@@ -76,14 +91,14 @@ public class Wire_fuzz
                 state ^= b;
                 for (int bit = 0; bit < 8; bit++) state = (state & 1) != 0 ? state >> 1 ^ 0x82F63B78 : state >> 1;
             }
-            Checksum.Of(bytes.AsSpan(length - 12, 12), bytes.AsSpan(0, length - 12)).ShouldBe(~state);
+            Checksum.Of(bytes.AsSpan(length - 8), bytes.AsSpan(0, length - 8), BitConverter.ToUInt32(bytes, length - 4)).ShouldBe(~state);
         }
     }
 
     [Fact]
     public void A_flip_of_any_one_or_two_bits_is_seen()
     {
-        byte[] frame = new byte[Encoder.WholeSize(80)];
+        byte[] frame = new byte[Encoder.WholeSize(Inbox.Header().Size(10), 80)];
         Encoder.Whole(frame, Inbox.Header(), Wire_round_trip.Some(10), floats: false);
         uint sequence = 0;
         Frame.Stamp(frame, ref sequence);
@@ -95,10 +110,10 @@ public class Wire_fuzz
             for (int j = i + 1; j < bits; j++)
             {
                 Flip(j);
-                if (Checksum.Of(frame.AsSpan(4, 12), frame.AsSpan(16)) == sum) throw new InvalidOperationException($"bits {i} and {j}");
+                if (Checksum.Of(frame.AsSpan(4), frame.AsSpan(8), 0) == sum) throw new InvalidOperationException($"bits {i} and {j}");
                 Flip(j);
             }
-            Checksum.Of(frame.AsSpan(4, 12), frame.AsSpan(16)).ShouldNotBe(sum);
+            Checksum.Of(frame.AsSpan(4), frame.AsSpan(8), 0).ShouldNotBe(sum);
             Flip(i);
         }
         void Flip(int bit) => frame[4 + bit / 8] ^= (byte)(1 << (bit % 8));
@@ -167,12 +182,12 @@ public class Wire_fuzz
             {
                 byte[] bytes = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray()[..Math.Min(8 * vector.Length, 61)];
                 Encoder.Control(frame, header with { Kind = EdgeMessageKind.Control }, bytes);
-                all.AddRange(frame[..Encoder.WholeSize(bytes.Length)]);
+                all.AddRange(frame[..Encoder.WholeSize(header.Size(bytes.Length), bytes.Length)]);
             }
             else
             {
                 Encoder.Whole(frame, header, vector, floats);
-                all.AddRange(frame[..Encoder.WholeSize((floats ? 4 : 8) * vector.Length)]);
+                all.AddRange(frame[..Encoder.WholeSize(header.Size(vector.Length), (floats ? 4 : 8) * vector.Length)]);
             }
         }
         byte[] stream = [.. all];
@@ -183,13 +198,13 @@ public class Wire_fuzz
 
     private static byte[] Cut(EdgeHeader header, double[] vector)
     {
-        byte[] begin = new byte[16 + 56], numbers = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
-        header.Write(begin.AsSpan(16), vector.Length);
-        Frame.WriteHeader(begin, FrameType.Begin, 0, 56);
+        byte[] begin = new byte[8 + header.Size(vector.Length)], numbers = MemoryMarshal.AsBytes(vector.AsSpan()).ToArray();
+        header.Write(begin.AsSpan(8), vector.Length);
+        Frame.WriteHeader(begin, FrameType.Begin, 0, begin.Length - 8);
         int half = numbers.Length / 16 * 8;
-        byte[] first = new byte[16 + half], second = new byte[16 + numbers.Length - half], heartbeat = new byte[16];
-        numbers.AsSpan(0, half).CopyTo(first.AsSpan(16));
-        numbers.AsSpan(half).CopyTo(second.AsSpan(16));
+        byte[] first = new byte[8 + half], second = new byte[8 + numbers.Length - half], heartbeat = new byte[8];
+        numbers.AsSpan(0, half).CopyTo(first.AsSpan(8));
+        numbers.AsSpan(half).CopyTo(second.AsSpan(8));
         Frame.WriteHeader(first, FrameType.More, 0, half);
         Frame.WriteHeader(heartbeat, FrameType.Heartbeat, 0, 0);
         Frame.WriteHeader(second, FrameType.More, 0, numbers.Length - half);
@@ -239,9 +254,9 @@ public class Wire_fuzz
 
         private void Add(in EdgeHeader header, ReadOnlySpan<byte> payload)
         {
-            byte[] message = new byte[56 + payload.Length];
+            byte[] message = new byte[EdgeHeader.MaxSize + payload.Length];
             header.Write(message, payload.Length);
-            payload.CopyTo(message.AsSpan(56));
+            payload.CopyTo(message.AsSpan(EdgeHeader.MaxSize));
             Messages.Add(message);
         }
     }

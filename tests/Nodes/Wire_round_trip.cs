@@ -81,7 +81,7 @@ public class Wire_round_trip
         b.Changes.ShouldBe([true]);
         a.Of(b.Address).MessagesSent.ShouldBe(1);
         a.Of(b.Address).MessagesReceived.ShouldBe(1);
-        a.Of(b.Address).BytesSent.ShouldBeGreaterThanOrEqualTo(16 + 56 + 80);
+        a.Of(b.Address).BytesSent.ShouldBeGreaterThanOrEqualTo(8 + 16 + 80);
         a.Of(b.Address).Identity.ShouldBe("b");
     }
 

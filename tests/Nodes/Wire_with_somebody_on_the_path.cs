@@ -39,7 +39,7 @@ public class Wire_with_somebody_on_the_path
             a.Transport.TrySend(b.Address, Inbox.Header(sequence: k), [k]).ShouldBeTrue();
             records[k] = await Piece(from, 20, 0);
         }
-        byte[] order = new ReportWire { Ask = "leave" }.ToBytes(), frame = new byte[Encoder.WholeSize(order.Length)];
+        byte[] order = new ReportWire { Ask = "leave" }.ToBytes(), frame = new byte[Encoder.WholeSize(ReportWire.Header.Size(order.Length), order.Length)];
         Encoder.Control(frame, ReportWire.Header, order);
         uint next = 1;
         Frame.Stamp(frame, ref next);

@@ -40,7 +40,7 @@ internal static class Theories
         if (IsStochastic(setup) && setup.Options.Tolerance is { } tolerance && setup.Problem.Curvature.ForAcceleration(tolerance) is var l && l > setup.Problem.L)
             yield return $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} to prevent divergence; larger batches make it faster";
         if (setup.Experiment.Exchange.Bits is not null && setup.Problem.Dimension < ShortVector)
-            yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has 72 bytes of headers there";
+            yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
         if (setup.Options is not Dadao) yield break;
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)

@@ -298,8 +298,8 @@ internal sealed unsafe class LiveNode : IDisposable
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
         Applied?.Invoke(this, link);
+        // after resends the longer deadline stays, or a slow link would never be measured (Karn's rule)
         if (link.Resends == 0) link.RoundTrip.Learn(now - link.SentAt);
-        else link.RoundTrip.Answered();
         if (link.Backlog == 0) return;
         link.Backlog--;
         Begin(link, time, now);
@@ -332,7 +332,7 @@ internal sealed unsafe class LiveNode : IDisposable
     private void Evaluate(LinearKernel kernel, double span) => kernel.Method.Flow.Evaluate(Vector512.Create(span), _entries.Pointer);
 
     private EdgeHeader Header(EdgeMessageKind kind, Link link, ulong epoch) =>
-        new(kind, Id, link.Peer, epoch, Era, link.Sequence, Time, Unit);
+        new EdgeHeader(kind, Id, link.Peer, epoch, Era, link.Sequence, Time, Unit).Rough();
 
     private ReadOnlySpan<double> Vector(double* x) => new(x, Kernel.Dimension);
 

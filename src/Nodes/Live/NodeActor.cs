@@ -118,13 +118,17 @@ internal sealed class NodeActor : UntypedActor
 
     /// <summary>
     /// The longest exchange of the node's edges, in seconds; one that is to fire often counts for more, because an edge has
-    /// one exchange under way at a time and should not be busy for more than half of it.
+    /// one exchange under way at a time and should not be busy for more than half of it. Where a node exchanges less than once
+    /// in a unit, delays only have to be short beside the time between its exchanges.
     /// </summary>
     private double RoundTrip()
     {
-        double longest = 0;
+        double longest = 0, rate = 0;
         foreach (Link link in _node.Links)
+        {
+            rate += Rate(link);
             if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, link.RoundTrip.Mean * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
-        return longest;
+        }
+        return longest * Math.Min(1, rate);
     }
 }

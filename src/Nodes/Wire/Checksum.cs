@@ -14,16 +14,14 @@ internal static class Checksum
     private static readonly uint[] Past1 = Shift(1), Past2 = Shift(2), Past3 = Shift(3);
 
     /// <summary>Of the body and then the header: so the body is summed while it is at hand, and the header when it is numbered.</summary>
-    /// <param name="header">The 12 bytes of the frame's header behind the checksum.</param>
+    /// <param name="header">The 4 bytes of the frame's header behind the checksum.</param>
     /// <param name="body">The body with its padding, a multiple of 8 bytes.</param>
-    public static uint Of(ReadOnlySpan<byte> header, ReadOnlySpan<byte> body) => Seal(OfBody(body), header);
+    /// <param name="sequence">The frame's number on its connection.</param>
+    public static uint Of(ReadOnlySpan<byte> header, ReadOnlySpan<byte> body, uint sequence) => Seal(OfBody(body), header, sequence);
 
     /// <summary>The sum of a frame whose body has left the chain in <paramref name="state"/>.</summary>
-    public static uint Seal(uint state, ReadOnlySpan<byte> header)
-    {
-        state = BitOperations.Crc32C(state, BinaryPrimitives.ReadUInt64LittleEndian(header));
-        return ~BitOperations.Crc32C(state, BinaryPrimitives.ReadUInt32LittleEndian(header[8..]));
-    }
+    public static uint Seal(uint state, ReadOnlySpan<byte> header, uint sequence) =>
+        ~BitOperations.Crc32C(BitOperations.Crc32C(state, BinaryPrimitives.ReadUInt32LittleEndian(header)), sequence);
 
     /// <summary>The state of the chain behind a body.</summary>
     public static uint OfBody(ReadOnlySpan<byte> body)

@@ -192,7 +192,7 @@ internal sealed class Connection : IFrameSink, IDisposable
                 {
                     Frame.Stamp(now.Bytes.AsSpan(0, now.Length), ref _sequence);
                     await SendAsync(now.Bytes.AsMemory(0, now.Length)).ConfigureAwait(false);
-                    Peer.CountSent(now.Messages, now.Length);
+                    Peer.CountSent(now.Messages, OnWire(now.Length));
                     Peer.Queue.Sent(now);
                     now = null;
                 }
@@ -227,6 +227,8 @@ internal sealed class Connection : IFrameSink, IDisposable
         return chunk;
     }
 
+    private int OnWire(int bytes) => _stream is SealedStream ? SealedStream.HeaderSize + bytes : bytes;
+
     private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes)
     {
         Volatile.Write(ref _writingSince, Environment.TickCount64);
@@ -241,7 +243,7 @@ internal sealed class Connection : IFrameSink, IDisposable
         Frame.WriteHeader(_notice, FrameType.Heartbeat, 0, 0);
         Frame.Stamp(_notice.AsSpan(0, Frame.HeaderSize), ref _sequence);
         await SendAsync(_notice.AsMemory(0, Frame.HeaderSize)).ConfigureAwait(false);
-        Peer.CountSent(0, Frame.HeaderSize);
+        Peer.CountSent(0, OnWire(Frame.HeaderSize));
     }
 
     private async ValueTask FarewellAsync()

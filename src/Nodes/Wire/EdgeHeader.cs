@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// What travels on an edge beside its vector: 56 bytes, little-endian, with the vector's length:
-/// kind 0, zero 1-3, from 4, to 8, count 12, epoch 16, era 24, sequence 32, time 40, unit 48.
+/// What travels on an edge beside its vector, 24 bytes for most exchanges. The epoch takes 8. Kind, from, to, the vector's length, era, sequence, time and
+/// unit follow in LEB128, and then zeros up to a multiple of 8. Time and unit have their bytes reversed, so that round ones are short.
 /// </summary>
 /// <param name="Kind">What the message says.</param>
 /// <param name="From">Node that sends.</param>
@@ -17,36 +17,52 @@ namespace Gossip.Nodes.Wire;
 public readonly record struct EdgeHeader(
     EdgeMessageKind Kind, int From, int To, ulong Epoch, ulong Era, long Sequence, double Time, double Unit)
 {
-    internal const int Size = 56;
+    /// <summary>Most bytes of a header.</summary>
+    internal const int MaxSize = 64;
 
-    internal void Write(Span<byte> bytes, int count)
+    /// <summary>
+    /// The same for a receiver that only sets its clock by time and unit: in 20 and 12 significant bits, rounded down. Clocks follow the largest
+    /// that they hear, so rounding up would drive them on.
+    /// </summary>
+    internal EdgeHeader Rough() => this with { Time = Cut(Time, 20), Unit = Cut(Unit, 12) };
+
+    /// <summary>How many bytes <see cref="Write"/> writes.</summary>
+    internal int Size(int count) => Write(stackalloc byte[MaxSize], count);
+
+    /// <summary>Writes it, and returns its size.</summary>
+    internal int Write(Span<byte> bytes, int count)
     {
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes, (byte)Kind);
-        BinaryPrimitives.WriteInt32LittleEndian(bytes[4..], From);
-        BinaryPrimitives.WriteInt32LittleEndian(bytes[8..], To);
-        BinaryPrimitives.WriteInt32LittleEndian(bytes[12..], count);
-        BinaryPrimitives.WriteUInt64LittleEndian(bytes[16..], Epoch);
-        BinaryPrimitives.WriteUInt64LittleEndian(bytes[24..], Era);
-        BinaryPrimitives.WriteInt64LittleEndian(bytes[32..], Sequence);
-        BinaryPrimitives.WriteDoubleLittleEndian(bytes[40..], Time);
-        BinaryPrimitives.WriteDoubleLittleEndian(bytes[48..], Unit);
+        BinaryPrimitives.WriteUInt64LittleEndian(bytes, Epoch);
+        int at = sizeof(ulong);
+        foreach (ulong field in (ReadOnlySpan<ulong>)[(ulong)Kind, (uint)From, (uint)To, (uint)count, Era, (ulong)Sequence, Reversed(Time), Reversed(Unit)])
+        {
+            ulong rest = field;
+            for (; rest > 127; rest >>= 7) bytes[at++] = (byte)(rest | 128);
+            bytes[at++] = (byte)rest;
+        }
+        bytes[at..Frame.Padded(at)].Clear();
+        return Frame.Padded(at);
     }
 
-    /// <exception cref="WireException">The kind is unknown, the zeros are not zero, or the count is negative.</exception>
-    internal static EdgeHeader Read(ReadOnlySpan<byte> bytes, out int count)
+    /// <summary>Takes a header off the front of <paramref name="bytes"/>.</summary>
+    /// <exception cref="WireException">It is cut off, the kind is unknown, or the count is too large.</exception>
+    internal static EdgeHeader Read(scoped ref ReadOnlySpan<byte> bytes, out int count)
     {
-        uint kind = BinaryPrimitives.ReadUInt32LittleEndian(bytes);
-        count = BinaryPrimitives.ReadInt32LittleEndian(bytes[12..]);
-        if (kind is < (uint)EdgeMessageKind.Offer or > (uint)EdgeMessageKind.Deny) throw WireException.Format($"message kind {kind}");
-        if (count < 0) throw WireException.Format("a negative count of numbers");
-        return new EdgeHeader(
-            (EdgeMessageKind)kind,
-            BinaryPrimitives.ReadInt32LittleEndian(bytes[4..]),
-            BinaryPrimitives.ReadInt32LittleEndian(bytes[8..]),
-            BinaryPrimitives.ReadUInt64LittleEndian(bytes[16..]),
-            BinaryPrimitives.ReadUInt64LittleEndian(bytes[24..]),
-            BinaryPrimitives.ReadInt64LittleEndian(bytes[32..]),
-            BinaryPrimitives.ReadDoubleLittleEndian(bytes[40..]),
-            BinaryPrimitives.ReadDoubleLittleEndian(bytes[48..]));
+        Span<ulong> fields = [0, 0, 0, 0, 0, 0, 0, 0];
+        int at = sizeof(ulong), end = Math.Min(MaxSize, bytes.Length & ~7);
+        foreach (ref ulong field in fields)
+            for (int shift = 0; shift == 0 || bytes[at - 1] > 127; shift += 7)
+                field |= at < end ? (bytes[at++] & 127UL) << shift : throw WireException.Format("a header without an end");
+        if (fields[0] is < (ulong)EdgeMessageKind.Offer or > (ulong)EdgeMessageKind.Deny) throw WireException.Format($"message kind {fields[0]}");
+        count = fields[3] <= int.MaxValue ? (int)fields[3] : throw WireException.Format($"a count of {fields[3]} numbers");
+        ulong epoch = BinaryPrimitives.ReadUInt64LittleEndian(bytes);
+        bytes = bytes[Frame.Padded(at)..];
+        return new((EdgeMessageKind)fields[0], (int)fields[1], (int)fields[2], epoch, fields[4], (long)fields[5], Reversed(fields[6]), Reversed(fields[7]));
     }
+
+    private static double Cut(double number, int bits) => BitConverter.UInt64BitsToDouble(BitConverter.DoubleToUInt64Bits(number) & ulong.MaxValue << (52 - bits));
+
+    private static ulong Reversed(double number) => BinaryPrimitives.ReverseEndianness(BitConverter.DoubleToUInt64Bits(number));
+
+    private static double Reversed(ulong field) => BitConverter.UInt64BitsToDouble(BinaryPrimitives.ReverseEndianness(field));
 }

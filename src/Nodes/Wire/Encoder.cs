@@ -5,44 +5,41 @@ namespace Gossip.Nodes.Wire;
 /// <summary>Puts messages into frames; the connection numbers and seals them.</summary>
 internal static class Encoder
 {
-    public const int Overhead = Frame.HeaderSize + EdgeHeader.Size;
-
     public static long PayloadBytes(int count, bool floats) => (floats ? 4L : 8L) * count;
 
-    public static bool FitsOneFrame(long payload) => Overhead + payload + 7 <= Frame.MaxSize;
+    public static bool FitsOneFrame(long payload) => EdgeHeader.MaxSize + payload <= Frame.MaxBody;
 
     /// <summary>Bytes of a message in one frame.</summary>
-    public static int WholeSize(int payload) => Frame.HeaderSize + Frame.Padded(EdgeHeader.Size + payload);
+    public static int WholeSize(int header, int payload) => Frame.HeaderSize + header + Frame.Padded(payload);
 
     /// <summary>Bytes of a message in several frames.</summary>
-    public static long LongSize(long payload)
+    public static long LongSize(int header, long payload)
     {
         payload = (payload + 7) & ~7L;
-        return Overhead + payload + (payload + Frame.MaxBody - 1) / Frame.MaxBody * Frame.HeaderSize;
+        return Frame.HeaderSize + header + payload + (payload + Frame.MaxBody - 1) / Frame.MaxBody * Frame.HeaderSize;
     }
 
     public static void Whole(Span<byte> to, in EdgeHeader header, ReadOnlySpan<double> vector, bool floats)
     {
-        int payload = (int)PayloadBytes(vector.Length, floats);
-        header.Write(to[Frame.HeaderSize..], vector.Length);
-        Numbers(vector, to.Slice(Overhead, payload), floats);
-        Frame.WriteHeader(to, FrameType.Whole, floats ? Frame.FloatFlag : (byte)0, EdgeHeader.Size + payload);
+        int payload = (int)PayloadBytes(vector.Length, floats), size = header.Write(to[Frame.HeaderSize..], vector.Length);
+        Numbers(vector, to.Slice(Frame.HeaderSize + size, payload), floats);
+        Frame.WriteHeader(to, FrameType.Whole, floats ? Frame.FloatFlag : (byte)0, size + payload);
     }
 
     public static void Control(Span<byte> to, in EdgeHeader header, ReadOnlySpan<byte> bytes)
     {
-        header.Write(to[Frame.HeaderSize..], bytes.Length);
-        bytes.CopyTo(to[Overhead..]);
-        Frame.WriteHeader(to, FrameType.Whole, 0, EdgeHeader.Size + bytes.Length);
+        int size = header.Write(to[Frame.HeaderSize..], bytes.Length);
+        bytes.CopyTo(to[(Frame.HeaderSize + size)..]);
+        Frame.WriteHeader(to, FrameType.Whole, 0, size + bytes.Length);
     }
 
     /// <summary>A long message as a chain of chunks, one frame each after the first.</summary>
     public static Chunk Long(ChunkPool pool, in EdgeHeader header, ReadOnlySpan<double> vector, bool floats)
     {
         Chunk first = pool.Rent(), last = first;
-        header.Write(first.Bytes.AsSpan(Frame.HeaderSize), vector.Length);
-        Frame.WriteHeader(first.Bytes, FrameType.Begin, floats ? Frame.FloatFlag : (byte)0, EdgeHeader.Size);
-        first.Length = Overhead;
+        int size = header.Write(first.Bytes.AsSpan(Frame.HeaderSize), vector.Length);
+        Frame.WriteHeader(first.Bytes, FrameType.Begin, floats ? Frame.FloatFlag : (byte)0, size);
+        first.Length = Frame.HeaderSize + size;
         first.Long = true;
         int width = floats ? 4 : 8;
         while (vector.Length > 0)

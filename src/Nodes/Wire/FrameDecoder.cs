@@ -77,14 +77,12 @@ internal sealed class FrameDecoder(IFrameSink sink, VectorPool vectors, int maxV
     private bool Next()
     {
         ReadOnlySpan<byte> header = _bytes.AsSpan(_start, Frame.HeaderSize);
-        FrameType type = (FrameType)header[4];
-        int length = BinaryPrimitives.ReadInt32LittleEndian(header[8..]);
-        CheckHeader(header, type, length);
+        (FrameType type, byte flags, int length) = Frame.ReadHeader(header);
+        CheckHeader(type, flags, length);
         int padded = Frame.Padded(length), there = _end - _start - Frame.HeaderSize;
         if (type == FrameType.More)
         {
             int now = Math.Min(padded, there);
-            _sequence++;
             _due = 0;
             header.CopyTo(_header);
             CopyToVector(_bytes.AsSpan(_start + Frame.HeaderSize, now));
@@ -96,33 +94,30 @@ internal sealed class FrameDecoder(IFrameSink sink, VectorPool vectors, int maxV
         }
         _due = padded - there;
         if (_due > 0) return false;
-        _sequence++;
         ReadOnlySpan<byte> body = _bytes.AsSpan(_start + Frame.HeaderSize, padded);
         CheckSum(header, body);
         _start += Frame.HeaderSize + padded;
-        Take(type, header[5], body[..length]);
+        Take(type, flags, body[..length]);
         return true;
     }
 
-    private void CheckHeader(ReadOnlySpan<byte> header, FrameType type, int length)
+    private void CheckHeader(FrameType type, byte flags, int length)
     {
-        if (header[6] != 0 || header[7] != 0) throw WireException.Format("a frame with unknown flags");
-        uint sequence = BinaryPrimitives.ReadUInt32LittleEndian(header[12..]);
-        if (sequence != _sequence) throw WireException.Format($"frame {sequence} instead of {_sequence}");
         bool possible = type switch
         {
-            FrameType.Whole => length is >= EdgeHeader.Size and <= Frame.MaxBody && header[5] <= Frame.FloatFlag,
-            FrameType.Begin => length == EdgeHeader.Size && header[5] <= Frame.FloatFlag && _vector is null,
-            FrameType.More => length > 0 && length <= Frame.MaxBody && length % 8 == 0 && header[5] == 0 && _vector is not null && length <= _vectorBytes - _vectorDone,
-            FrameType.Heartbeat => length == 0 && header[5] == 0,
-            FrameType.Goodbye => length is > 0 and <= 1024 && header[5] == 0,
+            FrameType.Whole => length <= Frame.MaxBody && flags <= Frame.FloatFlag,
+            FrameType.Begin => length <= EdgeHeader.MaxSize && flags <= Frame.FloatFlag && _vector is null,
+            FrameType.More => length > 0 && length <= Frame.MaxBody && length % 8 == 0 && flags == 0 && _vector is not null && length <= _vectorBytes - _vectorDone,
+            FrameType.Heartbeat => length == 0 && flags == 0,
+            FrameType.Goodbye => length is > 0 and <= 1024 && flags == 0,
             _ => false,
         };
-        if (!possible) throw WireException.Format($"a frame of type {(int)type} with {length} bytes");    }
+        if (!possible) throw WireException.Format($"a frame of type {(int)type} with {length} bytes");
+    }
 
     private void CheckSum(ReadOnlySpan<byte> header, ReadOnlySpan<byte> body)
     {
-        if (!isSealed && Checksum.Of(header[4..], body) != BinaryPrimitives.ReadUInt32LittleEndian(header)) throw WireException.Format("a damaged frame");
+        if (!isSealed && Checksum.Of(header[4..], body, _sequence++) != BinaryPrimitives.ReadUInt32LittleEndian(header)) throw WireException.Format("a damaged frame");
     }
 
     private void Take(FrameType type, byte flags, ReadOnlySpan<byte> body)
@@ -133,9 +128,9 @@ internal sealed class FrameDecoder(IFrameSink sink, VectorPool vectors, int maxV
             sink.Goodbye((RefusalCause)body[0], PeerText.Text(body[1..]));
             return;
         }
-        EdgeHeader header = EdgeHeader.Read(body, out int count);
+        ReadOnlySpan<byte> payload = body;
+        EdgeHeader header = EdgeHeader.Read(ref payload, out int count);
         bool floats = (flags & Frame.FloatFlag) != 0;
-        ReadOnlySpan<byte> payload = body[EdgeHeader.Size..];
         if (header.Kind == EdgeMessageKind.Control)
         {
             if (type == FrameType.Begin || floats || count != payload.Length) throw WireException.Format("a control message of another length than it says");

@@ -13,7 +13,10 @@ internal sealed class SealedStream(Stream inner, byte[] sendKey, byte[] receiveK
     /// <summary>Bytes of a key.</summary>
     public const int KeySize = 16;
 
-    private const int TagSize = 16, HeaderSize = 4 + TagSize, MaxRecord = Frame.MaxSize;
+    /// <summary>Bytes that a record adds.</summary>
+    public const int HeaderSize = 4 + TagSize;
+
+    private const int TagSize = 16, MaxRecord = Frame.MaxSize;
     private readonly AesGcm _seal = new(sendKey, TagSize), _open = new(receiveKey, TagSize);
     private readonly byte[] _out = new byte[2 * HeaderSize + MaxRecord], _in = new byte[2 * HeaderSize + MaxRecord], _outNonce = new byte[12], _inNonce = new byte[12];
     private ulong _sent, _received;

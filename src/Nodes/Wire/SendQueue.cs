@@ -42,8 +42,8 @@ internal sealed class SendQueue(ChunkPool pool, TransportOptions options)
     {
         bool floats = options.Float32;
         long payload = Encoder.PayloadBytes(vector.Length, floats);
-        if (!Encoder.FitsOneFrame(payload)) return TryAddLong(header, vector, Encoder.LongSize(payload));
-        int size = Encoder.WholeSize((int)payload);
+        if (!Encoder.FitsOneFrame(payload)) return TryAddLong(header, vector, Encoder.LongSize(header.Size(vector.Length), payload));
+        int size = Encoder.WholeSize(header.Size(vector.Length), (int)payload);
         lock (_gate)
         {
             if (!Admit(size, ref _shortBytes)) return false;
@@ -54,7 +54,7 @@ internal sealed class SendQueue(ChunkPool pool, TransportOptions options)
 
     public bool TryAddControl(in EdgeHeader header, ReadOnlySpan<byte> bytes)
     {
-        int size = Encoder.WholeSize(bytes.Length);
+        int size = Encoder.WholeSize(header.Size(bytes.Length), bytes.Length);
         lock (_gate)
         {
             if (!Admit(size, ref _shortBytes)) return false;

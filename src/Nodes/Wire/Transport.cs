@@ -29,7 +29,7 @@ internal sealed class Transport : ITransport
     public Transport(ILinks links, TransportOptions options, ushort version = HandshakeFrame.ThisVersion)
     {
         (_links, Options) = (links, options);
-        _chunks = new ChunkPool(64 + (int)(Math.Max(options.MaxQueuedBytes, Encoder.LongSize(8L * options.MaxVector)) / Frame.MaxSize));
+        _chunks = new ChunkPool(64 + (int)(Math.Max(options.MaxQueuedBytes, Encoder.LongSize(EdgeHeader.MaxSize, 8L * options.MaxVector)) / Frame.MaxSize));
         _own = HandshakePayload.Of(options, links.Address);
         _handshake = new Handshake(_own, options.Secret, version);
         _log = new RefusalLog(refusal => Refused?.Invoke(refusal));
