@@ -45,12 +45,7 @@ public static class ClusterExport
     }
 
     /// <summary>The server's model, or the mean of the nodes' estimates.</summary>
-    private static double[]? Model(IReadOnlyList<ProcessReport> reports)
-    {
-        if (Holder(reports) is { } holder) return Server(holder).Rows[..holder.Dimension];
-        double[][] all = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Rows)];
-        return all.Length == 0 ? null : [.. Enumerable.Range(0, all[0].Length).Select(c => all.Average(x => x[c]))];
-    }
+    private static double[]? Model(IReadOnlyList<ProcessReport> reports) => Holder(reports) is { } holder ? Server(holder).Rows[..holder.Dimension] : ProcessReport.Mean(reports);
 
     private static ProcessReport? Holder(IReadOnlyList<ProcessReport> reports) => reports.Where(r => r.Server is not null).MaxBy(r => r.Server!.Term);
 

@@ -55,9 +55,10 @@ public sealed class ClusterInspector : IAsyncDisposable
         return ClusterStatus.Of(first, second, rates, _lanes);
     }
 
-    /// <summary>Has all processes save, leave and end; those that were not seen to, by name, or by address where they have never answered.</summary>
+    /// <summary>Has all processes save the mean of their models, leave and end; those that were not seen to, by name, or by address where they have never answered.</summary>
     public async Task<IReadOnlyList<string>> Stop(CancellationToken stop = default)
     {
+        if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false)) Waits?.Invoke(ClusterRun.WithoutMean);
         bool isTold = false;
         foreach (PeerAddress lane in _lanes) isTold = isTold || await _client.Tell(lane, OperatorCommand.Stop, OrderPatience, stop).ConfigureAwait(false);
         for (long began = Stopwatch.GetTimestamp(), heard = began; ; await Task.Delay(Pause, stop).ConfigureAwait(false))

@@ -10,6 +10,7 @@ namespace Gossip.Experiments.Processes;
 /// <summary>Follows a run on a cluster, of whatever kind, from its start until something stops it.</summary>
 internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervisor supervisor, ClusterClient client, int processes, ClusterLaunch launch, RunOptions options)
 {
+    public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
     private const double FarForSeconds = 30;
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90), ReturnPatience = TimeSpan.FromSeconds(60);
     private readonly Experiment _experiment = setup.Experiment;
@@ -64,6 +65,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         int[] living = [.. supervisor.Expected];
         IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
         Measurement? end = meter.End(reports, _counters);
+        if (reason is StopReason.Time or StopReason.Error or StopReason.Goal && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
+            && !await client.ShareMean(watch.Latest(Fresh), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
         {
             _reading = end;

@@ -103,6 +103,24 @@ public sealed class ClusterClient : IAsyncDisposable
         }
     }
 
+    /// <summary>
+    /// Before a stop: gives processes the exact mean of the estimates in their reports, which their nodes then save in the place of their own.
+    /// False where one has not confirmed it in time. Clients of a server and online learners have nothing to average.
+    /// </summary>
+    public async Task<bool> ShareMean(IReadOnlyList<ProcessReport> reports, TimeSpan patience, CancellationToken stop = default)
+    {
+        if (ProcessReport.Mean(reports) is not { } mean || mean.Length != reports[0].Dimension) return true;
+        return (await Task.WhenAll(reports.Select(report => report.Lane).OfType<PeerAddress>().Select(async process =>
+        {
+            long query = Interlocked.Increment(ref _query);
+            Task taken = (_orders[query] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
+            _lane.TrySend(process, new(EdgeMessageKind.Model, -1, -1, 0, 0, query, 0, 0), mean);
+            await Task.WhenAny(taken, Task.Delay(patience, stop)).ConfigureAwait(false);
+            _orders.TryRemove(query, out _);
+            return taken.IsCompleted;
+        })).ConfigureAwait(false)).All(isTaken => isTaken);
+    }
+
     /// <summary>Asks a process to leave in good order; the others go on.</summary>
     public bool Leave(PeerAddress process) => _lane.TrySendControl(process, ReportWire.Header, new ReportWire { Ask = "leave" }.ToBytes());
 

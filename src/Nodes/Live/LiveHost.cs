@@ -14,12 +14,15 @@ namespace Gossip.Nodes.Live;
 /// <summary>A process of a gossip run in real time: its nodes, and their Poisson clocks. It takes part in one epoch after another.</summary>
 public sealed class LiveHost : ProcessHost
 {
+    /// <summary>A mean that no stop has followed is out of date after this.</summary>
+    private static readonly TimeSpan MeanLasts = TimeSpan.FromMinutes(1);
     private readonly LiveRun _definition;
     private readonly IReadOnlyList<HostedNode> _own;
     private readonly LiveNode[] _nodes;
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
-    private long _epochs;
+    private long _epochs, _meanAt;
+    private volatile double[]? _mean;
 
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
@@ -39,8 +42,14 @@ public sealed class LiveHost : ProcessHost
             _nodes[k].Resume(from.X, 0, from.Gradients);
             Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
-        Wire.Received = (PeerAddress _, in EdgeHeader header, ReadOnlySpan<double> vector) =>
+        Wire.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
         {
+            if (header.Kind == EdgeMessageKind.Model && vector.Length == definition.Dimension)
+            {
+                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), vector.ToArray());
+                Wire.TrySendControl(from, ReportWire.Header, new ReportWire { Query = header.Sequence, Refusal = "" }.ToBytes());
+                return;
+            }
             Units.Hear(header.Unit);
             Clock.Hear(header.Time);
             Post.Deliver(header, vector);
@@ -151,7 +160,8 @@ public sealed class LiveHost : ProcessHost
 
     private protected override void SaveNodes()
     {
-        foreach (IActorRef actor in _actors) actor.Tell(Save.Now, ActorRefs.NoSender);
+        Save save = _mean is { } mean && Stopwatch.GetElapsedTime(_meanAt) < MeanLasts ? new() { Mean = mean } : Save.Now;
+        foreach (IActorRef actor in _actors) actor.Tell(save, ActorRefs.NoSender);
     }
 
     private protected override void DisposeNodes()

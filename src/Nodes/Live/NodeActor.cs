@@ -75,8 +75,9 @@ internal sealed class NodeActor : UntypedActor
             case Save or Look when _isComputing && _around.Objective is IStatefulObjective:
                 _later.Add(message); // what it remembers is whole between two gradients
                 break;
-            case Save:
+            case Save save:
                 NodeCheckpoint state = NodeCheckpoint.Of(_node, _around.Objective, _around.Incarnation);
+                save.Mean?.CopyTo(state.X, 0);
                 if (_around.Checkpoints!.Write(_node.Id, folder => state.Write(folder, _around.Digest, _written))) _written = state;
                 break;
             case Look look:

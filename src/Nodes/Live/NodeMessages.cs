@@ -22,6 +22,9 @@ internal sealed record SwitchTo(MembershipView Epoch);
 internal sealed class Save
 {
     public static readonly Save Now = new();
+
+    /// <summary>What is saved in the place of the node's own estimate, or null.</summary>
+    public double[]? Mean { get; init; }
 }
 
 /// <summary>Say where you are.</summary>

@@ -57,4 +57,11 @@ public sealed record ProcessReport(
 
     /// <summary>The rates it was ordered to take, in a word; empty for the experiment's own.</summary>
     public string Rates { get; init; } = "";
+
+    /// <summary>The mean of the vectors that members report of their nodes; null where there is no node.</summary>
+    public static double[]? Mean(IEnumerable<ProcessReport> reports)
+    {
+        double[][] all = [.. reports.Where(report => report.Epoch != 0).SelectMany(report => report.Nodes).Select(node => node.Rows)];
+        return all.Length == 0 ? null : [.. Enumerable.Range(0, all.Min(x => x.Length)).Select(c => all.Average(x => x[c]))];
+    }
 }
