@@ -12,19 +12,17 @@ internal readonly struct NormalLevels(int bits)
     private const float Step = 0.0308f;
     private static readonly float[] Two = [0.45278004f, 1.5104176f, 0, 0, 0, 0, 0, 0],
         Four = [0.12839503f, 0.3880483f, 0.6567591f, 0.94234034f, 1.2562312f, 1.6180464f, 2.0690172f, 2.7326368f];
-    private static readonly float[] CutsOfTwo = Cuts(Two[..2]), CutsOfFour = Cuts(Four);
+    private static readonly float[] CutsOfTwo = Cuts(Two), CutsOfFour = Cuts(Four);
 
     private readonly Vector256<float> _levels = Vector256.Create(bits == 2 ? Two : Four);
-    private readonly float[] _cuts = bits == 2 ? CutsOfTwo : CutsOfFour;
+    private readonly Vector256<float> _cuts = Vector256.Create(bits == 2 ? CutsOfTwo : CutsOfFour);
 
     /// <summary>The numbers of the levels nearest to some sizes.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public Vector256<int> Nearest(Vector256<float> sizes)
     {
         if (bits == 8) return Vector256.Min(Vector256.ConvertToInt32Native(sizes * (1 / Step)), Vector256.Create(127));
-        Vector256<int> numbers = default;
-        foreach (float cut in _cuts) numbers -= Vector256.GreaterThan(sizes, Vector256.Create(cut)).AsInt32();
-        return numbers;
+        return Bisect(sizes, bits == 2 ? default : Bisect(sizes, Bisect(sizes, default, Vector256.Create(4)), Vector256.Create(2)), Vector256<int>.One);
     }
 
     /// <summary>The levels of some numbers.</summary>
@@ -32,5 +30,10 @@ internal readonly struct NormalLevels(int bits)
     public Vector256<float> At(Vector256<int> numbers) =>
         bits == 8 ? (Vector256.ConvertToSingle(numbers) + Vector256.Create(0.5f)) * Step : Vector256.ShuffleNative(_levels, numbers);
 
-    private static float[] Cuts(float[] levels) => [.. levels.Zip(levels[1..], (low, high) => (low + high) / 2)];
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private Vector256<int> Bisect(Vector256<float> sizes, Vector256<int> numbers, Vector256<int> bit) =>
+        numbers | bit & Vector256.GreaterThan(sizes, Vector256.ShuffleNative(_cuts, numbers | bit)).AsInt32();
+
+    /// <summary>Where each level begins.</summary>
+    private static float[] Cuts(float[] levels) => [0, .. levels.Zip(levels[1..], (low, high) => (low + high) / 2)];
 }

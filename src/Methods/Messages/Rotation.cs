@@ -34,11 +34,23 @@ internal static class Rotation
             v = Vector256.Shuffle(v, Vector256.Create(2, 3, 0, 1, 6, 7, 4, 5)) + v * Vector256.Create(1f, 1, -1, -1, 1, 1, -1, -1);
             each = Vector256.Create(v.GetLower() + v.GetUpper(), v.GetLower() - v.GetUpper());
         }
-        for (int half = 1; half < a.Length; half *= 2)
+        int half = 1;
+        for (; 8 * half <= a.Length; half *= 8)
+            for (int first = 0; first < a.Length; first += 8 * half)
+                foreach (ref Vector256<float> each in a.Slice(first, half)) Eight(ref each, half);
+        for (; half < a.Length; half *= 2)
             for (int first = 0; first < a.Length; first += 2 * half)
-            {
-                Span<Vector256<float>> left = a.Slice(first, half), right = a.Slice(first + half, half);
-                for (int k = 0; k < left.Length; k++) (left[k], right[k]) = (left[k] + right[k], left[k] - right[k]);
-            }
+                for (int k = first; k < first + half; k++) (a[k], a[k + half]) = (a[k] + a[k + half], a[k] - a[k + half]);
+    }
+
+    /// <summary>Three stages at once, on eight registers that lie <paramref name="s"/> apart.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Eight(ref Vector256<float> r0, nint s)
+    {
+        ref Vector256<float> r1 = ref Unsafe.Add(ref r0, s), r2 = ref Unsafe.Add(ref r1, s), r3 = ref Unsafe.Add(ref r2, s), r4 = ref Unsafe.Add(ref r3, s);
+        ref Vector256<float> r5 = ref Unsafe.Add(ref r4, s), r6 = ref Unsafe.Add(ref r5, s), r7 = ref Unsafe.Add(ref r6, s);
+        Vector256<float> a = r0 + r1, b = r0 - r1, c = r2 + r3, d = r2 - r3, e = r4 + r5, f = r4 - r5, g = r6 + r7, h = r6 - r7;
+        (a, b, c, d, e, f, g, h) = (a + c, b + d, a - c, b - d, e + g, f + h, e - g, f - h);
+        (r0, r1, r2, r3, r4, r5, r6, r7) = (a + e, b + f, c + g, d + h, a - e, b - f, c - g, d - h);
     }
 }
