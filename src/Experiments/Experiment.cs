@@ -73,7 +73,7 @@ public sealed record Experiment
     public MessageTransform? Messages { get; init; }
 
     /// <summary>In how many bits nodes exchange.</summary>
-    [Key("compressed exchanges (docs/methods/compression.md)", For = typeof(GossipOptions))]
+    [Key("compressed exchanges (docs/methods/compression.md)", Not = typeof(LearnerOptions))]
     public ExchangeSettings Exchange { get; init; } = new();
 
     /// <summary>Among whom, where that is a cluster.</summary>
@@ -85,7 +85,7 @@ public sealed record Experiment
     public NodeSettings Nodes { get; init; } = new();
 
     /// <summary>What their messages take.</summary>
-    [Key("simulated links, in virtual time only. Times are in gradients on a node of speed 1", For = typeof(GossipOptions))]
+    [Key("simulated links, in virtual time only. Times are in gradients on a node of speed 1", Not = typeof(LearnerOptions))]
     public LinkSettings Links { get; init; } = new();
 
     /// <summary>Recorded events to be replayed instead of random ones.</summary>
@@ -179,8 +179,10 @@ public sealed record Experiment
         if (method.Local.Batch is not null && experiment.Problem.Batch is not null) root.Child("problem").Refuse("batch", "no batch: method.local.batch replaces it");
         if (experiment.Problem.Program is not null && method.Local.Batch is not null) chosen.Child("local").Refuse("batch", "no batch: your program chooses the rows of each gradient");
         if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the server's first model");
-        if (method.Local.Correction is Scaffold && (experiment.Runtime.Kind == RuntimeSettings.Cluster || experiment.Graph.Specs.Count > 0))
-            chosen.Child("local").Refuse("correction", "another correction: scaffold runs with one server, on the sequential and actors runtimes");
+        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || experiment.Graph.Specs.Count > 0))
+            root.Child("exchange").Refuse("bits", experiment.Messages is null ? "no bits: servers on a graph send whole models; one server or ad-psgd can compress" : "either bits or messages: both shorten what clients send");
+        if (method.Local.NeedsOneProcess is { } key && (experiment.Runtime.Kind == RuntimeSettings.Cluster || experiment.Graph.Specs.Count > 0))
+            chosen.Child("local").Refuse(key, Processes.ClusterRules.OnlyInOneProcess);
         if (experiment.Runtime.IsVirtualCluster)
             throw InputException.At(experiment.Source.PlaceOf("runtime.time"), $"'{RuntimeSettings.Virtual}' with {method.Name}", $"{RuntimeSettings.Real}; for virtual time, use {RuntimeSettings.Sequential} or {RuntimeSettings.Actors}");
         if (experiment.Clients.IsMeasured && !experiment.Runtime.IsReal)
@@ -267,6 +269,12 @@ public sealed record Experiment
 
     /// <summary>The same with the seed that its random numbers follow from.</summary>
     internal Outbox? Outbox => Method is RoundOptions && Exchange.Coder is { } coder ? new(new CodedMessages(coder), Seed) : Messages is null ? null : new(Messages, Seed);
+
+    /// <summary>How exchanges, or a server's models and updates, are compressed; null for not at all.</summary>
+    internal Compression? Compression => Exchange.Coder is { } coder ? new(coder, Seed) : null;
+
+    /// <summary>Bytes of a message of so many numbers, without headers.</summary>
+    internal long BytesOf(int dimension) => Exchange.Coder?.Bytes(dimension) ?? Outbox.Bytes(Outbox, dimension);
 
     /// <summary>How step sizes rise and fall; null where they are constant.</summary>
     internal StepSchedule? StepSchedule => Scheduled?.Over(Stop.Time);

@@ -37,6 +37,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.local.clip"] = "0.01", ["method.local.batch"] = "1", ["method.local.correction"] = "fedprox", ["method.local.proximal"] = "3", ["method.local.ascent"] = "0.5", ["method.local.mix"] = "0.5",
         ["method.decay"] = "1", ["method.warm-up"] = "0.5", ["method.memory"] = "true|false", ["method.kappa"] = "0.1", ["method.outer.kind"] = "nesterov|null", ["method.outer.step-size"] = "0.1", ["method.outer.beta"] = "0.5",
         ["method.local.decay"] = "1", ["method.local.warm-up"] = "0.5", ["method.local.weight-decay"] = "0.5", ["exchange.bits"] = "4", ["method.consensus-step"] = "0.3", ["method.server.every"] = "2",
+        ["method.local.batch-noise"] = "0.1", ["links.bandwidth"] = "0.1", ["edge-rates.local-steps"] = "0.1", ["record.one-process"] = "false",
         ["method.curvature"] = "strongly-convex|convex", ["method.domain.kind"] = "all|simplex", ["method.domain.ball"] = "0.3", ["method.domain.box"] = "[0, 1]", ["method.domain.ellipsoid"] = "[1, 2]", ["method.domain.radius"] = "0.5",
         ["method.optimism"] = "none|average", ["method.averaging"] = "0.5", ["method.map"] = "diagonal", ["method.diameter"] = "0.5", ["method.gradient-bound"] = "33", ["method.smoothness"] = "44", ["method.strong-convexity"] = "5",
         ["method.exp-concavity"] = "0.01", ["method.beta"] = "0.02", ["method.ridge"] = "7", ["method.mixing"] = "gradient-tracking", ["method.schedule"] = "asynchronous|synchronous", ["method.deviation"] = "shared",

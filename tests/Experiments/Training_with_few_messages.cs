@@ -142,7 +142,56 @@ public sealed class Training_with_few_messages : IDisposable
         ((double)whole.BytesSent / coded.BytesSent).ShouldBeGreaterThan(times);
     }
 
+    /// <summary>A code has 4 bytes for its scale.</summary>
     [Theory]
+    [InlineData(4)]
+    [InlineData(2)]
+    public void A_server_is_exact_with_few_bits_each_way(int bits)
+    {
+        string[] all = [Cancer, "method={ name: fedavg, server: { kind: nesterov, beta: 0.5 } }", "stop.time=3000", $"exchange.bits={bits}"];
+        Summary run = Run(all);
+        run.Error.ShouldBeLessThan(1e-20);
+        run.BytesSent.ShouldBe(2 * run.Updates!.Value * (4 + bits * (int)System.Numerics.BitOperations.RoundUpToPowerOf2((uint)run.Dimension) / 8));
+    }
+
+    [Fact]
+    public void Batches_that_grow_remove_the_floor()
+    {
+        string[] all = [Cancer, "method={ name: fedavg, local: { batch: 2, step-size: 0.3 } }", "stop.time=1500"];
+        Run(all).Error.ShouldBeGreaterThan(1e-3);
+        IReadOnlyList<Measures.Row> points = Runner.Run(Read([.. all, "method.local.batch-noise=0.9", "record.at=[1]"]), new() { Folder = _temp["out"] }).Points;
+        points[^1]["relative_squared_distance"].ShouldBeLessThan(1e-20);
+        // far from the optimum, small batches do
+        points[1]["batch"].ShouldBe(2);
+    }
+
+    [Theory]
+    [InlineData("exchange.bits=2")]
+    [InlineData("method.local.batch-noise=0.5")]
+    public void References_and_batches_are_the_same_on_actors_and_after_a_checkpoint(string change)
+    {
+        string[] all = [Cancer, FiveSteps, "method.local.batch=2", "clients.round-times=F80", "stop.time=6", change];
+        using Runnable first = Setup.Of(Read(all)).Begin(), second = Setup.Of(Read([.. all, "runtime=actors", "actors.nodes-per-actor=1"])).Begin();
+        using MemoryStream saved = new();
+        first.Advance(2.5);
+        first.Save(new(saved));
+        saved.Position = 0;
+        second.Load(new(saved));
+        second.Advance(6);
+        second.Digest.ShouldBe(Run(all).Digest);
+    }
+
+    /// <summary>Two numbers are 128 bits, which take 2 ms at 0.064 Mbit/s: 4 gradients of 0.5 ms, and 5 with the latency.</summary>
+    [Theory]
+    [InlineData(5 + 2 * 5, FiveSteps)]
+    [InlineData(1 + 5, Ring, "method=dgd")]
+    [InlineData(10 * 5 / 20.0, Ring, "method=ad-psgd", "edge-rates.local-steps=20")]
+    public void Bandwidth_costs_simulated_time(double unit, params string[] changes) =>
+        Run([Parabolas, "stop.time=10", "links={ latency: 1, bandwidth: 0.064, gradient-ms: 0.5 }", .. changes]).SimulatedTime!.Value.ShouldBe(10 * unit, 1e-9);
+
+    [Theory]
+    [InlineData("servers on a graph send whole models", "exchange.bits=4", FiveSteps)]
+    [InlineData("it runs with one server", FiveSteps, "method.local.batch=2", "method.local.batch-noise=1")]
     [InlineData("expected 8, 4 or 2", "exchange.bits=3")]
     [InlineData("either bits or messages", "exchange.bits=4", "messages=float32")]
     [InlineData("continuized sends whole vectors", "exchange.bits=4", "method=continuized")]

@@ -22,7 +22,7 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override double Slice => 1e-3;
 
-    public override long Numbers => (long)State.Clients * (setup.Dimension + runtime.Federation.Method.Local.MemoryLength(setup.Dimension));
+    public override long Numbers => (long)State.Clients * ((runtime.Federation.Compression is null ? 1 : 3) * setup.Dimension + runtime.Federation.Method.Local.MemoryLength(setup.Dimension));
 
     public override double Origin
     {
@@ -32,10 +32,13 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override string Digest => State.Digest();
 
+    public override double[] Model => State.MeanModel();
+
     public override void Advance(double until) => runtime.Advance(until);
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.States.Count, (k, x) => State.States[k].Model.CopyTo(x), Time, stop,
-        ("rounds", runtime.Rounds), ("updates", runtime.Updates), ("gradients", runtime.Gradients), ("bytes", setup.BytesSent(State, runtime.Rounds, runtime.Updates)));
+        ("rounds", runtime.Rounds), ("updates", runtime.Updates), ("gradients", runtime.Gradients), ("bytes", setup.BytesSent(State, runtime.Rounds, runtime.Updates)),
+        ("simulated_time", Time * setup.Unit), ("batch", State.Batches?.Size ?? double.NaN));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);
 

@@ -26,7 +26,7 @@ public sealed class FederatedSetup : Setup
     private readonly Lazy<Fingerprint> _fingerprint;
     private readonly bool _isWhole;
 
-    private FederatedSetup(Experiment experiment, Problem problem, Federation federation, double[]? point, bool isWhole, IReadOnlyList<string> notes) : base(experiment, Measured, problem.Measures)
+    private FederatedSetup(Experiment experiment, Problem problem, Federation federation, double[]? point, bool isWhole, IReadOnlyList<string> notes) : base(experiment, ColumnsOf(experiment, federation), problem.Measures)
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
@@ -111,7 +111,7 @@ public sealed class FederatedSetup : Setup
             ? federation with { AverageFrom = Math.Max(1, (long)(left * rounds + 1e-9)) }
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
-        federation = federation with { Outbox = experiment.Outbox, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point) } };
+        federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point) } };
         if (own is null) options.Begin("computing the optimum");
         FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []);
         if (own is not null) return setup;
@@ -190,13 +190,25 @@ public sealed class FederatedSetup : Setup
         };
     }
 
-    /// <summary>Updates go to one server or to every neighbour; models go back, or to the neighbours every round, and always as they are.</summary>
+    /// <summary>Updates go to one server or to every neighbour; models go back, or to the neighbours every round.</summary>
     internal long BytesSent(FederationState state, long rounds, long updates)
     {
         (long sent, long models) = Federation.Graph is { } graph ? (state.Deliveries - updates, 2L * graph.Edges.Length * rounds) : (updates, updates);
-        if (Federation.Method.Local.Correction.HasControls) models += 2 * updates;
-        return sent * Outbox.Bytes(Federation.Outbox, Dimension) + models * Outbox.Bytes(null, Dimension);
+        return sent * UpdateBytes + models * ModelBytes;
     }
+
+    /// <summary>How many gradients a unit of time lasts on simulated links: a model's way to a client, its local round, and the way back.</summary>
+    internal double Unit => Experiment.Links.Delay(ModelBytes) + Federation.Method.Local.Steps * Federation.Method.Local.Correction.GradientsEach + Experiment.Links.Delay(UpdateBytes);
+
+    private long UpdateBytes => Experiment.BytesOf(Dimension) + FurtherBytes;
+
+    private long ModelBytes => (Federation.Compression?.Coder.Bytes(Dimension) ?? Outbox.Bytes(null, Dimension)) + FurtherBytes;
+
+    /// <summary>Controls, or a batch's size and noise, go each way as they are.</summary>
+    private long FurtherBytes => Outbox.Bytes(null, Federation.Method.Local.Correction.HasControls ? Dimension : Federation.Method.Local.Growth is null ? 0 : 1);
+
+    private static string ColumnsOf(Experiment experiment, Federation federation) =>
+        Measured + (experiment.HasSimulatedMachines ? ",simulated_time" : "") + (federation.Method.Local.Growth is null ? "" : ",batch");
 
     /// <summary>What the processes of a cluster in real time agree on.</summary>
     public LiveFederation Live() => new()

@@ -35,6 +35,7 @@ internal static class LocalUpdates
             StepsEach = each,
             Rate = local.Rate ?? double.NaN,
             Schedule = experiment.StepSchedule,
+            Growth = local.BatchNoise is { } θ ? new(local.Batch!.Value, problem.Objectives.Max(f => ((Minibatch)f).Full.Rows), θ) : null,
             Clip = local.Clip ?? double.PositiveInfinity,
             Optimizer = local.Optimizer,
             KeepsState = local.State == OptimizerState.Keep,

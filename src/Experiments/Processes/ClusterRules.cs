@@ -11,6 +11,8 @@ namespace Gossip.Experiments.Processes;
 /// <summary>What an experiment may not ask of a cluster in real time.</summary>
 internal static class ClusterRules
 {
+    public const string OnlyInOneProcess = "none: it runs with one server, on the sequential and actors runtimes";
+
     /// <summary>Throws <see cref="InputException"/> where it does.</summary>
     public static void Check(Experiment experiment)
     {
@@ -53,6 +55,8 @@ internal static class ClusterRules
     private static void CheckServer(Experiment experiment, Yaml.Section root)
     {
         if (experiment.Graph.Specs.Count > 0) throw InputException.At(root.Place("graph"), $"'{experiment.Graph.Specs[0]}' with {experiment.Method.Name} on a cluster", $"no graph: on a cluster, all clients have one server; for a graph, use {RuntimeSettings.Sequential} or {RuntimeSettings.Actors}");
+        if (experiment.HasSimulatedMachines) RefuseSimulated(root, "none");
+        if (experiment.Method is ServerOptions { Local.NeedsOneProcess: { } key }) throw InputException.At(experiment.Place("method", $"local.{key}"), experiment.Source.Found($"method.local.{key}"), OnlyInOneProcess);
         if (experiment.Clients.IsMeasured && experiment.Method is ServerOptions { Weights: UnbiasedWeights or GivenWeights } and not FedAvg)
             throw InputException.At(root.Place("method") + ".aggregation-weights", $"{experiment.Source.Found("method.aggregation-weights")} with clients.round-times: {ClientSettings.Measured}", $"estimated: the times are unknown in advance");
     }

@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Processes;
 
 /// <summary>
 /// The rates of an epoch: those of the experiment, or those of a plan that was ordered, while all nodes are there. For what is left of the
-/// graph when some are missing: optimal ones where they are to be optimal, else uniform ones, as far above the smallest that are proven
+/// graph when some are missing: optimal ones where they are to be optimal, else uniform ones, as far above or below the smallest that are proven
 /// as those of all.
 /// </summary>
 /// <param name="experiment">The experiment.</param>
@@ -24,7 +24,7 @@ internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double
 
     private static readonly PlanSettings Cheapest = new();
     private readonly double _factor = experiment.Rates.Kind is RateSettings.Auto or RateSettings.Uniform
-        ? Math.Max(1, whole.TotalRate / UniformRates.Smallest(whole.Graph, kappa).TotalRate) : 1;
+        ? Math.Max(double.IsFinite(most) ? 1 : 0, whole.TotalRate / UniformRates.Smallest(whole.Graph, kappa).TotalRate) : 1;
 
     /// <summary>Of a connected graph of two or more nodes, for measured costs of its edges or none, as ordered.</summary>
     public RatedGraph Of(Graph graph, ImmutableArray<double> costs, RateOrder order)

@@ -1,5 +1,4 @@
 using Gossip.Experiments.Measures;
-using Gossip.Methods.Messages;
 using Gossip.Nodes;
 using Gossip.Nodes.Simulated;
 using Gossip.Nodes.Virtual;
@@ -11,7 +10,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 {
     private readonly Recorder _recorder = new(setup, setup.Problem, setup.Theory);
     private readonly TimingModel _wall = setup.Wall();
-    private readonly long _bytesEach = setup.Experiment.Exchange.Coder?.Bytes(setup.Dimension) ?? Outbox.Bytes(setup.Experiment.Outbox, setup.Dimension);
+    private readonly long _bytesEach = setup.Experiment.BytesOf(setup.Dimension);
 
     /// <summary>The rows of all nodes.</summary>
     public StateVectors State => runtime.State;
@@ -40,6 +39,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override string Digest => State.Digest();
 
+    public override double[] Model => State.Mean();
+
     public override void Advance(double until) => runtime.Advance(until);
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
@@ -54,7 +55,7 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     public override void Leave(RunFolder folder)
     {
         if (setup.Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, State, setup.Schedule.Union));
-        setup.WriteModel(folder, State.Mean());
+        setup.WriteModel(folder, Model);
     }
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>

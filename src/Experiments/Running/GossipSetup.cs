@@ -31,7 +31,7 @@ public sealed class GossipSetup : Setup
     {
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
         (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, points, chi1, optimal?.Plans ?? []);
-        Machines = SimulatedMachines.Of(experiment, schedule);
+        Machines = SimulatedMachines.Of(experiment, schedule, problem.Dimension);
         (_definition, Rounds) = (definition is not null && Machines.ChangesEvents ? definition with { Machines = Machines } : definition, rounds);
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
@@ -249,7 +249,7 @@ public sealed class GossipSetup : Setup
     internal static LinearMethod Method(Experiment experiment, Curvature curvature, double chi1, Func<double> chi2)
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
-        LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = new(coder, experiment.Seed) } : options.Build(facts);
+        LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
         return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule };
     }
 }

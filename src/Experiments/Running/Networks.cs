@@ -31,7 +31,7 @@ internal static class Networks
             RateSettings.Optimal => optimal!.Of(files, kappa),
             string file => [FromFile(file, experiment, graphs, place)],
         };
-        if (settings.Total is { } total) rated = [.. rated.Select(g => g.Scale(total / g.TotalRate))];
+        if (settings.TotalFor(graphs[0].Nodes) is { } total) rated = [.. rated.Select(g => g.Scale(total / g.TotalRate))];
         TimeVaryingGraph schedule = new(rated, experiment.Graph.Every ?? double.PositiveInfinity);
         RateValidator.RequireTimeToPass(schedule, place);
         if (experiment.Method is EventOptions accelerated && accelerated.Is(Traits.UsesBothChi)) RateValidator.RequireFastSwitching(schedule, experiment.Source.PlaceOf("graph.every"));

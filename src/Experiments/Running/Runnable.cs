@@ -38,6 +38,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <inheritdoc/>
     public abstract string Digest { get; }
 
+    /// <summary>The mean of the nodes' models, or the server's, length d; empty for online learners.</summary>
+    public virtual double[] Model => [];
+
     /// <summary>Runs to a time.</summary>
     public abstract void Advance(double until);
 

@@ -12,16 +12,18 @@ namespace Gossip.Experiments.Running;
 internal static class SimulatedMachines
 {
     /// <summary>The machines of nodes on a schedule's graphs; alike, always there and with links that take no time where nothing is said.</summary>
-    public static Machines Of(Experiment experiment, TimeVaryingGraph schedule)
+    public static Machines Of(Experiment experiment, TimeVaryingGraph schedule, int dimension)
     {
         (LinkSettings links, DowntimeSettings downtime) = (experiment.Links, experiment.Nodes.Downtime ?? new());
         Graph union = schedule.Union;
         if (links.Latencies is not null && schedule.Graphs.Length > 1) throw InputException.At(experiment.Place("links", "latencies"), $"one file for {schedule.Graphs.Length} graphs", "links.latency, for a time-varying graph");
+        IEnumerable<double> own = links.Latencies == LinkSettings.OfGraph ? OfGraph(experiment) : links.Latencies is { } file ? ValueFile.ReadCosts(experiment.Locate(file), union) : Enumerable.Repeat(0.0, union.Edges.Length);
+        double common = links.Delay(experiment.BytesOf(dimension));
         return new()
         {
             Speeds = Speeds(experiment, schedule.Graphs[0].Graph),
             Law = experiment.Nodes.GradientTimes ?? new FixedTime(),
-            Latency = links.Latencies == LinkSettings.OfGraph ? OfGraph(experiment) : links.Latencies is { } file ? ValueFile.ReadCosts(experiment.Locate(file), union) : [.. Enumerable.Repeat(links.Latency ?? 0, union.Edges.Length)],
+            Latency = [.. own.Select(latency => latency + common)],
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,
             Seed = experiment.Seed,

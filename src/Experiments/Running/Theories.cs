@@ -43,7 +43,7 @@ internal static class Theories
             yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
         if (setup.Options is not Dadao) yield break;
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
-        if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
+        if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
             yield return $"the rates in the graph's file are {NumberFormat.Number(times)} times as high as needed: use 'edge-rates: uniform' for the smallest, or set graph.weight if the numbers are not rates";
         if (setup.Schedule.Graphs.Length > 1) yield return "time-varying graph: the convergence proof does not apply, but the method works in practice";
         if (setup.Machines.ChangesEvents) yield return "nodes are slow or away: the convergence proof does not apply";

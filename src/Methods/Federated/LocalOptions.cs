@@ -41,12 +41,19 @@ public sealed record LocalOptions : IChecked, IScheduled
     [Key("rows per gradient; replaces problem.batch", Least = 1, None = "full")]
     public int? Batch { get; init; }
 
+    /// <summary>θ of <see cref="BatchGrowth"/>; null where batches keep their size.</summary>
+    [Key("for fedavg: batches grow until the noise of the server's step is at most this times its length, such as 0.9 (AdAdaGrad's test)", Above = 0, Beside = "batch", Without = "epochs | clip")]
+    public double? BatchNoise { get; init; }
+
     /// <summary>What keeps a client near the model it received.</summary>
     [Key("the correction against client drift", IsFlat = true)]
     public Correction Correction { get; init; } = new NoCorrection();
 
     /// <summary>Whether steps follow from the gradient or the rows of all clients.</summary>
     public bool NeedsAll => Rate is null && Optimizer.IsNormalised || Epochs is not null;
+
+    /// <summary>The key that asks for more than models and updates to travel, which clusters and graphs cannot do; null where none does.</summary>
+    public string? NeedsOneProcess => Correction is Scaffold ? "correction" : BatchNoise is not null ? "batch-noise" : null;
 
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
@@ -55,6 +62,8 @@ public sealed record LocalOptions : IChecked, IScheduled
             foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("decay", Decay > 0), ("warm-up", WarmUp > 0), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
                 if (isGiven) yield return new(key, $"no {key}: the program takes the steps itself");
         if (Correction is Scaffold && Optimizer is not Sgd) yield return new("optimizer", "sgd, which scaffold is made for");
+        if (BatchNoise is not null && !(Batch > 1)) yield return new("batch", "2 or more rows: batch-noise needs their variance");
+        if (BatchNoise is not null && (Optimizer is not Sgd || Correction is not NoCorrection)) yield return new("batch-noise", "no batch-noise: it needs plain sgd steps, without a correction");
         if (State is not null && Optimizer.Rows == 0) yield return new("state", $"no state: {Catalogue.NameOf(Optimizer)} has none");
         if (State == OptimizerState.Keep && Correction is FedSpeed) yield return new("state", "restart: fedspeed has its own state, and the two amplify each other");
     }

@@ -20,6 +20,9 @@ public sealed record LocalUpdate
     /// <summary>The factor on η_l, taken when a client receives its model; null for constant steps.</summary>
     public StepSchedule? Schedule { get; init; }
 
+    /// <summary>How batches grow; null where they do not. Only for minibatches and cohorts of one server, in virtual time.</summary>
+    public BatchGrowth? Growth { get; init; }
+
     /// <summary>How a gradient becomes a step.</summary>
     public LocalOptimizer Optimizer { get; init; } = new Sgd();
 

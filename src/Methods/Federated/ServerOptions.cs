@@ -55,6 +55,7 @@ public abstract record ServerOptions : MethodOptions, IChecked
     public virtual IEnumerable<Mistake> Mistakes()
     {
         if (Local.Correction is Scaffold && Weights is GivenWeights) yield return new("aggregation-weights", "unbiased: with scaffold, clients.weights decides the shares");
+        if (Local.BatchNoise is not null && Trigger is not CohortTrigger) yield return new("name", "fedavg: local.batch-noise needs the updates of one model");
         if (ServerRate is not null && Server is SeaServer { Diameter: not null }) yield return new("server-step-size", "no server-step-size: the diameter determines the steps");
     }
 }

@@ -96,6 +96,7 @@ internal sealed class FederatedEngine
             FederatedServer server = _servers[ear.Server];
             double weight = server.Receive(ear.Place, _state.Slot(client));
             if (_state.Control.Length > 0) Methods.Vectors.Add(server.ImportanceOf(ear.Place), _state.ControlMessage(client), _state.Control);
+            _state.Batches?.Receive(client, weight);
             Received?.Invoke(ear.Server, new(time, client, server.State.Rounds, _state.Base[client], weight));
             isFull |= server.IsFull;
         }
@@ -108,6 +109,7 @@ internal sealed class FederatedEngine
     private void Close(double time)
     {
         _mixing?.Mix(_state);
+        _state.Batches?.Test(_state.Server.Sum);
         for (int s = 0; s < _servers.Length; s++)
         {
             _servers[s].Close();

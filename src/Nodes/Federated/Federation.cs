@@ -38,6 +38,9 @@ public sealed record Federation
     /// <summary>What clients' updates go through before they leave; null where they travel as they are.</summary>
     public Outbox? Outbox { get; init; }
 
+    /// <summary>How models and updates are compressed, each against the last one of the same client; null for not at all. Only with one server.</summary>
+    public Compression? Compression { get; init; }
+
     /// <summary>The first model that counts for the mean of the models: model n is that after n rounds.</summary>
     public long AverageFrom { get; init; }
 

@@ -12,10 +12,10 @@ namespace Gossip.Nodes.Federated;
 public sealed class FederationState : IDisposable
 {
     private readonly AlignedBuffer _slots;
-    private readonly AlignedBuffer? _memory;
+    private readonly AlignedBuffer? _memory, _references;
     private readonly int _length, _stride, _kept;
 
-    internal FederationState(ClientRouting around, int dimension, LocalUpdate? local = null, ReadOnlySpan<double> start = default)
+    internal FederationState(ClientRouting around, int dimension, LocalUpdate? local = null, ReadOnlySpan<double> start = default, bool isCoded = false)
     {
         Around = around;
         int clients = around.Ears.Length;
@@ -29,12 +29,15 @@ public sealed class FederationState : IDisposable
         (Arrival, LocalRounds, Base, IsLost) = (new double[clients], new long[clients], new long[clients], new bool[clients]);
         Control = new double[local?.Correction.HasControls == true ? _length : 0];
         Began = new double[clients];
+        Batches = local?.Growth is { } growth ? new(growth, clients) : null;
+        _references = isCoded ? new AlignedBuffer(2L * clients * _length) : null;
+        for (int i = 0; isCoded && i < clients; i++) start.CopyTo(References(i));
         Array.Fill(Arrival, double.NaN);
     }
 
     /// <summary>The start of a federation, from the model <paramref name="start"/> of length d; zero where it is empty.</summary>
     public static FederationState Start(Federation federation, ReadOnlySpan<double> start = default) =>
-        new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, federation.Method.Local, start);
+        new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, federation.Method.Local, start, federation.Compression is not null);
 
     /// <summary>The one server's, or that of node 0.</summary>
     public ServerState Server => Servers[0];
@@ -84,6 +87,12 @@ public sealed class FederationState : IDisposable
 
     /// <summary>What client i keeps from one local round to the next; empty where that is nothing.</summary>
     internal Span<double> Memory(int client) => _memory is null ? [] : _memory.Slice((long)client * _kept, _kept);
+
+    /// <summary>The last model that reached client i, and its last update that reached the server; empty where nothing is compressed.</summary>
+    internal Span<double> References(int client) => _references is null ? [] : _references.Slice(2L * client * _length, 2 * _length);
+
+    /// <summary>How large batches have grown; null where they do not grow.</summary>
+    public GrowingBatches? Batches { get; }
 
     /// <summary>The server's c of <see cref="Scaffold"/>, padded; empty for other methods.</summary>
     internal double[] Control { get; }
@@ -142,7 +151,9 @@ public sealed class FederationState : IDisposable
         {
             if (IsAtWork(i)) to.Write(MemoryMarshal.AsBytes(Slot(i)));
             to.Write(MemoryMarshal.AsBytes(Memory(i)));
+            to.Write(MemoryMarshal.AsBytes(References(i)));
         }
+        Batches?.Save(to);
     }
 
     /// <summary>Reads what <see cref="Save"/> of a state of the same shape wrote.</summary>
@@ -159,7 +170,9 @@ public sealed class FederationState : IDisposable
         {
             if (IsAtWork(i)) from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Slot(i)));
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Memory(i)));
+            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(References(i)));
         }
+        Batches?.Load(from);
     }
 
     /// <inheritdoc/>
@@ -168,6 +181,7 @@ public sealed class FederationState : IDisposable
         foreach (ServerState server in Servers) server.Dispose();
         _slots.Dispose();
         _memory?.Dispose();
+        _references?.Dispose();
     }
 
     private bool IsAtWork(int client) => !double.IsNaN(Arrival[client]) && !IsLost[client];

@@ -12,6 +12,7 @@ internal sealed class LocalRound : IDisposable
     private readonly LocalUpdate _local;
     private readonly AlignedBuffer _memory;
     private readonly int _length;
+    private readonly byte[] _code;
     private AlignedBuffer? _trained;
 
     public LocalRound(Federation federation)
@@ -19,16 +20,19 @@ internal sealed class LocalRound : IDisposable
         (_federation, _local) = (federation, federation.Method.Local);
         _length = Padding.Of(federation.Dimension);
         _memory = new AlignedBuffer((5L + _local.Optimizer.Rows) * _length);
+        _code = new byte[federation.Compression?.Coder.Bytes(federation.Dimension) ?? 0];
     }
 
     /// <summary>The local rounds of one client, or of several whose program trains them at once.</summary>
     public void Run(ReadOnlySpan<(int Client, long Round)> group, FederationState state)
     {
+        foreach ((int client, long round) in group) Carry(client, 2 * round, state);
         if (group.Length > 1) TrainAll(group.ToArray(), state);
         for (int k = 0; k < group.Length; k++)
         {
             (int client, long round) = group[k];
-            Run(client, round, state.Began[client], state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : []);
+            Run(client, round, state.Began[client], state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : [], state.Batches);
+            Carry(client, 2 * round + 1, state);
         }
     }
 
@@ -42,7 +46,8 @@ internal sealed class LocalRound : IDisposable
     /// <param name="slot">The model, and then the difference.</param>
     /// <param name="memory">What the client keeps from round to round, <see cref="LocalUpdate.MemoryLength"/> numbers.</param>
     /// <param name="trained">x_K, where the program has taken the steps before.</param>
-    public void Run(int client, long round, double time, Span<double> slot, Span<double> memory, Span<double> trained = default)
+    /// <param name="batches">Has the size of batches and takes their noise, where they grow.</param>
+    public void Run(int client, long round, double time, Span<double> slot, Span<double> memory, Span<double> trained = default, GrowingBatches? batches = null)
     {
         IObjective objective = _federation.Objectives[client];
         int steps = _local.StepsOf(client);
@@ -71,7 +76,9 @@ internal sealed class LocalRound : IDisposable
         for (int k = 0; k < steps; k++)
         {
             long draw = round * _local.Steps + k;
-            objective.Gradient(x, draw, g);
+            if (batches is null) objective.Gradient(x, draw, g);
+            else if (k > 0) ((Minibatch)objective).Gradient(x, draw, batches.Size, g, []);
+            else batches.Noise[client] = steps * rate * rate * ((Minibatch)objective).Gradient(x, draw, batches.Size, g, second);
             if (c.Mix != 0)
             {
                 x.CopyTo(above);
@@ -108,6 +115,10 @@ internal sealed class LocalRound : IDisposable
         _memory.Dispose();
         _trained?.Dispose();
     }
+
+    /// <summary>Replaces a client's slot by what arrives of it: a model for even numbers, an update for odd ones.</summary>
+    private void Carry(int client, long number, FederationState state) =>
+        _federation.Compression?.Send(client, number, _federation.Dimension, state.Slot(client), state.References(client).Slice((int)(number % 2) * _length, _length), _code);
 
     private void TrainAll((int Client, long Round)[] group, FederationState state)
     {

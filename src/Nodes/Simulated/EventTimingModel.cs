@@ -6,6 +6,7 @@ namespace Gossip.Nodes.Simulated;
 /// <summary>
 /// Methods without rounds wait for nobody: their time goes on as the wall's does, with every node's gradients at its own pace, unless
 /// links are slow. A unit then lasts ten messages over the slowest edge in use, as it does on a real cluster (<see cref="TimeScaleController"/>).
+/// Where nodes exchange less than once in a unit, the time between their exchanges lasts that long.
 /// </summary>
 public sealed class EventTimingModel : TimingModel
 {
@@ -16,9 +17,14 @@ public sealed class EventTimingModel : TimingModel
     {
         Graph union = definition.Schedule.Union;
         double slowest = 0;
-        foreach (RatedGraph graph in definition.Schedule.Graphs)
-            for (int e = 0; e < graph.Rates.Length; e++)
-                if (graph.Rates[e] > 0) slowest = Math.Max(slowest, machines.Latency[union.IndexOf(graph.Graph.Edges[e].I, graph.Graph.Edges[e].J)]);
+        foreach (RatedGraph graph in machines.Latency.Any(latency => latency > 0) ? definition.Schedule.Graphs : [])
+            for (int i = 0; i < union.Nodes; i++)
+            {
+                double rate = 0, latency = 0;
+                foreach (Neighbour other in graph.Graph.NeighboursOf(i))
+                    if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, machines.Latency[union.IndexOf(i, other.Node)]));
+                slowest = Math.Max(slowest, latency * Math.Min(1, rate));
+            }
         _unit = Math.Max(1, 2 * TimeScaleController.PerRoundTrip * slowest);
     }
 

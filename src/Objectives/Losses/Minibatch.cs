@@ -47,22 +47,60 @@ public sealed unsafe class Minibatch : IObjective
         : (2 / BatchNoise.Smoothness(rows, Batch, 0), false);
 
     /// <summary>The row that estimate number <paramref name="draw"/> takes as its k-th, 0 ≤ k &lt; B.</summary>
-    public int Row(long draw, int k) =>
-        // the upper half of a 64 × 64 bit product: off uniform by less than m/2⁶⁴
-        (int)Math.BigMul(_stream.Bits(draw * Batch + k), (ulong)Full.Rows, out _);
+    public int Row(long draw, int k) => Row(_stream, draw * Batch + k);
 
     /// <inheritdoc/>
-    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) => Mean(x, _stream, draw * Batch, Batch, gradient);
+
+    /// <summary>
+    /// An estimate from <paramref name="batch"/> ≥ 2 rows in the place of B, or the exact gradient where there are no more rows than that.
+    /// Returns an unbiased estimate of a row's variance E|g − ∇f|², from up to 32 parts of the batch; 0 where it is exact.
+    /// <paramref name="room"/> is a padded vector to work in, or empty where the variance is not wanted.
+    /// </summary>
+    public double Gradient(ReadOnlySpan<double> x, long draw, int batch, Span<double> gradient, Span<double> room)
     {
-        int chunk = Math.Min(Full.RowsAtOnce, Batch);
+        CounterStream rows = new(_stream.Bits(draw));
+        if (batch >= Full.Rows) Full.Gradient(x, draw, gradient);
+        else if (room.IsEmpty) Mean(x, rows, 0, batch, gradient);
+        else return Variance(x, rows, batch, gradient, room);
+        return 0;
+    }
+
+    /// <summary>Welford's sums, with the rows of a part as its weight.</summary>
+    private double Variance(ReadOnlySpan<double> x, CounterStream rows, int batch, Span<double> mean, Span<double> part)
+    {
+        int parts = Math.Min(32, batch);
+        double squares = 0;
+        mean.Clear();
+        for (int k = 0, seen = 0; k < parts; k++)
+        {
+            int count = (batch - seen) / (parts - k);
+            Mean(x, rows, seen, count, part);
+            double share = (double)count / (seen += count);
+            for (int c = 0; c < Dimension; c++)
+            {
+                double off = part[c] - mean[c];
+                mean[c] += share * off;
+                squares += count * off * (part[c] - mean[c]);
+            }
+        }
+        return squares / (parts - 1);
+    }
+
+    private void Mean(ReadOnlySpan<double> x, CounterStream stream, long start, int count, Span<double> gradient)
+    {
+        int chunk = Math.Min(Full.RowsAtOnce, count);
         Span<int> rows = chunk <= 1024 ? stackalloc int[chunk] : new int[chunk];
         int length = PaddedLayout.Check(Dimension, x, gradient);
         fixed (double* from = x, to = gradient) PaddedLayout.Scale(Full.L2, from, to, length);
-        for (int first = 0; first < Batch; first += chunk)
+        for (int first = 0; first < count; first += chunk)
         {
-            Span<int> some = rows[..Math.Min(chunk, Batch - first)];
-            for (int k = 0; k < some.Length; k++) some[k] = Row(draw, first + k);
-            Full.AddRowGradients(x, some, 1.0 / Batch, gradient);
+            Span<int> some = rows[..Math.Min(chunk, count - first)];
+            for (int k = 0; k < some.Length; k++) some[k] = Row(stream, start + first + k);
+            Full.AddRowGradients(x, some, 1.0 / count, gradient);
         }
     }
+
+    /// <summary>The upper half of a 64 × 64 bit product: off uniform by less than m/2⁶⁴.</summary>
+    private int Row(CounterStream stream, long number) => (int)Math.BigMul(stream.Bits(number), (ulong)Full.Rows, out _);
 }

@@ -49,7 +49,10 @@ internal sealed class Draft(Dice dice)
         {
             case < 4: OnGraphs.DrawEvents(draft); break;
             case < 6: OnGraphs.DrawRounds(draft); break;
-            case < 8: WithServer.Draw(draft); break;
+            case < 8:
+                WithServer.Draw(draft);
+                draft.Maybe(draft.Text, "exchange", 0.2, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
+                break;
             default: OfLearners.Draw(draft); break;
         }
         if (!draft.MayBeLive) draft.Maybe(draft.Text, "messages", 0.15, "float32", new JsonObject { ["name"] = "dither", ["levels"] = 7 });

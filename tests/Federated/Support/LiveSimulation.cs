@@ -27,9 +27,9 @@ internal sealed class LiveSimulation : IDisposable
     private long _order;
     private uint _incarnation;
 
-    public LiveSimulation(FederatedMethod method, ClientDurations times, int processes, ulong seed, double trouble = 0.1, bool isMeasured = false)
+    public LiveSimulation(FederatedMethod method, ClientDurations times, int processes, ulong seed, double trouble = 0.1, bool isMeasured = false, int? bits = null)
     {
-        Federation = Toy.Different.Federation(method, times, 1000, seed);
+        Federation = Toy.Different.Federation(method, times, 1000, seed) with { Compression = bits is null ? null : new(new Methods.Messages.RotatedCoder(bits.Value), seed) };
         _all = new() { Federation = Federation, Digest = new byte[32], IsMeasured = isMeasured };
         _trouble = trouble;
         _draws = new CounterStream(seed, RandomStreamId.Solver, 78).From();
@@ -39,6 +39,9 @@ internal sealed class LiveSimulation : IDisposable
     }
 
     public Federation Federation { get; }
+
+    /// <summary>How many models and updates were sent, by the number of their doubles.</summary>
+    public int[] Lengths { get; } = new int[4];
 
     public double Now { get; private set; }
 
@@ -222,6 +225,7 @@ internal sealed class LiveSimulation : IDisposable
 
     private void Carry(Life from, EdgeHeader header, double[] vector)
     {
+        if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[vector.Length]++;
         if (_draws.Uniform() < _trouble) return;
         int copies = _draws.Uniform() < _trouble ? 2 : 1;
         for (int k = 0; k < copies; k++)

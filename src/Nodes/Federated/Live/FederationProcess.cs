@@ -10,6 +10,7 @@ namespace Gossip.Nodes.Federated.Live;
 internal sealed class FederationProcess : IDisposable
 {
     private readonly ServerMessageWriter _mail;
+    private readonly CodedPost? _coded;
     private readonly Dictionary<int, LiveClient> _clients;
 
     /// <summary>A process with some clients.</summary>
@@ -23,7 +24,8 @@ internal sealed class FederationProcess : IDisposable
     public FederationProcess(LiveFederation all, IReadOnlyList<int> clients, uint incarnation, IMessageSender post, Action<int, long, double[]> compute, LeaderCallbacks calls, Action<int, long>? settled = null)
     {
         Seat = clients.Min();
-        _mail = new(Seat, post);
+        _coded = all.Federation.Compression is { } compression ? new(compression, all.Federation.Clients, all.Federation.Dimension, post) : null;
+        _mail = new(Seat, _coded ?? post);
         Kept = new(ReplicatedServerState.Size(all.Federation), _mail) { Incarnation = incarnation };
         Server = new(all, Kept, _mail, calls);
         _clients = clients.ToDictionary(i => i, i => new LiveClient(i, all, _mail, compute) { Settled = settled });
@@ -77,6 +79,7 @@ internal sealed class FederationProcess : IDisposable
     public void Receive(in EdgeHeader header, ReadOnlySpan<double> vector, double time, double now)
     {
         _mail.Time = time;
+        if (_coded?.Receive(header, ref vector) == false) return;
         switch (header.Kind)
         {
             case EdgeMessageKind.State or EdgeMessageKind.Ask:
