@@ -88,6 +88,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
     state: null             # restart (default): every local round starts with a new optimizer | keep: clients keep its state
     clip: null              # the largest norm of a step's direction, corrections included; longer ones are clipped
     batch: null             # rows per gradient; replaces problem.batch; default full
+    batch-noise: null       # (batch) for fedavg: batches grow until the noise of the server's step is at most this times its length, such as 0.9
+                            #   (AdAdaGrad's test)
     correction: null        # the correction against client drift: fedprox | fedspeed | none | scaffold; default none
     proximal: null          # fedprox: the weight of the proximal term; default 0.1 | fedspeed: the weight of the proximal term; default 0.1, more for
                             #   stale models
@@ -168,13 +170,13 @@ problem:                    # the objective and its data
     segments: null          # shift: the number of segments (required)
   mu: null                  # strong convexity; default: computed from the data
   l: null                   # smoothness; default: computed from the data
-  model: null               # (loss: torch) (required, or module) a built-in architecture: softmax | mlp | cnn | resnet18
+  model: null               # (loss: torch) (required, or module) a built-in architecture: softmax | mlp | cnn | resnet18 | transformer
   module: null              # (loss: torch) a TorchScript file instead, which takes a batch and returns a score for each class
   returns: null             # (module) scores | loss: the module takes a batch and its targets, and returns their loss: a number for each row, or one
                             #   for the batch; default scores
   hidden: null              # (model: mlp) the sizes of the hidden layers; default [128]
-  shape: null               # (loss: torch) the shape of a sample, such as [1, 28, 28]; default: square images for cnn and resnet18, a vector for
-                            #   others
+  shape: null               # (loss: torch) the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a
+                            #   vector for others
   device: null              # (loss: torch) cpu | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices); default cpu
   dtype: null               # (loss: torch) the precision of computations: float32 | float64; default float32
   command: null             # (loss: process) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs
@@ -209,6 +211,7 @@ edge-rates:                 # the exchange rates of the edges
                             #   exchange times on a cluster in real time
   caps: null                # (kind: optimal) a file of lines `i j rate`, limits on edge rates
   budgets: null             # (kind: optimal) a file of lines `i rate`, limits on the total rate of nodes
+  local-steps: null         # or scale them so that the average node takes so many gradients between two exchanges
 
 clients:                    # the clients of a server; weights also applies to the nodes of a graph
   count: null               # the number of clients that share one data file (problem.split)
@@ -265,7 +268,8 @@ links:                      # simulated links, in virtual time only. Times are i
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0
   latencies: null           # or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a
                             #   fibre between the places of its nodes
-  gradient-ms: null         # (latencies: graph) the duration of a gradient on a node of speed 1, in milliseconds; default 1
+  gradient-ms: null         # (latencies: graph | bandwidth) the duration of a gradient on a node of speed 1, in milliseconds; default 1
+  bandwidth: null           # the bandwidth of every link, in Mbit/s; default: unlimited
 
 replay-events:              # replay the events of a file instead of random ones
   file: null                # an events.csv of an earlier run
@@ -278,6 +282,7 @@ stop:                       # a run ends when it reaches the first of these limi
   gradients: null           # gradients to reach
   exchanges: null           # exchanges to reach
   updates: null             # updates to reach
+  bytes: null               # bytes to reach
   suboptimality: null       # suboptimality to reach
   consensus: null           # consensus distance to reach
   test-loss: null           # test loss to reach
@@ -306,6 +311,8 @@ record:                     # the output in addition to the summary
   predictions: null         # for rows: write predictions.csv; default true for live streams
   comparators: null         # the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on
+  one-process: null         # for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true, except on
+                            #   clusters. Sweeps never do
 
 checkpoint:                 # checkpoints, to resume an interrupted run
   every: null               # units of time between checkpoints; Ctrl-C and kill always save one

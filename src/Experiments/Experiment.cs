@@ -3,6 +3,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Training;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -110,6 +111,12 @@ public sealed record Experiment
     /// <summary>Recorded events: an events.csv, or null.</summary>
     public string? Clocks => ReplayEvents.File;
 
+    /// <summary>Whether its method is that of <see cref="NetworkDefaults"/>.</summary>
+    internal bool HasNetworkDefaults { get; private init; }
+
+    /// <summary>What was chosen for the user, a sentence each.</summary>
+    internal IReadOnlyList<string> Choices { get; init; } = [];
+
     /// <summary>Whether anything is said of machines that only virtual time has.</summary>
     internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
 
@@ -138,6 +145,7 @@ public sealed record Experiment
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
     internal static Experiment Of(Document document, string path)
     {
+        if (NetworkDefaults.ApplyTo(document)) return Of(document.With(NetworkDefaults.Of(document)), path) with { HasNetworkDefaults = true };
         Section root = document.Root;
         if (!root.Has("name")) root.Fill("name", Path.GetFileNameWithoutExtension(path));
         if (root.IsList("method"))
@@ -167,12 +175,16 @@ public sealed record Experiment
             if (experiment.WhyNoEnd(goal) is { } why) root.Child("stop").Refuse(goal.Key, $"no {goal.Key}: {why}");
         foreach (Mistake mistake in experiment.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
             (method is ServerOptions ? chosen.Child("local") : chosen).Refuse(mistake.Key, mistake.Expected);
+        if (read.Record.OneProcess is not null && read.Problem.Network is null) root.Child("record").Refuse("one-process", "problem.loss: torch: other runs are compared with their optimum");
         if (method is ServerOptions server) RefuseBesideServer(root, chosen, experiment, server);
         if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
         if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
         document.Check();
         return experiment;
     }
+
+    /// <summary>The same with a key that was left open.</summary>
+    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices };
 
     private static void RefuseBesideServer(Section root, Section chosen, Experiment experiment, ServerOptions method)
     {

@@ -79,6 +79,12 @@ public sealed class Network : IModel
     /// <inheritdoc/>
     public IFiniteSum Objective(Table rows, double l2, int node) => _options.ReturnsLoss ? new TorchLoss(this, rows, l2, _placement.Of(node)) : new TorchObjective(this, rows, l2, _placement.Of(node));
 
+    /// <summary>
+    /// The rows of several objectives of one network as one objective; evenly thinned to about <paramref name="most"/> where there are more.
+    /// Null where the loss is not a mean over rows.
+    /// </summary>
+    public static IFiniteSum? Pool(IEnumerable<IObjective> objectives, int most) => TorchRows.Pool([.. objectives.Select(Minibatch.WholeOf).Cast<TorchRows>()], most);
+
     /// <summary>The targets of rows as a module that returns losses takes them: [m], or [m, k] where a row has k of them.</summary>
     internal torch.Tensor Targets(Table rows) => torch.tensor(rows.Targets, Classes == 1 ? [rows.Rows] : [rows.Rows, Classes]).to(Type);
 

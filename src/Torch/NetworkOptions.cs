@@ -4,7 +4,7 @@ namespace Gossip.Torch;
 public sealed record NetworkOptions
 {
     /// <summary>The built-in architectures by name.</summary>
-    public static IReadOnlyList<string> Architectures { get; } = ["softmax", "mlp", "cnn", "resnet18"];
+    public static IReadOnlyList<string> Architectures { get; } = ["softmax", "mlp", "cnn", "resnet18", "transformer"];
 
     /// <summary>One of <see cref="Architectures"/>, or null.</summary>
     public string? Model { get; init; }
@@ -24,7 +24,7 @@ public sealed record NetworkOptions
     /// <summary>Sizes of the hidden layers of an mlp.</summary>
     public IReadOnlyList<int> Hidden { get; init; } = [128];
 
-    /// <summary>The shape of one sample, such as 1, 28, 28; null: channels of square images for cnn and resnet18, a plain vector for others.</summary>
+    /// <summary>The shape of one sample, such as 1, 28, 28; null: channels of square images for cnn, resnet18 and transformer, a plain vector for others.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
     /// <summary><c>cpu</c>, <c>cuda</c>, <c>cuda:1</c>, or <c>round-robin</c> over all CUDA devices.</summary>

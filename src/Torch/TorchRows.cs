@@ -12,7 +12,7 @@ namespace Gossip.Torch;
 /// </summary>
 internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
 {
-    private readonly torch.Tensor _rows, _targets;
+    private torch.Tensor _rows, _targets;
 
     /// <summary>Rows of a table with their targets, as the model wants these.</summary>
     private protected TorchRows(Network network, Table data, torch.Tensor targets, double l2, torch.Device device)
@@ -31,7 +31,7 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
     public int Dimension => Network.Dimension;
 
     /// <inheritdoc/>
-    public int Rows { get; }
+    public int Rows { get; private set; }
 
     /// <summary>Rows of one pass over all of them; more would only take memory.</summary>
     public virtual int RowsAtOnce => 512;
@@ -100,6 +100,19 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         Sum(replica, _rows.index_select(0, index), _targets.index_select(0, index)).backward();
         replica.AddGradient(scale, gradient);
         Network.Return(replica);
+    }
+
+    /// <summary>See <see cref="Network.Pool"/>.</summary>
+    public static TorchRows? Pool(TorchRows[] all, int most)
+    {
+        if (all[0] is TorchLoss { Network.LosesByRow: false }) return null;
+        long every = 1 + (all.Sum(each => (long)each.Rows) - 1) / most;
+        TorchRows pool = (TorchRows)all[0].MemberwiseClone();
+        (pool._rows, pool._targets) = (Joined(each => each._rows), Joined(each => each._targets));
+        pool.Rows = (int)pool._rows.shape[0];
+        return pool;
+
+        torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => of(each).slice(0, 0, each.Rows, every).to(pool.Device))]);
     }
 
     /// <summary>Σφ over some rows, as a tensor that knows its gradient.</summary>

@@ -43,6 +43,7 @@ internal static class Execution
             {
                 Folder = folder,
                 Resume = resume,
+                Compares = true,
                 Progress = progress => told(ProgressView.Words(progress)),
                 Planning = told,
                 Notice = view.Note,
@@ -103,6 +104,7 @@ internal static class Execution
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary);
         foreach (string name in (summary.Measures ?? []).Keys) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");
         Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");

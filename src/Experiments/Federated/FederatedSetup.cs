@@ -30,7 +30,7 @@ public sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. notes, .. problem.Notes, .. WarningsOf()];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf()];
         _fingerprint = new(FingerprintOf);
     }
 
@@ -54,6 +54,9 @@ public sealed class FederatedSetup : Setup
 
     /// <inheritdoc/>
     internal override IReadOnlyList<string>? Classes => Problem.Features is { Classes: { Count: > 0 } known } ? known : null;
+
+    /// <inheritdoc/>
+    internal override Problem Data => Problem;
 
     /// <inheritdoc/>
     internal override RunWords Words => new("time", KnowsOptimum ? "error" : "loss", "updates", "client");

@@ -45,7 +45,7 @@ internal static class LocalUpdates
             return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? update
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");
         if (local.Rate is not null) return update;
-        if (!double.IsFinite(problem.L)) throw InputException.At(experiment.Place("method", "local.step-size"), "nothing", "a step size: the smoothness of this loss is unknown");
+        if (!double.IsFinite(problem.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
         double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
         return update with { Rate = local.NeedsAll ? rate * Slope(problem, start) : rate };
     }

@@ -32,7 +32,7 @@ public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
         List<string> notes = [];
         Sheet sheet = new(string.Join(", ", rows.Select(row => row.Key.Heading)), [.. rows.SelectMany(Panels)], columns)
         {
-            Legend = names.Length == 1 ? [] : [.. names.Select((name, k) => (Picture.Short(name), $"c{k}"))],
+            Legend = names.Length == 1 ? [] : [.. names.Select((name, k) => (Picture.Short(name), PagePlan.StyleOf(k)))],
             Millimetres = settings.Millimetres,
         };
         return new(sheet.Svg(), notes);
@@ -53,7 +53,7 @@ public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
             }
         }
 
-        BandPanel.Series Series(FigureCurve curve) => new(curve.Name, $"c{Array.IndexOf(names, curve.Name)}", curve.X, curve.Values);
+        BandPanel.Series Series(FigureCurve curve) => new(curve.Name, PagePlan.StyleOf(Array.IndexOf(names, curve.Name)), curve.X, curve.Values);
     }
 
     private static string XName(string x) => x switch

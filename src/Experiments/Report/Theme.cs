@@ -44,6 +44,7 @@ internal static partial class Theme
         .figure .consensus{stroke:var(--violet);stroke-width:1.75} .figure circle.consensus,.figure tspan.consensus{fill:var(--violet)}
         .figure .c0{stroke:var(--s0)} .figure .c1{stroke:var(--s1)} .figure .c2{stroke:var(--s2)} .figure .c3{stroke:var(--s3)}
         .figure .c4{stroke:var(--s4);stroke-dasharray:7 3} .figure .c5{stroke:var(--s5);stroke-dasharray:3 3} .figure .c6{stroke:var(--s6);stroke-dasharray:7 3} .figure .c7{stroke:var(--s7);stroke-dasharray:3 3}
+        .figure .curve.again{stroke-width:2.75;stroke-dasharray:.1 5}
         .figure .fill{stroke:none} .figure .band{stroke:none;fill-opacity:.16}
         .figure .fill.c0,.figure .band.c0,.figure tspan.c0,.figure circle.c0{fill:var(--s0)} .figure .fill.c1,.figure .band.c1,.figure tspan.c1,.figure circle.c1{fill:var(--s1)}
         .figure .fill.c2,.figure .band.c2,.figure tspan.c2,.figure circle.c2{fill:var(--s2)} .figure .fill.c3,.figure .band.c3,.figure tspan.c3,.figure circle.c3{fill:var(--s3)}

@@ -26,7 +26,7 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     public LaplacianRange Range => LaplacianRange.Of(weights!.Graphs);
 
     public double Step(double share) => double.IsFinite(curvature.L) ? curvature.Step(share)
-        : throw InputException.At(experiment.Place("method", "step-size"), "nothing", "a step size: the smoothness of this loss is unknown");
+        : throw Problems.NoStepSize(experiment, "step-size");
 
     public double Accelerated(double tolerance) => curvature.ForAcceleration(tolerance);
 

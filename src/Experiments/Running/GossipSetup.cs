@@ -36,7 +36,7 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Theories.Warnings(this)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Theories.Warnings(this)];
         Fingerprint = Fingerprint.Of(this, start);
     }
 
@@ -90,6 +90,9 @@ public sealed class GossipSetup : Setup
 
     /// <inheritdoc/>
     internal override IReadOnlyList<string>? Classes => Problem.Scored.Features is { Classes: { Count: > 0 } known } ? known : null;
+
+    /// <inheritdoc/>
+    internal override Problem Data => Problem;
 
     /// <inheritdoc/>
     internal override RunWords Words => new("time", KnowsOptimum ? "error" : "loss", "events", "node");

@@ -28,6 +28,10 @@ internal static class NetworkModels
         return new TrainedNetwork(network, features, Safetensors.Read(parameters, network.Parameters));
     }
 
+    /// <summary>About so many rows of all nodes at most, as one objective; null where the loss is not a mean over rows.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static IFiniteSum? Pool(Problem problem, int most) => Network.Pool(problem.Objectives, most);
+
     private static NetworkOptions Options(Experiment experiment)
     {
         NetworkSettings settings = experiment.Problem.Network!;

@@ -15,12 +15,18 @@ internal static class Problems
     /// <summary>Reads the data and builds the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
     public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup)
     {
+        if (setup.Problem is { } read) return read;
         if (experiment.Problem.Program is not null) return ProgramProblems.Build(experiment, nodes!.Value, setup);
         ProblemOptions options = Options(experiment, nodes);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
         // steps in proportion to 1/L would be endless
         return problem.L > 0 ? problem : throw NothingToLearn(experiment.Place("problem", "data"));
     }
+
+    /// <summary>Of a step size that nothing tells.</summary>
+    public static InputException NoStepSize(Experiment experiment, string key) => InputException.At(experiment.Place("method", key), "nothing", experiment.Problem.Network is null
+        ? "a step size: the smoothness of this loss is unknown"
+        : $"a step size: 'gossip run' searches one, and leaves an {RunFolder.Experiment} that works here");
 
     /// <summary>Of data whose features are all 0.</summary>
     public static InputException NothingToLearn(string place) =>

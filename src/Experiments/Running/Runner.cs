@@ -4,6 +4,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Training;
 using Gossip.Sdp;
 
 namespace Gossip.Experiments.Running;
@@ -31,7 +32,7 @@ public static class Runner
         RunFolder folder = new(options.Folder);
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
-        checkpoint?.RequireSame(experiment, setup.Fingerprint, folder);
+        checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
         bool isPrepared = experiment.Runtime.IsVirtualCluster;
@@ -98,7 +99,12 @@ public static class Runner
         // it would keep whoever interrupts waiting
         if (options.Stop.IsCancellationRequested) setup.Predicts = false;
         run.Witness.Leave(folder);
-        Summary summary = Summaries.Of(setup, run, folder.Path, stop);
+        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
+        return OneProcess.After(setup, summary, options) is { } alone ? Write(setup, run, summary with { OneProcess = alone }, new(folder.Path)) : summary;
+    }
+
+    private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder)
+    {
         RunReport report = Summaries.Report(setup, run, summary);
         folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
         ReportPage.Write(folder[RunFolder.Report], report);

@@ -3,8 +3,10 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Training;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
+using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 using Gossip.Sdp;
 using Gossip.Topology;
@@ -24,7 +26,7 @@ public abstract class Setup : IDisposable
         Columns = new(columns.Split(',').Union(Measures.Select(measure => Column.Of(measure).Name)));
     }
 
-    /// <summary>The experiment.</summary>
+    /// <summary>The experiment; a network's with the step size that was found for it.</summary>
     public Experiment Experiment { get; }
 
     /// <summary>What is measured.</summary>
@@ -47,6 +49,9 @@ public abstract class Setup : IDisposable
 
     /// <summary>The labels of the classes that a model tells; null where there are none, or their labels are not known.</summary>
     internal virtual IReadOnlyList<string>? Classes => null;
+
+    /// <summary>What the nodes minimise; null for online learners.</summary>
+    internal virtual Problem? Data => null;
 
     /// <summary>How people speak of it.</summary>
     internal abstract RunWords Words { get; }
@@ -76,7 +81,10 @@ public abstract class Setup : IDisposable
     internal Action<string>? Notice { get; set; }
 
     /// <summary>Reads and checks all that an experiment names. Throws <see cref="Core.InputException"/> for the user's mistakes.</summary>
-    public static Setup Of(Experiment experiment, SetupOptions? options = null) => experiment.Method switch
+    public static Setup Of(Experiment experiment, SetupOptions? options = null) =>
+        experiment.Problem.Network is null ? AsGiven(experiment, options) : Tuning.Of(experiment, options ?? new(), AsGiven);
+
+    private static Setup AsGiven(Experiment experiment, SetupOptions? options) => experiment.Method switch
     {
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Running;
@@ -12,6 +13,9 @@ public sealed record SetupOptions
 
     /// <summary>Problems that are shared with other runs; null where there are none.</summary>
     public SharedProblems? Problems { get; init; }
+
+    /// <summary>The problem, where it has been read before.</summary>
+    internal Problem? Problem { get; init; }
 
     /// <summary>Whether what the method's matrices predict is wanted beside the run; many small runs do without.</summary>
     public bool Predicts { get; init; } = true;

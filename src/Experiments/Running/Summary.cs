@@ -139,6 +139,10 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? TestAccuracy { get; init; }
 
+    /// <summary>What one process with all rows reaches with the same network in as many gradients.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Training.OneProcess? OneProcess { get; init; }
+
     /// <summary>Rounds of the server or of an online learner.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public long? Rounds { get; init; }

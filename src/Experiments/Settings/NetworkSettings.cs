@@ -4,11 +4,11 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The keys of the section <c>problem</c> that a neural network has (docs/how-to/neural-networks.md).</summary>
 public sealed record NetworkSettings(
-    [Key("(required, or module) a built-in architecture", Words = "softmax | mlp | cnn | resnet18")] string? Model = null,
+    [Key("(required, or module) a built-in architecture", Words = "softmax | mlp | cnn | resnet18 | transformer")] string? Model = null,
     [Key("a TorchScript file instead, which takes a batch and returns a score for each class")] string? Module = null,
     [Key("scores | loss: the module takes a batch and its targets, and returns their loss: a number for each row, or one for the batch", Words = "scores | loss", Beside = "module")] string Returns = "scores",
     [Key("the sizes of the hidden layers; default [128]", Least = 1, Beside = "model: mlp")] IReadOnlyList<int>? Hidden = null,
-    [Key("the shape of a sample, such as [1, 28, 28]; default: square images for cnn and resnet18, a vector for others", Least = 1)] IReadOnlyList<int>? Shape = null,
+    [Key("the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a vector for others", Least = 1)] IReadOnlyList<int>? Shape = null,
     [Key("cpu | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices)")] string Device = "cpu",
     [Key("the precision of computations", Name = "dtype", Words = "float32 | float64")] string Type = "float32") : IChecked
 {
@@ -18,7 +18,7 @@ public sealed record NetworkSettings(
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
     {
-        if (Model is null == Module is null) yield return new(Module is null ? "model" : "module", "either a model (softmax, mlp, cnn or resnet18) or a module (a TorchScript file)");
+        if (Model is null == Module is null) yield return new(Module is null ? "model" : "module", "either a model (softmax, mlp, cnn, resnet18 or transformer) or a module (a TorchScript file)");
         if (Hidden is [] || Shape is []) yield return new(Hidden is [] ? "hidden" : "shape", "a list of whole numbers above 0");
     }
 }

@@ -48,6 +48,9 @@ public sealed class Document
     internal IReadOnlyDictionary<string, string>? PluginHashes => Plugins.Count == 0 ? null : Plugins.DistinctBy(plugin => plugin.Hash).GroupBy(plugin => Path.GetFileName(plugin.Path))
         .ToDictionary(same => same.Key, same => string.Join(", ", same.Select(plugin => plugin.Hash)));
 
+    /// <summary>The same file with further changes, not read yet.</summary>
+    internal Func<IEnumerable<Change>, Document> With { get; private init; } = null!;
+
     /// <summary>Reads YAML; <paramref name="name"/> is what mistakes are told under.</summary>
     public static Document Parse(string text, string name, IEnumerable<string>? changes = null) =>
         Parse(text, name, (changes ?? []).Select(Change.OfOption));
@@ -60,7 +63,7 @@ public sealed class Document
         if (root is YamlScalarNode { Value: null or "" }) root = new YamlMappingNode();
         if (root is not YamlMappingNode tree)
             throw InputException.At($"{name}:{root.Start.Line}", Describe(root), "keys with values, such as 'graph: ring:16'");
-        Document document = new(name, tree);
+        Document document = new(name, tree) { With = more => Parse(text, name, [.. changes, .. more], inside) };
         OldNames.Replace(document, tree, isWhole: false);
         IEnumerable<Change> given = Plugin.Given.Select(path => new Change(PluginKey.Name, JsonSerializer.Serialize(path), "--plugin"));
         foreach ((int k, Change change) in given.Concat(changes).Index())
@@ -100,6 +103,9 @@ public sealed class Document
     /// <summary>Whether the user gave a key a value; else it has its default.</summary>
     internal bool IsGiven(string path) => Find(_tree, path) is not null;
 
+    /// <summary>The one value that the user gave a key; null where there is none.</summary>
+    internal string? WordAt(string path) => Find(_tree, path) is YamlScalarNode word && !Section.IsNull(word) ? word.Value : null;
+
     /// <summary>Where a key was given its value, for messages.</summary>
     internal string PlaceOf(string path) => Place(Find(_tree, path), path);
 
@@ -109,7 +115,7 @@ public sealed class Document
     /// <summary>What stands at a path; the word itself where that is the short form of a section.</summary>
     private static YamlNode? Find(YamlNode? node, string path)
     {
-        foreach (string key in path.Split('.')) node = node is YamlMappingNode section ? (section.Children.TryGetValue(key, out YamlNode? child) ? child : null) : node as YamlScalarNode;
+        foreach (string key in path.Split('.')) node = node is YamlMappingNode section ? (section.Children.TryGetValue(key, out YamlNode? child) ? child : null) : node is YamlScalarNode && !Section.IsNull(node) ? node : null;
         return node;
     }
 

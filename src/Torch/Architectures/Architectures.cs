@@ -15,6 +15,7 @@ internal static class Architectures
         "mlp" => Mlp(Product(shape), classes, hidden),
         "cnn" => Cnn(shape, classes),
         "resnet18" => new ResNet18(shape[0], classes),
+        "transformer" => new VisionTransformer(shape, classes),
         _ => throw new ArgumentException($"no architecture '{name}'"),
     };
 

@@ -28,6 +28,7 @@ internal sealed class OnnxLayers
         "mlp" => Mlp(samples),
         "cnn" => Linear(Relu(Linear(Flat(Half(Relu(Convolution(Half(Relu(Convolution(samples, "conv1"))), "conv2")))), "fc1")), "fc2"),
         "resnet18" => ResNet18(samples),
+        "transformer" => Transformer(samples),
         _ => throw new ArgumentException($"no architecture '{architecture}'"),
     };
 
@@ -54,6 +55,39 @@ internal sealed class OnnxLayers
         return Relu(_graph.Add("Add", [x, around]));
     }
 
+    private string Transformer(string samples)
+    {
+        string x = _graph.Add("Conv", [samples, Parameter("patches.weight"), Parameter("patches.bias")], ("strides", _parameters["patches.weight"].Shape[2..]));
+        x = _graph.Add("Add", [Turned(Shaped(x, 0, 0, -1), 0, 2, 1), Parameter("places")]);
+        return Linear(Flat(Mean(LayerNorm(Attention(Attention(x, "block1"), "block2"), "norm"), 1)), "fc");
+    }
+
+    private string Attention(string from, string name)
+    {
+        const long heads = VisionTransformer.Heads, each = VisionTransformer.Width / heads;
+        string qkv = Turned(Shaped(OfPatches(LayerNorm(from, $"{name}.norm1"), $"{name}.qkv"), 0, 0, -1, each), 0, 2, 1, 3);
+        string scores = _graph.Add("Div", [_graph.Add("MatMul", [Part(0), Turned(Part(1), 0, 1, 3, 2)]), _graph.Constant([MathF.Sqrt(each)], 1)]);
+        string heard = Shaped(Turned(_graph.Add("MatMul", [_graph.Add("Softmax", [scores]), Part(2)]), 0, 2, 1, 3), 0, 0, -1);
+        string x = _graph.Add("Add", [from, OfPatches(heard, $"{name}.mix")]);
+        return _graph.Add("Add", [x, OfPatches(Relu(OfPatches(LayerNorm(x, $"{name}.norm2"), $"{name}.fc1")), $"{name}.fc2")]);
+
+        string Part(long k) => _graph.Add("Slice", [qkv, _graph.Constant(k * heads), _graph.Constant((k + 1) * heads), _graph.Constant(1)]);
+    }
+
+    private string LayerNorm(string x, string name)
+    {
+        string off = _graph.Add("Sub", [x, Mean(x, 2)]), deviation = _graph.Add("Sqrt", [_graph.Add("Add", [Mean(_graph.Add("Mul", [off, off]), 2), _graph.Constant([1e-5f], 1)])]);
+        return _graph.Add("Add", [_graph.Add("Mul", [_graph.Add("Div", [off, deviation]), Parameter($"{name}.weight")]), Parameter($"{name}.bias")]);
+    }
+
+    private string OfPatches(string x, string name) => _graph.Add("Add", [_graph.Add("MatMul", [x, Turned(Parameter($"{name}.weight"), 1, 0)]), Parameter($"{name}.bias")]);
+
+    private string Mean(string x, params long[] axes) => _graph.Add("ReduceMean", [x], ("axes", axes));
+
+    private string Turned(string x, params long[] order) => _graph.Add("Transpose", [x], ("perm", order));
+
+    private string Shaped(string x, params long[] shape) => _graph.Add("Reshape", [x, _graph.Constant(shape)]);
+
     private string Flat(string x) => _graph.Add("Flatten", [x], ("axis", 1));
 
     private string Relu(string x) => _graph.Add("Relu", [x]);
@@ -71,7 +105,7 @@ internal sealed class OnnxLayers
     {
         const int groups = 32;
         float[] ones = [.. Enumerable.Repeat(1f, groups)];
-        string grouped = _graph.Add("Reshape", [x, _graph.Constant(0, groups, -1)]);
+        string grouped = Shaped(x, 0, groups, -1);
         string normal = _graph.Add("InstanceNormalization", [grouped, _graph.Constant(ones, groups), _graph.Constant(new float[groups], groups)], ("epsilon", 1e-5f));
         string back = _graph.Add("Reshape", [normal, _graph.Add("Shape", [x])]);
         return _graph.Add("Add", [_graph.Add("Mul", [back, Parameter($"{name}.weight", 1, 1)]), Parameter($"{name}.bias", 1, 1)]);

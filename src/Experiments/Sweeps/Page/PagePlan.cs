@@ -9,10 +9,10 @@ namespace Gossip.Experiments.Sweeps.Page;
 internal sealed class PagePlan
 {
     /// <summary>So many combinations have pictures at most.</summary>
-    public const int MostPictures = 12;
+    public const int MostPictures = 24;
 
-    /// <summary>So many curves are in a picture at most: there are no more colours.</summary>
-    public const int MostCurves = 8;
+    /// <summary>So many curves are in a picture at most: there are eight colours, each with two kinds of line.</summary>
+    public const int MostCurves = 16;
 
     /// <summary>Plans the page.</summary>
     public PagePlan(SweepReport report)
@@ -35,7 +35,10 @@ internal sealed class PagePlan
             "simulated_time" => hasOwnWall,
             _ => true,
         })];
-        Against = Measure.Name == "regret" ? [Of("time")] : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
+        // where messages differ in size within a picture, their number says little
+        bool differsInBytes = Pictures.Any(picture => picture.Groups.Select(g => report.Sweep.Experiments[g.Rows[0].Cell.Group]).OfType<Experiment>().DistinctBy(e => (e.Exchange, e.Messages)).Count() > 1);
+        Against = Measure.Name == "regret" ? [Of("time")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
+            : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
 
         static Quantity Of(string name) => Quantity.All.First(q => q.Name == name);
     }
@@ -86,6 +89,9 @@ internal sealed class PagePlan
         int curve = ByColour < 0 ? 0 : Curves.ToList().IndexOf(group.Values[ByColour].Label);
         return curve < MostCurves ? curve : -1;
     }
+
+    /// <summary>The classes that a curve is drawn with.</summary>
+    public static string StyleOf(int curve) => curve < MostCurves / 2 ? $"c{curve}" : $"c{curve - MostCurves / 2} again";
 
     /// <summary>The two axes of a map: of those with several values the last two of numbers, or else the last two.</summary>
     public static (int Down, int Across) MapAxes(IReadOnlyList<Axis> axes)

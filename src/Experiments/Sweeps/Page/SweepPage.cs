@@ -149,7 +149,7 @@ internal static class SweepPage
             PairedDifference[] rows = [.. report.Paired.Where(p => p.What == what)];
             if (rows.Length == 0 || rows.Length > 60) continue;
             ForestPlot plot = new(what == "final" ? plan.Measure.Title : Quantity.All.First(q => q.Name == what).Title, baseline,
-                [.. rows.Select(r => (r.Group.NameBy(report.Sweep.Axes, [.. plan.Others, pair.Axis]), $"c{Math.Max(0, plan.CurveOf(r.Group))}", r))]);
+                [.. rows.Select(r => (r.Group.NameBy(report.Sweep.Axes, [.. plan.Others, pair.Axis]), PagePlan.StyleOf(Math.Max(0, plan.CurveOf(r.Group))), r))]);
             page.Add($"<figure class=\"wide\">{Picture.ForPage(ForestPlot.Width, plot.Height, plot.Description, plot.Draw())}</figure>");
         }
         page.Add($"<details><summary>As a table</summary><div class=\"scroll\" tabindex=\"0\"><table class=\"numbers\"><thead><tr>");
@@ -169,7 +169,7 @@ internal static class SweepPage
         if (plan.Curves.Count < 2) return;
         page.Add($"<ul class=\"legend\">");
         for (int k = 0; k < Math.Min(plan.Curves.Count, PagePlan.MostCurves); k++)
-            page.Add($"<li><svg class=\"figure\" viewBox=\"0 0 24 10\" aria-hidden=\"true\"><path class=\"curve c{k}\" d=\"M1 5H23\"/></svg>{plan.Curves[k]}</li>");
+            page.Add($"<li><svg class=\"figure\" viewBox=\"0 0 24 10\" aria-hidden=\"true\"><path class=\"curve {PagePlan.StyleOf(k)}\" d=\"M1 5H23\"/></svg>{plan.Curves[k]}</li>");
         page.Add($"</ul>");
     }
 

@@ -24,7 +24,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         from picture in plan.Pictures.Take(PagePlan.MostPictures)
         from quantity in plan.Counted
         let panel = new BarPanel(Heading(picture, quantity?.Title ?? plan.Measure.Title), quantity is null ? plan.Measure.Title : XName(quantity), [.. Drawable(picture).Select(g => new BarPanel.Bar(
-            plan.Curves[plan.CurveOf(g)], $"c{plan.CurveOf(g)}", quantity is null ? g.Final : g.Needed[quantity.Name], Reached(g)))])
+            plan.Curves[plan.CurveOf(g)], PagePlan.StyleOf(plan.CurveOf(g)), quantity is null ? g.Final : g.Needed[quantity.Name], Reached(g)))])
         select new Panel(BarPanel.Width, panel.Height, panel.Description, panel.Draw());
 
     /// <summary>The same over two axes.</summary>
@@ -47,7 +47,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
 
     /// <summary>The names of the curves with their styles.</summary>
     public IReadOnlyList<(string Name, string Style)> Legend() =>
-        plan.Curves.Count < 2 ? [] : [.. plan.Curves.Take(PagePlan.MostCurves).Select((name, k) => (name, $"c{k}"))];
+        plan.Curves.Count < 2 ? [] : [.. plan.Curves.Take(PagePlan.MostCurves).Select((name, k) => (name, PagePlan.StyleOf(k)))];
 
     /// <summary>What an axis is called.</summary>
     public static string XName(Quantity quantity) => quantity.Name switch
@@ -69,7 +69,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
     private IEnumerable<SweepGroup> Drawable(PagePlan.PictureOf picture) => picture.Groups.Where(g => plan.CurveOf(g) >= 0);
 
     private IEnumerable<BandPanel.Series> Series(PagePlan.PictureOf picture, Quantity against, Func<SweepGroup, IReadOnlyList<QuantileBand>> bands) => Drawable(picture).Where(g => g.Measure == plan.Measure)
-        .Select(g => new BandPanel.Series(plan.Curves[plan.CurveOf(g)], $"c{plan.CurveOf(g)}", [.. bands(g).Select(band => against.Of(band.Point))], [.. bands(g).Select(band => band.Value)]));
+        .Select(g => new BandPanel.Series(plan.Curves[plan.CurveOf(g)], PagePlan.StyleOf(plan.CurveOf(g)), [.. bands(g).Select(band => against.Of(band.Point))], [.. bands(g).Select(band => band.Value)]));
 
     private string Reached(SweepGroup g) => plan.HasTarget && g.Reached < g.Rows.Count ? $" ({g.Reached} of {g.Rows.Count} runs reached it)" : "";
 }
