@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# Builds everything and runs every test; ends with "N passed, N failed, N skipped".
+# Builds everything and runs the tests; ends with "N passed, N failed, N skipped".
 #   ./test.sh --long          from an empty package cache, with everything that finds rare faults
+#   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of every third
 #   ./test.sh -class '*Name*' other arguments go to the test programs
 set -uo pipefail
 cd "$(dirname "$0")"
@@ -8,7 +9,10 @@ results=$(mktemp -d)
 export results
 trap 'rm -rf "$results"' EXIT
 
-if [ "${1-}" = --long ]; then
+if [ "${1-}" = --full ]; then
+  shift
+  export GOSSIP_FULL=1
+elif [ "${1-}" = --long ]; then
   shift
   export GOSSIP_LONG=1 NUGET_PACKAGES="$results/packages"
   rm -rf src/*/bin tests/*/bin

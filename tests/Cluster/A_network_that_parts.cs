@@ -1,5 +1,7 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Cluster.Tests;
 
@@ -10,7 +12,7 @@ public sealed class A_network_that_parts : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [Fact]
+    [FullFact]
     public async Task Goes_on_where_most_are_and_heals()
     {
         if (Spaces.Missing() is { } why) Assert.Skip(why);
@@ -64,6 +66,41 @@ public sealed class A_network_that_parts : IDisposable
         spaces.Heal();
         await Observer.ServerShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
         EndWell(third, second, holder);
+    }
+
+    /// <summary>Two parabolas of a million numbers, whose centres are opposite: the optimum is 0.</summary>
+    [LongFact]
+    public async Task Or_is_slow_takes_a_fraction_of_the_time_with_four_bits()
+    {
+        if (Spaces.Missing() is { } why) Assert.Skip(why);
+        using Spaces spaces = new();
+        spaces.Limit("100mbit");
+        _lab.Write("wide.csv", string.Join('\n', new[] { 1, -1 }.Select(sign => "1," + string.Join(',', Enumerable.Range(0, 1_000_000).Select(k => sign * (k % 19 - 9))))));
+        double coded = await Seconds("4"), whole = await Seconds("null");
+        (whole / coded).ShouldBeGreaterThan(4);
+
+        async Task<double> Seconds(string bits)
+        {
+            _lab.Write("wide.yaml", $"problem: {{ loss: quadratic, data: wide.csv }}\ngraph: path:2\nmethod: {{ name: ad-psgd, memory: true }}\nexchange: {{ bits: {bits} }}");
+            await using ClusterClient client = Observer.Of(_lab, "parted for a while", "wide.yaml");
+            Running first = Node("wide.yaml", spaces.A, Spaces.AddressOfA, "0", null);
+            JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
+            Running second = Node("wide.yaml", spaces.B, Spaces.AddressOfB, "1", ready["address"]!.GetValue<string>());
+            first.Tells("2 of 2 nodes");
+            Stopwatch watch = Stopwatch.StartNew();
+            ProcessReport? report;
+            do
+            {
+                watch.Elapsed.ShouldBeLessThan(Effort.Patience(300));
+                await Task.Delay(1000, TestContext.Current.CancellationToken);
+                report = await client.Ask(PeerAddress.Parse(ready["lane"]!.GetValue<string>(), "lane"), false, Effort.Patience(5), TestContext.Current.CancellationToken);
+            }
+            while (report?.Nodes is not [{ Gradients: > 5, Rows: var x }] || x.Max() > 1e-4);
+            watch.Stop();
+            TestContext.Current.TestOutputHelper!.WriteLine($"bits {bits}: {watch.Elapsed.TotalSeconds:F1} s, {report.Nodes[0].Exchanges} exchanges, a unit of {report.Unit:F2} s, {report.Nodes[0].Resends} resends");
+            EndWell(second, first);
+            return watch.Elapsed.TotalSeconds;
+        }
     }
 
     private static void EndWell(params Running[] processes)

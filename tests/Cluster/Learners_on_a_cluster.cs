@@ -60,7 +60,7 @@ public sealed class Learners_on_a_cluster : IDisposable
         Number(summary, "regret").ShouldBeLessThan(0.3 * Number(summary, "regret_alone"));
     }
 
-    [Fact]
+    [FullFact]
     public void Interrupted_in_virtual_time_they_go_on_in_one_loop_to_the_same_bits()
     {
         _lab.Write("rows.csv", "a,b,y\n" + string.Concat(Enumerable.Range(0, 40).Select(r => string.Create(CultureInfo.InvariantCulture, $"{Math.Sin(r)},{Math.Cos(3 * r)},{Math.Sin(2 * r) + 0.3 * r}\n"))));

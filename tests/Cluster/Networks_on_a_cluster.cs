@@ -56,7 +56,7 @@ public sealed class Networks_on_a_cluster : IDisposable
         Accuracy("out/model.safetensors").ShouldBeGreaterThan(0.95);
     }
 
-    [Fact]
+    [FullFact]
     public void In_virtual_time_are_the_same_bits_as_in_one_loop()
     {
         InProcess.Gossip(_lab.Folder, "run", "net.yaml", "--out", "loop", "--set", "stop.time=20").Code.ShouldBe(0);

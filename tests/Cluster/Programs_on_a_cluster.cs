@@ -29,7 +29,7 @@ public sealed class Programs_on_a_cluster : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [Fact]
+    [FullFact]
     public void End_their_own_node_when_they_die()
     {
         Running run = _lab.Start("cluster", "served.yaml", "--processes", "4", "--out", "out");

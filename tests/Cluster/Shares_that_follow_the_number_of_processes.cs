@@ -13,7 +13,7 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [Fact]
+    [FullFact]
     public async Task One_goes_over_to_half_of_the_nodes_when_another_comes_without_being_started_again()
     {
         Running zero = Start(0, 1, "");

@@ -16,7 +16,7 @@ public sealed partial class Watched_from_outside : IDisposable
     /// <summary>What some metrics were called: they stand next to the new ones in this version.</summary>
     private static readonly string[] s_earlier = ["gossip_epoch", "gossip_epochs_total", "gossip_margin"];
 
-    [Fact]
+    [FullFact]
     public async Task Every_metric_of_the_board_the_alerts_and_the_page_is_exposed_and_no_other()
     {
         Certify();

@@ -4,7 +4,8 @@ namespace Gossip.Conformance.Tests;
 public sealed class The_papers_come_out(Paper_runs runs) : IClassFixture<Paper_runs>
 {
     public static TheoryData<string, string, string> Figures =>
-        [.. Expectation.All.Select(expected => (expected.Experiment, string.Join("; ", expected.Changes), expected.Figure))];
+        [.. Expectation.All.GroupBy(expected => (expected.Experiment, string.Join("; ", expected.Changes))).Some().SelectMany(run => run)
+            .Select(expected => (expected.Experiment, string.Join("; ", expected.Changes), expected.Figure))];
 
     [Theory]
     [MemberData(nameof(Figures))]

@@ -58,7 +58,7 @@ public sealed class A_page_inside_a_process : IDisposable
     }
 
     /// <summary>The launcher has all data: what it writes to metrics.csv is a metric as well, measures that were asked for included.</summary>
-    [Fact]
+    [FullFact]
     public async Task Of_a_whole_cluster_has_a_gauge_for_each_column()
     {
         _shell.Write("run.yaml", "problem: { loss: huber, data: data.csv, bias: true, l2: 0.1 }\ngraph: ring:4\nruntime: { processes: 2 }\nrecord: { measures: [gradient-norm, r2] }\nstop: { time: 1e9 }\n");
@@ -82,7 +82,7 @@ public sealed class A_page_inside_a_process : IDisposable
     }
 
     /// <summary>So has a process that was given the data of all nodes.</summary>
-    [Fact]
+    [FullFact]
     public async Task Of_a_process_that_measures_has_them_too()
     {
         _shell.Write("run.yaml", "problem: { loss: huber, data: data.csv, bias: true, l2: 0.1 }\ngraph: ring:4\nrecord: { measures: [loss, gradient-norm, r2] }\n");

@@ -116,7 +116,7 @@ public sealed class A_run_leaves_its_numbers : IDisposable
         JsonNode.Parse(overflown.Out)!["error"].ShouldBeNull();
     }
 
-    [Fact]
+    [FullFact]
     public void A_method_with_momentum_passes_through_a_rise_and_converges()
     {
         File.Copy(Repository.PathOf("examples/data/breast_cancer.csv"), _shell["cancer.csv"]);

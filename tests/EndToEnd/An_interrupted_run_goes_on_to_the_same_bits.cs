@@ -59,7 +59,7 @@ public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
         }
     }
 
-    [Fact]
+    [FullFact]
     public void After_kill_9_from_the_last_checkpoint_and_where_that_is_damaged_from_the_one_before()
     {
         _shell.Interrupt(Kill, "runs/long", () => File.Exists(_shell["runs/long/checkpoint.previous.bin"]) && File.Exists(_shell["runs/long/checkpoint.bin"]), "run", "long.yaml", "--set", "checkpoint.every=20").Code.ShouldBe(137);

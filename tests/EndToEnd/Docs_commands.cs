@@ -17,7 +17,7 @@ public sealed partial class Docs_commands : IDisposable
 
     private readonly Shell _shell = new();
 
-    public static TheoryData<string> PagesWithCommands => [.. Pages().Where(page => Commands(page).Any())];
+    public static TheoryData<string> PagesWithCommands => [.. Pages().Where(page => Commands(page).Any()).Some()];
 
     public Docs_commands()
     {
@@ -106,6 +106,7 @@ public sealed partial class Docs_commands : IDisposable
         string[] brief = ["--set", isOnline ? "stop.rounds=40" : "stop.time=5"];
         // the optimum of 650 numbers takes longer than all else
         if (words[1] == "examples/federated.yaml") brief = [.. brief, "--set", "record.optimum=never"];
+        if (File.ReadAllText(_shell[words[1]]).Contains("loss: torch", StringComparison.Ordinal)) brief = [.. brief, "--set", "record.one-process=false"];
         if (words[0] == "run") return [.. words, .. brief];
         foreach (string option in (string[])["--processes", "--time"])
             if (words.IndexOf(option) is > 0 and var at) words.RemoveRange(at, 2);

@@ -7,9 +7,9 @@ public sealed class Every_example_runs : IDisposable
 {
     private readonly Shell _shell = new();
 
-    public static TheoryData<string> Examples => [.. All(path => !IsNetwork(path) && !IsOnline(path) && !IsLive(path) && !IsSweep(path))];
+    public static TheoryData<string> Examples => [.. All(path => !IsNetwork(path) && !IsOnline(path) && !IsLive(path) && !IsSweep(path)).Where(name => name != "quickstart.yaml").Some()];
 
-    public static TheoryData<string> Networks => [.. All(IsNetwork)];
+    public static TheoryData<string> Networks => [.. All(IsNetwork).Reverse().Some()];
 
     public static TheoryData<string> OnlineExamples => [.. All(IsOnline)];
 
@@ -33,7 +33,7 @@ public sealed class Every_example_runs : IDisposable
     [MemberData(nameof(Networks))]
     public void Or_where_there_is_none_learns(string example)
     {
-        Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--set", "stop={time: 20}", "--json");
+        Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--set", "stop={time: 20}", "--set", "record.one-process=false", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode summary = JsonNode.Parse(finished.Out)!;
         // ten classes: a model that has learned nothing has ln 10

@@ -31,7 +31,7 @@ public sealed class Federated_runs : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Theory]
+    [FullTheory]
     [InlineData("fedavg", "", 100, -0.1999946877, 1.1999681263, 21)]
     [InlineData("async-fedavg", ", aggregation-weights: identical", 1141, -1.4058372966, 1.6378880216, double.NaN)]
     [InlineData("fedfix", ", interval: 0.5", 200, -0.1854838709, 1.1895161287, 10.5)]
@@ -139,7 +139,7 @@ public sealed class Federated_runs : IDisposable
         _shell.Inside("run", "toy.yaml").Error.ShouldNotContain("another function");
     }
 
-    [Theory]
+    [FullTheory]
     [InlineData("method={name: fedbuff, buffer: 3, clients: continue, aggregation-weights: estimated, local: {steps: 2, step-size: 0.05, optimizer: adam}}")]
     [InlineData("method={name: fedavg, sampling: uniform, sample: 4, local: {steps: 2, step-size: 0.05, batch: 16, correction: fedspeed}}")]
     public void Actors_give_the_same_bits(string method)
@@ -150,7 +150,7 @@ public sealed class Federated_runs : IDisposable
         _shell.Read("runs/softmax/metrics.csv").ShouldBe(metrics);
     }
 
-    [Fact]
+    [FullFact]
     public void An_interrupted_run_goes_on_to_the_same_bits()
     {
         string[] arguments = ["run", "softmax.yaml", "--json", "--set", "method={name: async-fedavg, local: {steps: 5, step-size: 0.01}}", "--set", "stop.time=300", "--set", "record.every=1"];

@@ -13,7 +13,7 @@ public sealed class Gossip_and_Python : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Theory]
+    [FullTheory]
     [InlineData("robust", "400", "slope", 2.9, 3.1, "numpy")] // 3 is right, and a tenth of the rows is wrong
     [InlineData("simulator", "300", "loss", 0.8963, 0.8964, "numpy")] // as gradient descent on the mean finds it, without gossip
     [InlineData("network", "40", "loss", 1, 2.28, "numpy", "torch")] // ln 10 is 2.3
@@ -69,7 +69,7 @@ public sealed class Gossip_and_Python : IDisposable
         finished.Out.ShouldMatch("transformer: loss .* PASS");
     }
 
-    [Fact]
+    [FullFact]
     public void The_page_shows_a_whole_example_and_a_script_that_runs()
     {
         string[] samples = [.. File.ReadAllText(Repository.PathOf("docs/how-to/use-python.md")).Split("```python\n").Skip(1).Select(part => part.Split("```")[0])];

@@ -13,7 +13,7 @@ public sealed class Learners_on_one_stream : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Fact]
+    [FullFact]
     public void Come_to_what_each_comes_to_alone()
     {
         _shell.Write("all.yaml", $"{Stream}method: [adagrad, {Careful}, {Bold}]\n");

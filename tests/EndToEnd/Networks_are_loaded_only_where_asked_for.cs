@@ -9,7 +9,7 @@ public sealed class Networks_are_loaded_only_where_asked_for : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Fact]
+    [FullFact]
     public void Other_runs_have_neither_TorchSharp_nor_libtorch_nor_Skia_in_their_memory()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "memory maps are read from /proc");
@@ -19,7 +19,7 @@ public sealed class Networks_are_loaded_only_where_asked_for : IDisposable
         if (RuntimeInformation.OSArchitecture == Architecture.X64) Map("problem: { loss: torch, model: mlp, data: DATA, batch: 4 }", "with").ShouldContain("libtorch_cpu.so");
     }
 
-    [Fact]
+    [FullFact]
     public void Libtorch_is_not_taken_apart_at_the_end_for_a_thread_may_have_been_left_in_it()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "the loader of linux-x64 tells what it does");

@@ -10,7 +10,7 @@ public sealed class New_experiments : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Theory]
+    [FullTheory]
     [InlineData("ring:4", "logistic")]
     [InlineData("server:4", "logistic")]
     public void Learn_texts_with_gaps_and_names(string network, string loss)

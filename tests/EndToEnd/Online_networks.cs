@@ -76,7 +76,7 @@ public sealed class Online_networks : IDisposable
         _shell.Inside("replay", "other").Code.ShouldBe(0);
     }
 
-    [Theory]
+    [FullTheory]
     [LongData("in-step", "sequential")]
     [InlineData("poisson", "actors")]
     public void Go_on_after_an_interruption_to_the_same_bits(string pace, string runtime)

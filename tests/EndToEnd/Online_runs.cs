@@ -224,7 +224,7 @@ public sealed class Online_runs : IDisposable
         summary.ContainsKey("regret_standard_error").ShouldBeFalse();
     }
 
-    [Fact]
+    [FullFact]
     public void Go_on_after_an_interruption_to_the_same_bits()
     {
         JsonObject whole = Run("sea.yaml", "--set", "stop.rounds=1500000", "--set", "problem.stream.dimension=2");

@@ -92,7 +92,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         _shell.Gossip("cluster", "lazy.yaml", "--set", "stop.time=5", "--out", "real").Code.ShouldBe(0);
     }
 
-    [Fact]
+    [FullFact]
     public void Count_by_their_contents_where_runs_and_processes_are_compared()
     {
         string hash = Convert.ToHexStringLower(SHA256.HashData(File.ReadAllBytes(_shell["Lazy.cs"])));
@@ -173,7 +173,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         _shell.ShouldRefuse("[Choice(\"z-lazy\", ...)] stands on LazySgd of Lazy.cs and on LazySgd of again.dll: give each a name of its own", _shell.Inside, "list", "--plugin", "Lazy.cs", "--plugin", "again.dll");
     }
 
-    [Fact]
+    [FullFact]
     public void Of_another_version_are_refused_before_they_run()
     {
         byte[] library = Compiled();

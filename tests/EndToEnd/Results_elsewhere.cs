@@ -82,7 +82,7 @@ public sealed class Results_elsewhere : IDisposable
         ((double)line["coefficients"]!["a"]! * 10 + (double)line["intercept"]!).ShouldBe(32, 3);
     }
 
-    [Fact]
+    [FullFact]
     public void Runs_are_drawn_together_on_paper()
     {
         _shell.Write("run.yaml", "problem: { loss: logistic, data: signs.csv, standardise: true, l2: 0.05 }\ngraph: ring:6\nstop: { error: 1e-4, time: 4000 }\n");
@@ -138,7 +138,7 @@ public sealed class Results_elsewhere : IDisposable
         ((string)summary["best"]!["why"]!).ShouldStartWith($"{Gossip.Experiments.Report.Display.Number(needed.Min())} exchanges to ");
     }
 
-    [Theory]
+    [FullTheory]
     [InlineData("python3", "-c", "import pandas", "python", "print(metrics['gradients'].iloc[-1])")]
     [InlineData("Rscript", "-e", "library(jsonlite)", "r", "cat(tail(metrics$gradients, 1))")]
     [InlineData("julia", "-e", "using DelimitedFiles", "julia", "println(Int(metrics[end, 2]))")]

@@ -21,7 +21,7 @@ public sealed class Sweeps : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Theory]
+    [FullTheory]
     [InlineData(Kill, 137, "")]
     [InlineData(Interrupt, 130, "many interrupted; finished cells are kept; resume with: gossip sweep --resume runs/many")]
     public void Go_on_after_a_signal_to_the_same_bytes(int signal, int code, string told)

@@ -11,7 +11,7 @@ public sealed partial class The_page_in_a_browser : IDisposable
 
     public void Dispose() => _shell.Dispose();
 
-    [Fact]
+    [FullFact]
     public void Shows_a_cluster_live_and_its_name_as_text_turns_a_killed_node_pauses_changes_rates_stops_and_is_there_for_the_folder_later()
     {
         Browser.Require();

@@ -19,7 +19,7 @@ public sealed class A_folder_in_use : IDisposable
         string folder = _temp["runs/run"];
         using (FolderLock.Take(folder, stop: TestContext.Current.CancellationToken))
         {
-            Refused(() => Runner.Run(experiment, new() { Folder = folder }));
+            Refused(() => Runner.Run(experiment, new() { Predicts = false, Folder = folder }));
             Refused(() => SweepRunner.Run(sweep, new() { Folder = folder }));
             Directory.EnumerateFileSystemEntries(folder).Count().ShouldBe(1);
         }
@@ -42,9 +42,9 @@ public sealed class A_folder_in_use : IDisposable
         File.WriteAllText(_temp["q.csv"], "1,1\n2,3\n3,5\n");
         Experiment experiment = Experiment.Parse("problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nstop: { time: 1 }", _temp["run.yaml"]);
         Sweep sweep = Sweep.Parse("experiment: { problem: { loss: quadratic, data: q.csv }, graph: ring:3, stop: { time: 1 } }\nseeds: 2", _temp["sweep.yaml"]);
-        Runner.Run(experiment, new() { Folder = _temp["run"] });
+        Runner.Run(experiment, new() { Predicts = false, Folder = _temp["run"] });
         SweepRunner.Run(sweep, new() { Folder = _temp["sweep"] });
-        Should.Throw<InputException>(() => Runner.Run(experiment, new() { Folder = _temp["sweep"] })).Message.ShouldEndWith("found the files of a sweep, expected another folder");
+        Should.Throw<InputException>(() => Runner.Run(experiment, new() { Predicts = false, Folder = _temp["sweep"] })).Message.ShouldEndWith("found the files of a sweep, expected another folder");
         Should.Throw<InputException>(() => SweepRunner.Run(sweep, new() { Folder = _temp["run"] })).Message.ShouldEndWith("found the files of a run, expected another folder");
     }
 

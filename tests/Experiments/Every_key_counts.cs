@@ -97,7 +97,7 @@ public sealed class Every_key_counts : IDisposable
 
     private readonly TempFolder _temp = new();
 
-    public static TheoryData<string> Kinds => [.. s_kinds.Keys];
+    public static TheoryData<string> Kinds => [.. s_kinds.Keys.Some()];
 
     [Theory]
     [MemberData(nameof(Kinds))]

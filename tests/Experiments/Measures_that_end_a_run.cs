@@ -108,7 +108,7 @@ public sealed class Measures_that_end_a_run : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    private RunResult Run(string keys) => Runner.Run(Experiment.Parse(Text(keys), _temp["run.yaml"]), new() { Folder = _temp["out"] });
+    private RunResult Run(string keys) => Runner.Run(Experiment.Parse(Text(keys), _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] });
 
     private string Written(string keys)
     {

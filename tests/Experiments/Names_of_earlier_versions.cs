@@ -85,15 +85,15 @@ public sealed class Names_of_earlier_versions : IDisposable
         Should.Throw<InputException>(() => Read("graph: ring:3\nmethod: { name: extra, rate: 0.1, step-size: 0.2 }")).Message.ShouldEndWith("method.step-size: found '0.1', expected either step-size or rate: they mean the same");
 
     /// <summary>tests/data/earlier has what version 0.1.0 left when it was interrupted.</summary>
-    [Fact]
+    [FullFact]
     public void Stand_in_folders_of_runs_that_go_on()
     {
         string folder = Repository.Data("earlier", "");
         Directory.CreateDirectory(_temp["run"]);
         foreach (string file in Directory.GetFiles(folder, "*", SearchOption.AllDirectories)) File.Copy(file, _temp[Path.GetRelativePath(folder, file)]);
         Experiment read = Experiment.Read(_temp["run/experiment.yaml"]);
-        Summary whole = Runner.Run(read, new() { Folder = _temp["whole"] }).Summary;
-        Runner.Run(read, new() { Folder = _temp["run"], Resume = true }).Summary.Digest.ShouldBe(whole.Digest);
+        Summary whole = Runner.Run(read, new() { Predicts = false, Folder = _temp["whole"] }).Summary;
+        Runner.Run(read, new() { Predicts = false, Folder = _temp["run"], Resume = true }).Summary.Digest.ShouldBe(whole.Digest);
     }
 
     public void Dispose() => _temp.Dispose();

@@ -73,7 +73,7 @@ public sealed class Objectives_of_a_program : IDisposable
         Replay.Of(_temp["one"], stop: TestContext.Current.CancellationToken).Equal.ShouldBeTrue();
     }
 
-    [Fact]
+    [FullFact]
     public void Go_on_after_an_interruption_to_the_same_bits()
     {
         Summary whole = Run("whole", Long);

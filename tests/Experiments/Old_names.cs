@@ -58,6 +58,6 @@ public sealed class Old_names : IDisposable
     private Summary Run(string text)
     {
         if (Directory.Exists(_temp["out"])) Directory.Delete(_temp["out"], recursive: true);
-        return Runner.Run(Experiment.Parse(text, _temp["run.yaml"]), new() { Folder = _temp["out"] }).Summary;
+        return Runner.Run(Experiment.Parse(text, _temp["run.yaml"]), new() { Predicts = false, Folder = _temp["out"] }).Summary;
     }
 }

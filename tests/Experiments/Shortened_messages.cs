@@ -57,5 +57,5 @@ public sealed class Shortened_messages : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    private Summary Run(string text, params string[] changes) => Runner.Run(Experiment.Parse(text, _temp["run.yaml"], changes), new() { Folder = _temp[$"out{_runs++}"] }).Summary;
+    private Summary Run(string text, params string[] changes) => Runner.Run(Experiment.Parse(text, _temp["run.yaml"], changes), new() { Predicts = false, Folder = _temp[$"out{_runs++}"] }).Summary;
 }

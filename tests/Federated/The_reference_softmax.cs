@@ -15,7 +15,7 @@ public sealed class The_reference_softmax
     }.Build();
 
     public static TheoryData<string, string, string, string> Keys =>
-        [.. Reference.Rows("federated", "logreg.csv").Select(row => (row["scheme"], row["weights"], row["time"], row["lr_l"]))];
+        [.. Reference.Rows("federated", "logreg.csv").Some().Select(row => (row["scheme"], row["weights"], row["time"], row["lr_l"]))];
 
     [Fact]
     public void The_optimum_is_the_same()

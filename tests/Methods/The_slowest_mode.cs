@@ -39,7 +39,7 @@ public sealed class The_slowest_mode
     }
 
     [Theory]
-    [InlineData("dadao")]
+    [LongData("dadao")]
     [InlineData("a2cid2")]
     [InlineData("continuized")]
     [InlineData("extra")]

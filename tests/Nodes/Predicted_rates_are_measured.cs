@@ -24,7 +24,7 @@ public sealed class Predicted_rates_are_measured
         found.Rate.ShouldBe(rate, 0.03 * rate);
     }
 
-    [Fact]
+    [FullFact]
     public void For_asynchronous_SGD_without_its_floor()
     {
         // one optimum for all, so that steps of constant length end there
@@ -39,7 +39,7 @@ public sealed class Predicted_rates_are_measured
         found.Rate.ShouldBe(rate, 0.03 * rate);
     }
 
-    [Fact]
+    [FullFact]
     public void For_gossip_on_a_star()
     {
         RatedGraph rated = RatedGraph.Uniform(GraphSpec.Parse("star:5", 0), 4);

@@ -84,7 +84,7 @@ public sealed class Live_lines
     }
 
     /// <summary>With so many features only some of the rounds are looked at, and the error says how far off that may be.</summary>
-    [Fact]
+    [FullFact]
     public void Have_regret_with_its_error_where_they_are_too_many()
     {
         const int T = 10_000;

@@ -11,7 +11,7 @@ public sealed class Newton_steps
     [Theory]
     [InlineData(3)]
     [InlineData(8)]
-    [InlineData(20)]
+    [LongData(20)]
     public void Follow_the_dense_formulas(int d)
     {
         const double Beta = 0.8, Ridge = 0.05, Radius = 0.5;

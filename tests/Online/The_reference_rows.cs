@@ -9,7 +9,7 @@ public sealed class The_reference_rows
 {
     private const double Digits = 1e-8;
 
-    public static TheoryData<int> StaticRows => [.. Enumerable.Range(0, Reference.Rows("online", "sea_static.csv").Count())];
+    public static TheoryData<int> StaticRows => [.. Enumerable.Range(0, Reference.Rows("online", "sea_static.csv").Count()).Some()];
 
     public static TheoryData<int> OtherRows => Numbers(isExperts: false);
 

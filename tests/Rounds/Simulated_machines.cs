@@ -91,7 +91,7 @@ public sealed class Simulated_machines
         double Share(Func<RecordedEvent, bool> kind) => (double)there.Count(kind) / all.Count(kind);
     }
 
-    [Theory]
+    [FullTheory]
     [LongData(0.2, 0.0)]
     [LongData(1.0, 0.2)]
     [InlineData(0.5, 0.1)]

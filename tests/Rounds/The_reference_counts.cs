@@ -9,7 +9,7 @@ public sealed class The_reference_counts
     private static readonly Dictionary<string, Problem> Problems = new() { ["linear"] = Counting.Problem("linear", Repository.Root), ["logistic"] = Counting.Problem("logistic", Repository.Root) };
 
     public static TheoryData<string, string, int, int> Linear =>
-        [.. Reference.Rows("baselines", "counts.csv").Where(row => row["problem"] == "linear" && (row["method"], row["graph"]) != ("continuized", "barbell:16"))
+        [.. Reference.Rows("baselines", "counts.csv").Where(row => row["problem"] == "linear" && (row["method"], row["graph"]) != ("continuized", "barbell:16")).Some()
             .Select(row => (row["graph"], row["method"], int.Parse(row["gradients"]), int.Parse(row["communications"])))];
 
     public static TheoryData<string, int, int> Logistic =>

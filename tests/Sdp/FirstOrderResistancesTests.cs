@@ -9,7 +9,7 @@ namespace Gossip.Sdp.Tests;
 /// <summary>Against Λ⁺ from all eigenvectors.</summary>
 public class FirstOrderResistancesTests
 {
-    public static TheoryData<string> Graphs => new("grid:18x17", "path:200", "geometric:300,r=0.1", "erdos-renyi:250,p=0.016", "complete:12", "tree:255", "path:2");
+    public static TheoryData<string> Graphs => [.. new[] { "erdos-renyi:250,p=0.016", "grid:18x17", "path:200", "complete:12", "geometric:300,r=0.1", "tree:255", "path:2" }.Some()];
 
     private static (Graph Graph, double[] Rates, Matrix<double> Inverse) Case(string text)
     {

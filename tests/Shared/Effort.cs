@@ -10,7 +10,16 @@ internal static class Effort
     /// <summary>Why a test that is for long runs only is skipped; null in these.</summary>
     public static string? WhyNot => IsLong ? null : "only with ./test.sh --long";
 
+    /// <summary>Whether it is <c>./test.sh --full</c>, as in CI, or a long run.</summary>
+    public static bool IsFull { get; } = IsLong || Environment.GetEnvironmentVariable("GOSSIP_FULL") == "1";
+
+    /// <summary>Why a test that is for full runs only is skipped; null in these.</summary>
+    public static string? WhyNotFull => IsFull ? null : "only with ./test.sh --full";
+
     public static T Of<T>(T usual, T most) => IsLong ? most : usual;
+
+    /// <summary>Every third row of a long table; all of them in full runs.</summary>
+    public static IEnumerable<T> Some<T>(this IEnumerable<T> rows) => IsFull ? rows : rows.Where((_, k) => k % 3 == 0);
 
     /// <summary>How long a test waits for what takes so many seconds on a quiet machine, before it calls it a failure: others may have ten times as much to do.</summary>
     public static TimeSpan Patience(double seconds) => TimeSpan.FromSeconds(10 * seconds);

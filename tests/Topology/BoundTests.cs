@@ -26,7 +26,7 @@ public class BoundTests
         largest.ShouldBeNear(exact.Where((_, e) => rated.Rates[e] > 0).Max(), 2e-10);
     }
 
-    [Theory, MemberData(nameof(Graphs))]
+    [FullTheory, MemberData(nameof(Graphs))]
     public void All_are_those_of_the_factor(string text)
     {
         (RatedGraph rated, Laplacian laplacian, double[] exact, double lambda2) = Of(text);

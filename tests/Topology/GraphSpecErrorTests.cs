@@ -41,7 +41,7 @@ public class GraphSpecErrorTests
             m => m.ShouldStartWith($"run.yaml, graph: found unknown generator '{text.Split(':')[0]}', expected one of barbell bipartite complete"),
             m => m.ShouldEndWith($"(did you mean '{nearest}'?)"));
 
-    [Fact]
+    [FullFact]
     public void A_graph_with_more_edges_than_there_is_room_for_is_refused() =>
         Should.Throw<InputException>(() => GraphSpec.Limited(Enumerable.Repeat(new Edge(0, 1), int.MaxValue), "graph").Count()).Message.ShouldContain("numbers, the limit of this machine's memory");
 

@@ -35,7 +35,8 @@ public class Gradients : NeedsLibtorch
     [InlineData("mlp", 12, 20, 10)]
     [InlineData("cnn", 64)]
     [InlineData("cnn", 192)]
-    [InlineData("resnet18", 64)]
+    [InlineData("transformer", 64)]
+    [LongData("resnet18", 64)]
     public void Of_networks_are_the_slopes_of_their_values(string model, int features, params int[] hidden)
     {
         Network network = new(new() { Model = model, IsSingle = false, Hidden = hidden.Length == 0 ? [16] : hidden }, features, Classes);

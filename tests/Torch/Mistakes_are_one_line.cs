@@ -10,9 +10,9 @@ public sealed class Mistakes_are_one_line : NeedsLibtorch, IDisposable
     public void Dispose() => _lab.Dispose();
 
     [Theory]
-    [InlineData("model: cn", "experiment.yaml:1: problem.model: found 'cn', expected one of softmax, mlp, cnn, resnet18 (did you mean 'cnn'?)")]
+    [InlineData("model: cn", "experiment.yaml:1: problem.model: found 'cn', expected one of softmax, mlp, cnn, resnet18, transformer (did you mean 'cnn'?)")]
     [InlineData("seed: 1", "unknown key 'seed'")]
-    [InlineData("dtype: float32", "problem.model: found nothing, expected either a model (softmax, mlp, cnn or resnet18) or a module (a TorchScript file)")]
+    [InlineData("dtype: float32", "problem.model: found nothing, expected either a model (softmax, mlp, cnn, resnet18 or transformer) or a module (a TorchScript file)")]
     [InlineData("model: mlp, module: m.pt", "problem.module: found 'm.pt', expected either a model")]
     [InlineData("model: mlp, device: 'cuda:7'", "problem.device: found 'cuda:7', expected cpu, cuda:0, cuda:1, … or round-robin; libtorch sees ")]
     [InlineData("model: mlp, device: gpu", "problem.device: found 'gpu', expected cpu, cuda:0")]
@@ -31,9 +31,7 @@ public sealed class Mistakes_are_one_line : NeedsLibtorch, IDisposable
     public void In_what_must_be_said_where_nothing_is_known()
     {
         const string Problem = "problem: { loss: torch, model: mlp, data: rows.csv }";
-        _lab.Refusal($"{Problem}\ngraph: ring:4\nmethod: ad-psgd").ShouldContain("method.step-size: found nothing, expected a step size: the smoothness of this loss is unknown");
         _lab.Refusal($"{Problem}\ngraph: ring:4\nmethod: dadao").ShouldContain("mu = 0: this loss is not strongly convex");
-        _lab.Refusal($"{Problem}\nclients: {{ count: 3 }}\nmethod: fedavg").ShouldContain("method.local.step-size: found nothing, expected a step size");
         _lab.Refusal($"{Problem}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 1 }}\nstop: {{ error: 0.1 }}").ShouldContain("stop.time: found nothing, expected a time");
         _lab.Refusal($"{Problem}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 1 }}\nstart: x0.safetensors").ShouldContain("x0.safetensors: found no such file");
         _lab.Refusal("problem: { loss: softmax, model: mlp, data: rows.csv }\ngraph: ring:4").ShouldContain("problem.model: found 'mlp', expected loss: torch as well");

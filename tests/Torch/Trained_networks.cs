@@ -18,7 +18,8 @@ public sealed class Trained_networks : NeedsLibtorch, IDisposable
     [InlineData("softmax", true)]
     [InlineData("mlp", true)]
     [InlineData("cnn", false)]
-    [InlineData("resnet18", false)]
+    [InlineData("transformer", false)]
+    [LongData("resnet18", false)]
     public void Give_the_same_probabilities_in_ONNX_Runtime(string architecture, bool hasBias)
     {
         const int Width = 64;

@@ -62,6 +62,12 @@ internal sealed class Spaces : IDisposable
         Ip($"-n {B} neigh replace {AddressOfA} lladdr {Nowhere} dev gb nud permanent");
     }
 
+    /// <summary>Puts a queue before both ends of the cable, such as one of 100mbit.</summary>
+    public void Limit(string rate)
+    {
+        foreach ((string space, string device) in new[] { (A, "ga"), (B, "gb") }) Ip($"netns exec {space} tc qdisc add dev {device} root tbf rate {rate} burst 64kb latency 50ms");
+    }
+
     public void Heal()
     {
         Ip($"-n {A} neigh delete {AddressOfB} dev ga");

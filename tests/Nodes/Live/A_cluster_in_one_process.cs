@@ -8,7 +8,7 @@ public class A_cluster_in_one_process
 {
     private static readonly int[] All = [0, 1, 2, 3, 4, 5, 6, 7];
 
-    [Fact]
+    [FullFact]
     public async Task Goes_on_without_a_member_that_dies_and_takes_it_back()
     {
         await using Hosts hosts = new("ring:8");

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Tests;
 [Collection("cluster")]
 public class Costs_are_measured
 {
-    [Fact]
+    [FullFact]
     public async Task Exchanges_between_processes_take_longer_and_become_rarer()
     {
         await using Hosts hosts = new("complete:6", measured: (graph, costs) => RatePlanner.Solve(new RateProgram(graph, RateObjective.Communications, 0.5, costs), new(1e-9)).Rated);

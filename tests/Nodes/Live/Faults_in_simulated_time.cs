@@ -20,6 +20,16 @@ public class Faults_in_simulated_time
         run.Imbalance().ShouldBeLessThan(1e-12);
     });
 
+    /// <summary>Every message takes 1, where nodes first expect 0.025.</summary>
+    [Fact]
+    public void A_slow_link_is_measured_and_not_flooded_with_resends()
+    {
+        using Simulation run = new("path:2", new() { MeanDelay = 1e9, MostDelay = 1 }, 1);
+        run.Run(40);
+        run.Nodes[0]!.Links.Single().RoundTrip.Mean.ShouldBe(2, 1e-9);
+        run.Nodes[0]!.TotalResends.ShouldBeLessThan(6);
+    }
+
     [Fact]
     public void In_a_storm_all_reach_the_exact_optimum() => Seeds(40, seed =>
     {
@@ -88,7 +98,7 @@ public class Faults_in_simulated_time
         run.Imbalance().ShouldBeLessThan(1e-11);
     });
 
-    [Theory]
+    [FullTheory]
     [InlineData("ring", 3, 5, 16, 32)]
     [InlineData("path", 2, 3, 16, 32)]
     [InlineData("star", 2, 3, 16, 32)]

@@ -13,7 +13,7 @@ public class Orders_reach_every_process
 
     private static CancellationToken Ended => TestContext.Current.CancellationToken;
 
-    [Fact]
+    [FullFact]
     public async Task A_pause_stops_all_clocks_also_of_who_joins_and_they_go_on_to_the_optimum()
     {
         await using Hosts hosts = new("ring:4");
@@ -35,11 +35,12 @@ public class Orders_reach_every_process
     }
 
     [Fact]
-    public async Task Rates_change_at_all_nodes_in_one_epoch_and_a_stop_ends_all()
+    public async Task Rates_change_at_all_nodes_in_one_epoch_and_a_stop_ends_all_with_their_mean()
     {
         await using Hosts hosts = new("ring:4", scale: 2);
-        LiveHost one = await hosts.Start("one", [0, 1]);
-        LiveHost two = await hosts.Start("two", [2, 3]);
+        DirectoryInfo saved = Directory.CreateTempSubdirectory("gossip-mean-");
+        LiveHost one = await hosts.Start("one", [0, 1], change: options => options with { CheckpointFolder = saved.FullName });
+        LiveHost two = await hosts.Start("two", [2, 3], change: options => options with { CheckpointFolder = saved.FullName });
         IReadOnlyList<ProcessReport> first = await Until(hosts, reports => reports.Count == 2 && reports.All(r => r.Members == 4));
 
         Graph ring = GraphSpec.Parse("ring:4", 1);
@@ -57,9 +58,14 @@ public class Orders_reach_every_process
         (await Should.ThrowAsync<InputException>(() => hosts.Client.Tell(one.Lane, new("dance"), Patience, Ended))).Message.ShouldContain("pause, resume, stop, rates");
         (await Should.ThrowAsync<InputException>(() => hosts.Client.Tell(one.Lane, new("rates", "unifrom"), Patience, Ended))).Message.ShouldContain("did you mean 'uniform'");
 
+        // as if nodes disagreed
+        ProcessReport[] apart = [.. second.Select(r => r with { Nodes = [.. r.Nodes.Select(n => n with { Rows = [n.Node, 1, -2 * n.Node] })] })];
+        (await hosts.Client.ShareMean(apart, Patience, Ended)).ShouldBeTrue();
         (await hosts.Client.Tell(two.Lane, OperatorCommand.Stop, Patience, Ended)).ShouldBeTrue();
         HostExit[] ends = await Task.WhenAll(one.Ended, two.Ended).WaitAsync(Effort.Patience(60), Ended);
         ends.ShouldAllBe(end => end.Code == 0);
+        for (int node = 0; node < 4; node++) NodeCheckpoint.Find(saved.FullName, node, 3, new byte[32])!.X.ShouldBe([1.5, 1, -3]);
+        saved.Delete(recursive: true);
     }
 
     private static double[] Rates(IReadOnlyList<ProcessReport> reports, Graph graph)

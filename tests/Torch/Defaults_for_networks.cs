@@ -1,0 +1,73 @@
+using Gossip.Experiments;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
+
+namespace Gossip.Torch.Tests;
+
+public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
+{
+    private const string Alone = "problem: { loss: torch, model: mlp, hidden: [16], data: images-idx3-ubyte }";
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    [Theory]
+    [InlineData("graph=ring:3", "stop.time=60")]
+    [InlineData("clients=3", "stop.rounds=6")]
+    public void Train_raw_pixels_and_leave_a_file_that_needs_no_search(params string[] changes)
+    {
+        List<string> notes = [];
+        Summary run = Runner.Run(Read(changes), new() { Folder = _lab["out"], Notice = notes.Add, Compares = true }).Summary;
+        run.Accuracy!.Value.ShouldBeGreaterThan(0.9);
+        Summary.FromJson(File.ReadAllText(_lab["out/summary.json"])).OneProcess!.Accuracy!.Value.ShouldBeGreaterThan(0.9);
+        notes.ShouldContain(note => note.Contains("step-size: "));
+        notes.Clear();
+        Runner.Run(Experiment.Read(_lab["out/experiment.yaml"]), new() { Folder = _lab["again"], Notice = notes.Add }).Summary.Digest.ShouldBe(run.Digest);
+        notes.ShouldBeEmpty();
+    }
+
+    /// <summary>Pixels up to 255 need far shorter steps than the first that is tried.</summary>
+    [Fact]
+    public void Find_the_step_size_of_a_named_method() =>
+        _lab.Run(Alone, "out", "method=dgd", "graph=ring:3", "problem.batch=16", "stop.time=60", "record.every=60").Accuracy!.Value.ShouldBeGreaterThan(0.8);
+
+    [Fact]
+    public void Keep_what_is_given()
+    {
+        Experiment own = Read("exchange.bits=null", "method.decay=0", "method.step-size=0.3", "edge-rates.total=3", "problem.batch=full");
+        (own.Exchange.Bits, own.Rates.TotalFor(8), own.Problem.Batch).ShouldBe((null, 3, null));
+        own.Method.ShouldBeOfType<GossipSgd>().ShouldSatisfyAllConditions(method => (method.Rate, method.Decay).ShouldBe((0.3, 0)));
+        Read("clients=4", "method.local.epochs=1").Method.ShouldBeOfType<FedAvg>();
+        Read().Exchange.Bits.ShouldBe(4);
+        Read("method=ad-psgd", "graph=ring:4").Exchange.Bits.ShouldBeNull();
+    }
+
+    [Fact]
+    public void Lose_only_the_comparison_where_that_is_interrupted()
+    {
+        using CancellationTokenSource stop = new();
+        Summary run = Runner.Run(Read("stop.time=3", "method.step-size=0.1"), new() { Folder = _lab["out"], Compares = true, Stop = stop.Token, Planning = Interrupt }).Summary;
+        (run.StopReason, run.OneProcess).ShouldBe((StopReason.Time, null));
+
+        void Interrupt(string phase)
+        {
+            if (phase.Contains("one process")) stop.Cancel();
+        }
+    }
+
+    [FullFact]
+    public void Stand_in_a_table_whose_methods_all_run()
+    {
+        Sweep sweep = Sweep.Read(Path.Combine(Repository.Root, "examples/papers/communication.yaml"),
+        [
+            $"problem={{ loss: torch, model: mlp, hidden: [4], data: {_lab["rows.csv"]}, test: 0.2, batch: 4 }}", "seeds=1", "stop.gradients=1",
+            "variants.nodes={ few: { graph: { spec: 'complete:2' }, clients: { count: 2 } } }", "variants.model={ own: { problem.l2: 0 } }",
+            "variants.data={ alike: { problem.split: iid } }", "variants.links={ slow: { links.bandwidth: 1 } }",
+        ]);
+        SweepRunner.Run(sweep, new() { Folder = _lab["table"] }).Failed.ShouldBeEmpty();
+    }
+
+    private Experiment Read(params string[] changes) => Experiment.Parse(Alone, _lab["experiment.yaml"], changes);
+}
