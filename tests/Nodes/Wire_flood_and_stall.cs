@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Net.Sockets;
 using Gossip.Nodes.Wire;
 
@@ -28,24 +27,25 @@ public class Wire_flood_and_stall
         double[] vector = Wire_round_trip.Some(length);
         await a.SendAsync(b.Address, Inbox.Header(sequence: 1), vector);
         int taken = 1, refused = 0;
-        Stopwatch quiet = Stopwatch.StartNew();
         long memory = GC.GetTotalMemory(true);
-        for (long sequence = 2; quiet.Elapsed.TotalSeconds < 1; sequence++)
+        for (long sequence = 2, last = 1; sequence < last + 20_000 && taken * 8L * length < 100 * Limit; sequence++)
         {
             if (a.Transport.TrySend(b.Address, Inbox.Header(sequence: sequence), vector))
             {
                 taken++;
-                quiet.Restart();
+                last = sequence;
             }
             else if (++refused % 1000 == 0) await Task.Delay(1, TestContext.Current.CancellationToken);
         }
-        refused.ShouldBeGreaterThan(1000);
         PeerCounters counters = a.Of(b.Address);
+        long grown = GC.GetTotalMemory(true) - memory;
+        // before anything can fail: a receiver that stands cannot be disposed of
+        stand.Set();
+        refused.ShouldBeGreaterThan(1000);
         counters.QueuedBytes.ShouldBeLessThanOrEqualTo(Math.Max(Limit, 8L * length + 4096));
         counters.Dropped.ShouldBe(refused);
         // the queue, the pooled chunks and the receiver's buffers: nothing grows with what was refused
-        (GC.GetTotalMemory(true) - memory).ShouldBeLessThan(2 * Limit + 10 * 8L * length + (8 << 20));
-        stand.Set();
+        grown.ShouldBeLessThan(2 * Limit + 10 * 8L * length + (8 << 20));
         await Inbox.Until(() => Volatile.Read(ref arrived) == taken, $"all {taken} messages that were taken");
         ordered.ShouldBeTrue();
         a.Of(b.Address).QueuedMessages.ShouldBe(0);
