@@ -11,8 +11,9 @@ folder: .                   # the base of relative paths in this file, itself re
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
                             #   (docs/how-to/plug-ins.md)
 
-method:                     # the method: on a graph (docs/methods), with a server (docs/how-to/federated.md) or online (docs/how-to/online.md). A
-                            #   list of online learners compares them on one live stream
+method:                     # the method: on a graph (docs/methods), with a server (docs/how-to/federated.md) or online (docs/how-to/online.md).
+                            #   Networks without one have other defaults, also for graph, batch and bits (docs/how-to/neural-networks.md). A list of
+                            #   online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
                             #   chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix | gossip | gradient-tracking
                             #   | lead | msda | oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
@@ -211,7 +212,7 @@ edge-rates:                 # the exchange rates of the edges
                             #   exchange times on a cluster in real time
   caps: null                # (kind: optimal) a file of lines `i j rate`, limits on edge rates
   budgets: null             # (kind: optimal) a file of lines `i rate`, limits on the total rate of nodes
-  local-steps: null         # or scale them so that the average node takes so many gradients between two exchanges
+  local-steps: null         # or scale them so that the average node, at speed 1, takes so many gradients between two exchanges
 
 clients:                    # the clients of a server; weights also applies to the nodes of a graph
   count: null               # the number of clients that share one data file (problem.split)

@@ -38,7 +38,7 @@ public sealed record Experiment
     public IReadOnlyList<string>? Plugins { get; init; }
 
     /// <summary>By which method.</summary>
-    [Key("the method: on a graph (docs/methods), with a server (docs/how-to/federated.md) or online (docs/how-to/online.md). A list of online learners compares them on one live stream")]
+    [Key("the method: on a graph (docs/methods), with a server (docs/how-to/federated.md) or online (docs/how-to/online.md). Networks without one have other defaults, also for graph, batch and bits (docs/how-to/neural-networks.md). A list of online learners compares them on one live stream")]
     public MethodOptions Method { get; init; } = new Dadao();
 
     /// <summary>What is minimised.</summary>
@@ -111,8 +111,8 @@ public sealed record Experiment
     /// <summary>Recorded events: an events.csv, or null.</summary>
     public string? Clocks => ReplayEvents.File;
 
-    /// <summary>Whether its method is that of <see cref="NetworkDefaults"/>.</summary>
-    internal bool HasNetworkDefaults { get; private init; }
+    /// <summary>What <see cref="NetworkDefaults"/> has filled in.</summary>
+    internal IReadOnlyList<Change> Defaults { get; private init; } = [];
 
     /// <summary>What was chosen for the user, a sentence each.</summary>
     internal IReadOnlyList<string> Choices { get; init; } = [];
@@ -145,7 +145,7 @@ public sealed record Experiment
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
     internal static Experiment Of(Document document, string path)
     {
-        if (NetworkDefaults.ApplyTo(document)) return Of(document.With(NetworkDefaults.Of(document)), path) with { HasNetworkDefaults = true };
+        if (new NetworkDefaults(document).Changes() is [_, ..] defaults) return Of(document.With(defaults), path) with { Defaults = defaults };
         Section root = document.Root;
         if (!root.Has("name")) root.Fill("name", Path.GetFileNameWithoutExtension(path));
         if (root.IsList("method"))
@@ -184,7 +184,7 @@ public sealed record Experiment
     }
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices };
+    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults };
 
     private static void RefuseBesideServer(Section root, Section chosen, Experiment experiment, ServerOptions method)
     {
@@ -226,6 +226,7 @@ public sealed record Experiment
             foreach ((string key, bool isGiven) in ((string, bool)[])[("batch", experiment.Problem.Batch is not null), ("mu", experiment.Problem.Mu is not null), ("l", experiment.Problem.L is not null)])
                 if (isGiven) root.Child("problem").Refuse(key, $"no {key}: {name} averages vectors, without an objective");
         }
+        if (experiment.Rates.LocalSteps is not null && (isInRounds || !method.TakesGradients)) root.Child("edge-rates").Refuse("local-steps", $"no local-steps: {name} takes no gradients between its exchanges");
         Section nodes = root.Child("nodes");
         foreach (string key in (string[])["speed", "gradient-times"])
             if (nodes.Has(key) && !method.TakesGradients) nodes.Refuse(key, $"no {key}: {name} computes no gradients");

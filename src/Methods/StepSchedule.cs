@@ -10,9 +10,12 @@ namespace Gossip.Methods;
 public sealed record StepSchedule(double Horizon, double Decay, double WarmUp)
 {
     /// <summary>s at a time, from 0 to 1.</summary>
-    public double At(double time)
+    public double At(double time) => Over(time, 0);
+
+    /// <summary>s for work that begins at a time and has a duration. It has risen as at its end, or the first round would do nothing.</summary>
+    public double Over(double time, double duration)
     {
         double u = time / Horizon;
-        return Math.Clamp(Math.Min(Decay > 0 ? (1 - u) / Decay : 1, WarmUp > 0 ? u / WarmUp : 1), 0, 1);
+        return Math.Clamp(Math.Min(Decay > 0 ? (1 - u) / Decay : 1, WarmUp > 0 ? (time + duration) / Horizon / WarmUp : 1), 0, 1);
     }
 }

@@ -112,7 +112,10 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         pool.Rows = (int)pool._rows.shape[0];
         return pool;
 
-        torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => of(each).slice(0, 0, each.Rows, every).to(pool.Device))]);
+        torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => (every == 1 ? of(each) : of(each).index_select(0, each.To(Sample(each.Rows)))).to(pool.Device))]);
+
+        // any row of each stretch: labels may alternate
+        torch.Tensor Sample(int rows) => torch.tensor(Enumerable.Range(0, (int)((rows + every - 1) / every)).Select(k => (k * every + (long)(CounterStream.Mix((ulong)k) % (ulong)every)) % rows).ToArray());
     }
 
     /// <summary>Σφ over some rows, as a tensor that knows its gradient.</summary>

@@ -184,6 +184,7 @@ public sealed class Training_with_few_messages : IDisposable
     /// <summary>Two numbers are 128 bits, which take 2 ms at 0.064 Mbit/s: 4 gradients of 0.5 ms, and 5 with the latency.</summary>
     [Theory]
     [InlineData(5 + 2 * 5, FiveSteps)]
+    [InlineData((50 + 2 * 5) / 10.0, FiveSteps, "clients.round-times=[1, 1, 1, 1, 1, 1, 1, 10]")]
     [InlineData(1 + 5, Ring, "method=dgd")]
     [InlineData(10 * 5 / 20.0, Ring, "method=ad-psgd", "edge-rates.local-steps=20")]
     public void Bandwidth_costs_simulated_time(double unit, params string[] changes) =>

@@ -34,12 +34,29 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
         _lab.Run(Alone, "out", "method=dgd", "graph=ring:3", "problem.batch=16", "stop.time=60", "record.every=60").Accuracy!.Value.ShouldBeGreaterThan(0.8);
 
     [Fact]
+    public void Take_the_sites_of_a_table_and_centre_its_columns()
+    {
+        File.WriteAllLines(_lab["air.csv"], Enumerable.Range(0, 90).Select(r => $"{1010 + r % 7},{1010 + r % 5},{r % 3},{(r % 7 > 3 ? 1 : 0)}").Prepend("a,b,site,y"));
+        Summary run = _lab.Run(Alone, "out", "problem.data=air.csv", "problem.client-column=site", "stop.time=40");
+        (run.Nodes, run.Accuracy > 0.95).ShouldBe((3, true));
+    }
+
+    [Fact]
+    public void Learn_in_their_first_round_and_refuse_a_run_without_one()
+    {
+        _lab.Run(Alone, "out", "clients=2", "stop.time=1").Loss!.Value.ShouldBeLessThan(1);
+        _lab.Refusal($"{Alone}\nclients: 1\nstop: {{ time: 0.5 }}").ShouldContain("no size that lowers the loss");
+    }
+
+    [Fact]
     public void Keep_what_is_given()
     {
         Experiment own = Read("exchange.bits=null", "method.decay=0", "method.step-size=0.3", "edge-rates.total=3", "problem.batch=full");
         (own.Exchange.Bits, own.Rates.TotalFor(8), own.Problem.Batch).ShouldBe((null, 3, null));
         own.Method.ShouldBeOfType<GossipSgd>().ShouldSatisfyAllConditions(method => (method.Rate, method.Decay).ShouldBe((0.3, 0)));
         Read("clients=4", "method.local.epochs=1").Method.ShouldBeOfType<FedAvg>();
+        Read("edge-rates=uniform", "method.outer.beta=0.5").Rates.LocalSteps.ShouldBe(5);
+        Read("clients={ count: 2, round-times: [30, 60] }", "method.local.batch-noise=1").Stop.Time.ShouldBe(200 * 60);
         Read().Exchange.Bits.ShouldBe(4);
         Read("method=ad-psgd", "graph=ring:4").Exchange.Bits.ShouldBeNull();
     }

@@ -68,7 +68,7 @@ internal static class Execution
         {
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
-        Print(result.Summary, json);
+        Print(experiment, result.Summary, json);
         return result.Summary.StopReason switch
         {
             StopReason.Diverged or StopReason.LostQuorum => ExitCode.Failed,
@@ -87,7 +87,7 @@ internal static class Execution
         return [isRuntime ? Environment.ProcessPath! : "dotnet", library];
     }
 
-    private static void Print(Summary summary, bool json)
+    private static void Print(Experiment experiment, Summary summary, bool json)
     {
         string folder = Shown(summary.Folder);
         if (summary.StopReason is StopReason.Diverged or StopReason.LostQuorum) Console.Error.WriteLine($"error: {summary.Name} {summary.Outcome}; its results are in {folder}");
@@ -104,6 +104,8 @@ internal static class Execution
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary);
         foreach (string name in (summary.Measures ?? []).Keys) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        if (experiment.Problem.Network is not null || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
+        if (summary.SimulatedTime is { } simulated && experiment.Links != new Experiments.Settings.LinkSettings()) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");

@@ -200,8 +200,8 @@ public sealed class FederatedSetup : Setup
         return sent * UpdateBytes + models * ModelBytes;
     }
 
-    /// <summary>How many gradients a unit of time lasts on simulated links: a model's way to a client, its local round, and the way back.</summary>
-    internal double Unit => Experiment.Links.Delay(ModelBytes) + Federation.Method.Local.Steps * Federation.Method.Local.Correction.GradientsEach + Experiment.Links.Delay(UpdateBytes);
+    /// <summary>How many gradients a unit of time lasts on simulated links: a local round of duration 1, and its share of the slowest client's messages.</summary>
+    internal double Unit => Federation.Method.Local.Steps * Federation.Method.Local.Correction.GradientsEach + (Experiment.Links.Delay(ModelBytes) + Experiment.Links.Delay(UpdateBytes)) / Federation.Times.Nominal.Max();
 
     private long UpdateBytes => Experiment.BytesOf(Dimension) + FurtherBytes;
 
@@ -264,6 +264,8 @@ public sealed class FederatedSetup : Setup
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
         if (Federation.Method.Local is { Steps: 1, KeepsState: false, Optimizer: { IsNormalised: true } optimizer })
             yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set local.state: keep, or more local.steps";
+        if (Experiment.HasSimulatedMachines && (Federation.Times.IsRandom || Federation.Method.Trigger is not CohortTrigger { Sampling.Kind: SamplingKind.All }))
+            yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         double[] expected = Federation.ExpectedSurrogate();
         double bias = Surrogate.Bias(expected, Federation.Importance);

@@ -41,6 +41,8 @@ internal static class LocalUpdates
             KeepsState = local.State == OptimizerState.Keep,
             Correction = pullsHarder ? local.Correction.With(Math.Max(Proximal, 2 * lag * reach * Steepest(gentle, problem.L))) : gentle,
         };
+        if (update.Growth is { } growth && growth.First >= growth.Largest)
+            throw InputException.At(experiment.Place("method", "local.batch"), $"{growth.First} with batch-noise", $"fewer than the {growth.Largest} rows of the largest client, so that batches can grow");
         if (local.Optimizer is ProgramOptimizer)
             return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? update
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");

@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -93,8 +95,13 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         };
     }
 
-    private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients,
-        setup is GossipSetup { Machines.Speeds: var speeds } ? _counters.Time * _reading.Members.Intersect(living).Sum(node => speeds[node]) : 0);
+    private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup switch
+    {
+        GossipSetup { Machines.Speeds: var speeds } => _counters.Time * _reading.Members.Intersect(living).Sum(node => speeds[node]),
+        FederatedSetup { Experiment.Clients.IsMeasured: false, Federation: { Method.Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All }, Times.IsRandom: false } f } =>
+            Math.Floor(_counters.Time / f.Times.Nominal.Max()) * _reading.Members.Intersect(living).Sum(f.Method.Local.StepsOf),
+        _ => 0,
+    });
 
     /// <summary>Whether a measurement ends the run.</summary>
     private StopReason? Judge(Measurement reading)

@@ -82,7 +82,7 @@ public sealed class NodeSetup
     private static NodeSetup Of(Experiment experiment, OwnOf ownOf, SetupOptions? options)
     {
         // what the defaults take from the data of all nodes has to be the same in every process
-        if (experiment.HasNetworkDefaults) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
+        if (experiment.Defaults.Count > 0) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
         if (experiment.Method is ServerOptions) return OfFederated(experiment, ownOf, options);
         if (experiment.Method is LearnerOptions) return OfLearners(experiment, ownOf, options);
         GraphFile[] graphs = Networks.Graphs(experiment);

@@ -16,6 +16,6 @@ public sealed record ExchangeSettings(
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
     {
-        if (Bits is not (null or 2 or 4 or 8)) yield return new("bits", "8, 4 or 2");
+        if (Bits is not (null or 2 or 4 or 8)) yield return new("bits", "8, 4 or 2, or null for no compression");
     }
 }

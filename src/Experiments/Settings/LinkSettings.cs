@@ -8,7 +8,7 @@ public sealed record LinkSettings(
     [Key("the latency of every edge, in gradients on a node of speed 1; default 0", Least = 0)] double? Latency = null,
     [Key("or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a fibre between the places of its nodes", Without = "latency", For = typeof(GossipOptions))] string? Latencies = null,
     [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1", Above = 0, Beside = "latencies: graph | bandwidth")] double? GradientMs = null,
-    [Key("the bandwidth of every link, in Mbit/s; default: unlimited", Above = 0)] double? Bandwidth = null)
+    [Key("the bandwidth of every link, in Mbit/s; default: unlimited", Least = 1e-6)] double? Bandwidth = null)
 {
     /// <summary>The latencies of the graph's file.</summary>
     public const string OfGraph = "graph";

@@ -3,60 +3,70 @@ using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
+using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Training;
 
-/// <summary>How a network is trained whose file names no method (docs/methods/neural-networks.md has the measurements). Every key that is given stays.</summary>
-internal static class NetworkDefaults
+/// <summary>How a network is trained whose file names no method (docs/methods/communication.md has the measurements). Every key that is given stays.</summary>
+internal sealed class NetworkDefaults(Document file)
 {
     public const double Decay = 0.95, WarmUp = 0.05;
-    private const int Batch = 16, Gradients = 2000, BetweenExchanges = 5, InRound = 10, Measurements = 10;
+    private const int Batch = 16, Gradients = 2000, BetweenExchanges = 5, InRound = 10, RoundsOfEpochs = 20;
 
-    /// <summary>With a smoothness, the file is one for DADAO.</summary>
-    public static bool ApplyTo(Document file) =>
-        file.WordAt("problem.loss") == ProblemOptions.Network && !file.Root.IsList("method") && (file.WordAt("method.name") ?? file.WordAt($"method.{Document.ShortForm}") ?? file.WordAt("problem.l")) is null;
-
-    /// <summary>What the file leaves open.</summary>
-    public static IEnumerable<Change> Of(Document file)
+    /// <summary>What the file leaves open; nothing where it is not of a network, names a method, or has the smoothness that DADAO needs.</summary>
+    public IReadOnlyList<Change> Changes()
     {
+        if (Word(At("problem.loss")) != ProblemOptions.Network || Choice("method", "name") is { } named && !Section.IsNull(named) || Word(At("problem.l")) is not null) return [];
         bool hasServer = file.Root.Has("clients") && !file.Root.Has("graph");
-        return [Change(file, "method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer(file) : OnGraph(file)).Where(usual => !file.IsGiven(usual.Key)).Select(usual => Change(file, usual.Key, usual.Value))];
+        return [Change(file, "method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => Change(file, usual.Key, usual.Value))];
     }
 
     /// <summary>A value that the user has not written.</summary>
     public static Change Change(Document file, string key, object value) => new(key, Key.Text(value), $"{file.Name}: the default of {key}");
 
-    private static IEnumerable<(string Key, object Value)> OnGraph(Document file)
+    private IEnumerable<(string Key, object Value)> OnGraph()
     {
         yield return ("graph", "complete:8");
-        yield return ("edge-rates", $"{{ local-steps: {BetweenExchanges} }}");
-        yield return ("method.outer", "nesterov");
-        foreach ((string, object) usual in Common(file, "method", Gradients)) yield return usual;
+        if (RateSettings.Words.Contains(Word(Choice("edge-rates")) ?? RateSettings.Auto) && !Has("edge-rates.total", "edge-rates.caps", "edge-rates.budgets")) yield return ("edge-rates.local-steps", BetweenExchanges);
+        if (Choice("method.outer") is null) yield return ("method.outer.kind", "nesterov");
+        yield return ("problem.batch", Batch);
+        foreach ((string, object) usual in Common("method", Gradients, 1)) yield return usual;
     }
 
-    private static IEnumerable<(string Key, object Value)> WithServer(Document file)
+    private IEnumerable<(string Key, object Value)> WithServer()
     {
-        bool hasEpochs = file.IsGiven("method.local.epochs");
-        yield return ("method.server", "nesterov");
+        bool hasEpochs = Has("method.local.epochs");
+        if (Choice("method.server") is null) yield return ("method.server.kind", "nesterov");
         if (!hasEpochs) yield return ("method.local.steps", InRound);
-        foreach ((string, object) usual in Common(file, "method.local", hasEpochs ? 20 : Math.Ceiling(Gradients / (Number(file, "method.local.steps") ?? InRound)))) yield return usual;
+        if (!Has("problem.batch")) yield return ("method.local.batch", Batch);
+        double rounds = hasEpochs ? RoundsOfEpochs : Math.Ceiling(Gradients / (Number(At("method.local.steps")) ?? InRound));
+        foreach ((string, object) usual in Common("method.local", rounds, At("clients.round-times")?.AllNodes.Max(Number) ?? 1)) yield return usual;
     }
 
-    private static IEnumerable<(string Key, object Value)> Common(Document file, string steps, double usualTime)
+    /// <summary>For a method whose step size stands in a section, and which usually takes so many rounds or gradients of a duration.</summary>
+    private IEnumerable<(string Key, object Value)> Common(string section, double count, double duration)
     {
-        if (!file.IsGiven("method.local.batch")) yield return ("problem.batch", Batch);
-        if (!file.Root.Has("messages") && !file.IsGiven("cluster.float32")) yield return ("exchange.bits", 4);
+        if (!file.Root.Has("messages") && Word(At("cluster.float32")) is null or "false") yield return ("exchange.bits", 4);
         yield return ("runtime", RuntimeSettings.Actors);
-        double? end = !file.Root.Has("stop") ? usualTime : Number(file, "stop.time") ?? (!file.Root.IsWord("clients") && (file.IsGiven("clients.round-times") || file.IsGiven("clients.distribution") || file.IsGiven("clients.lost-updates")) ? null : Number(file, "stop.rounds"));
-        yield return ("record.every", Math.Ceiling((end ?? usualTime) / Measurements));
-        // steps can fall only towards an end that is known
+        double? end = Has("stop.time") ? Number(At("stop.time")) : !file.Root.Has("stop") ? count * duration
+            : Has("clients.round-times", "clients.distribution", "clients.lost-updates") ? null : Number(At("stop.rounds"));
+        // other ends are noticed only at measurements
+        yield return ("record.every", duration * Math.Ceiling(end / duration / 10 ?? count / 100));
         if (end is null) yield break;
         yield return ("stop.time", end);
-        if (file.IsGiven($"{steps}.decay") || file.IsGiven($"{steps}.warm-up")) yield break;
-        yield return ($"{steps}.decay", Decay);
-        yield return ($"{steps}.warm-up", WarmUp);
+        if (Has($"{section}.decay", $"{section}.warm-up")) yield break;
+        yield return ($"{section}.decay", Decay);
+        yield return ($"{section}.warm-up", WarmUp);
     }
 
-    private static double? Number(Document file, string key) =>
-        double.TryParse(file.WordAt(key), CultureInfo.InvariantCulture, out double number) && number > 0 && double.IsFinite(number) ? number : null;
+    private bool Has(params string[] keys) => keys.Any(key => At(key) is not null);
+
+    private YamlNode? At(string key) => key.Split('.').Aggregate((YamlNode?)file.Given, (node, name) => node is YamlMappingNode section && section.Children.TryGetValue(name, out YamlNode? child) ? child : null);
+
+    /// <summary>What a section chooses, in any of its three forms.</summary>
+    private YamlNode? Choice(string section, string key = "kind") => At(section) is YamlMappingNode ? At($"{section}.{key}") ?? At($"{section}.{Document.ShortForm}") : At(section);
+
+    private static string? Word(YamlNode? node) => node is YamlScalarNode word && !Section.IsNull(word) ? word.Value : null;
+
+    private static double? Number(YamlNode? node) => double.TryParse(Word(node), CultureInfo.InvariantCulture, out double number) && number > 0 && double.IsFinite(number) ? number : null;
 }

@@ -18,9 +18,9 @@ namespace Gossip.Experiments.Training;
 /// <param name="TestAccuracy">The accuracy there.</param>
 public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy, double? TestLoss, double? TestAccuracy)
 {
-    /// <summary>The most telling of its numbers beside that of a run.</summary>
-    public string Beside(Summary run) => new[] { ("test accuracy", TestAccuracy, run.TestAccuracy), ("test loss", TestLoss, run.TestLoss), ("accuracy", Accuracy, run.Accuracy), ("loss", Loss, run.Loss) }
-        .Where(each => each is (_, not null, not null)).Select(each => $"{each.Item1} {NumberFormat.Number(each.Item2!.Value)} instead of {NumberFormat.Number(each.Item3!.Value)}").FirstOrDefault("diverged");
+    /// <summary>The most telling of its numbers beside those of a run.</summary>
+    public string Beside(Summary run) => string.Join(", ", new[] { ("test accuracy", TestAccuracy, run.TestAccuracy), ("test loss", TestLoss, run.TestLoss), ("accuracy", Accuracy, run.Accuracy), ("loss", Loss, run.Loss) }
+        .Where(each => each is (_, not null, not null)).Select(each => $"{each.Item1} {NumberFormat.Number(each.Item2!.Value)} instead of {NumberFormat.Number(each.Item3!.Value)}").DefaultIfEmpty("diverged").Take(2));
 
     /// <summary>Trains after a run that has come to its end; null where that is not wanted, not possible, or interrupted.</summary>
     internal static OneProcess? After(Setup setup, Summary run, RunOptions options)
@@ -52,7 +52,7 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
         Minibatch f = new(all, batch, new CounterStream(setup.Experiment.Seed, RandomStreamId.Minibatch, problem.Nodes));
         StepSearch search = new(setup);
         long trial = Math.Min(gradients, 4 * StepSearch.Gradients);
-        double γ = search.Find(step => Train(step, trial, $"trying step size {Key.Text(step)}"), trial < gradients);
+        double γ = search.Find(step => Train(step, trial, $"trying step size {Key.Text(step)}"), trial < gradients) ?? throw new RunFailedException("no step size lowers its loss");
         ModelMetrics score = new ModelEvaluator(problem).Of(Train(γ, gradients, "training"), onTraining: true, options.Stop);
         return new(γ, Summary.Known(score.Loss), Summary.Known(score.Accuracy), Summary.Known(score.TestLoss), Summary.Known(score.TestAccuracy));
 

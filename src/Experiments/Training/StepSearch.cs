@@ -31,14 +31,15 @@ internal sealed class StepSearch
     /// <summary>How many trials there were.</summary>
     public int Trials => _losses.Count;
 
-    /// <summary>The step size whose trial ends lower than those of its two neighbours; half of it where that is not safe.</summary>
+    /// <summary>The step size whose trial ends lower than those of its two neighbours; half of it where that is not safe. Null where none lowers the loss.</summary>
     /// <param name="trial">The model after a trial with a step size.</param>
     /// <param name="isLonger">Whether the run is longer than a trial, and so has more chances to fail.</param>
     /// <param name="isNormalised">Whether steps do not follow the length of gradients, as Adam's.</param>
-    public double Find(Func<double, double[]> trial, bool isLonger, bool isNormalised = false)
+    public double? Find(Func<double, double[]> trial, bool isLonger, bool isNormalised = false)
     {
         double start = LossOf(Start), γ = isNormalised ? 0.004 : First(start);
         while (Trials < MostTrials && !(Loss(γ) < start)) γ /= 4;
+        if (!(Loss(γ) < start)) return null;
         double factor = Loss(2 * γ) < Loss(γ) ? 2 : 0.5;
         while (Trials < MostTrials && Loss(factor * γ) < Loss(γ)) γ *= factor;
         bool bearsTwice = start - Loss(2 * γ) > 0.8 * (start - Loss(γ));

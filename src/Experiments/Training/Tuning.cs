@@ -8,18 +8,21 @@ using Gossip.Objectives;
 
 namespace Gossip.Experiments.Training;
 
-/// <summary>Fills in what a network's experiment leaves open and only its data can tell: the scale of features, and the step size.</summary>
+/// <summary>Fills in what a network's experiment leaves open and only its data can tell: the number of nodes, the scale of features, and the step size.</summary>
 internal static class Tuning
 {
     /// <summary>The setup that <paramref name="make"/> makes of the completed experiment.</summary>
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
-        if (experiment.HasNetworkDefaults) experiment = Scaled(experiment with { Choices = [Told(experiment)] }, options);
+        if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData() is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
+        experiment = experiment with { Choices = [.. Notes(experiment)] };
+        if (experiment.Defaults.Count > 0 && IsUnscaled(experiment)) experiment = Scaled(experiment, options);
         if (OpenKey(experiment) is not { } key) return make(experiment, options);
         using Setup any = make(experiment.With(key, 1), options);
         double time = Math.Min(experiment.Stop.Time ?? double.PositiveInfinity, TimeOfTrial(any));
         StepSearch search = new(any);
-        double γ = search.Find(Trial, time != experiment.Stop.Time, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true });
+        double γ = search.Find(Trial, time != experiment.Stop.Time, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true })
+            ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
         string told = $"{key}: {Key.Text(γ)}, found by {search.Trials} trials until time {NumberFormat.Number(time)}; set it to skip them";
         return make(experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, options with { Problem = any.Data });
 
@@ -28,7 +31,7 @@ internal static class Tuning
             RuntimeSettings here = experiment.Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : experiment.Runtime;
             using Setup setup = make(experiment.With(key, step) with { Stop = new(Time: time), Runtime = here }, new() { Problem = any.Data, Predicts = false, Stop = options.Stop });
             using Runnable run = setup.Begin();
-            Action<double> tell = options.Shares($"trying step size {Key.Text(step)}", time);
+            Action<double> tell = options.Shares($"trial {search.Trials + 1}, step size {Key.Text(step)}", time);
             for (; run.Time < time; tell(run.Time)) run.Advance(Math.Min(time, run.Time + time / 20));
             return run.Model;
         }
@@ -46,27 +49,35 @@ internal static class Tuning
         _ => null,
     };
 
-    /// <summary>Images are divided by their largest value, and other tables standardised. A module of the user's may expect features as they are.</summary>
+    /// <summary>A module of the user's may expect features as they are.</summary>
+    private static bool IsUnscaled(Experiment experiment) => experiment.Problem.Network!.Model is not null && !experiment.Source.IsGiven("problem.scale") && !experiment.Source.IsGiven("problem.standardise");
+
+    /// <summary>Images are divided by their largest value, and other tables standardised.</summary>
     private static Experiment Scaled(Experiment experiment, SetupOptions options)
     {
-        if (experiment.Problem.Network!.Model is null || experiment.Source.IsGiven("problem.scale") || experiment.Source.IsGiven("problem.standardise")) return experiment;
         options.Begin("reading the data");
-        ProblemOptions data = Problems.Options(experiment, experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count);
-        double[] largest = [];
-        foreach (Table table in data.ReadTables(options.Reading).Nodes)
+        IReadOnlyList<Table> tables = Problems.Options(experiment, experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count).ReadTables(options.Reading).Nodes;
+        (float Least, float Most)[] ranges = [.. Enumerable.Repeat((float.MaxValue, float.MinValue), tables[0].Width)];
+        foreach (Table table in tables)
         {
             float[] features = new float[table.Rows * table.Width];
             table.CopyTo(features);
-            Array.Resize(ref largest, table.Width);
             for (int k = 0; k < features.Length; k += table.Width)
-                for (int c = 0; c < largest.Length; c++) largest[c] = Math.Max(largest[c], Math.Abs(features[k + c]));
+                for (int c = 0; c < ranges.Length; c++) ranges[c] = (Math.Min(ranges[c].Least, features[k + c]), Math.Max(ranges[c].Most, features[k + c]));
         }
-        // most pixels are almost fully lit in some image
-        double most = largest.Max();
-        (string key, object value) = most > 0 && 2 * largest.Count(size => size > 0.9 * most) > largest.Length ? ("problem.scale", most) : ("problem.standardise", (object)true);
-        return experiment.With(key, value) with { Choices = [.. experiment.Choices, $"{key}: {Key.Text(value)}, from the sizes of the features"] };
+        // most pixels are dark in some image, and lit in another
+        double most = ranges.Max(range => range.Most);
+        bool areImages = 2 * ranges.Count(range => Math.Abs(range.Least) < 0.1 * most && range.Most > 0.9 * most) > ranges.Length;
+        (string key, object value, string why) = areImages ? ("problem.scale", most, "share one range") : ("problem.standardise", (object)true, "have no common range from 0");
+        return experiment.With(key, value) with { Choices = [.. experiment.Choices, $"{key}: {Key.Text(value)}, since the features {why}"] };
     }
 
-    private static string Told(Experiment experiment) =>
-        $"no method is given: {experiment.Method.Name} {(experiment.Graph.Specs is [var graph, ..] ? $"on {graph}" : "with one server")}, with the defaults for networks; {RunFolder.Experiment} in the output lists them";
+    private static IEnumerable<string> Notes(Experiment experiment)
+    {
+        string[] shown = [.. experiment.Defaults.Where(usual => usual.Path.Split('.')[^1] is "kind" or "steps" or "local-steps" or "batch" or "bits" or "decay").Select(usual => $", {usual.Path}: {usual.Value}")];
+        if (experiment.Defaults.Count > 0)
+            yield return $"no method is given: {experiment.Method.Name} {(experiment.Graph.Specs is [var graph, ..] ? $"on {graph}" : "with one server")}{string.Concat(shown)}";
+        else if (IsUnscaled(experiment) && !experiment.Source.IsGiven("problem.batch") && experiment.Method is not ServerOptions { Local.Batch: not null })
+            yield return "with a named method, features are not scaled and each gradient takes all rows; set problem.scale and problem.batch, or name no method";
+    }
 }

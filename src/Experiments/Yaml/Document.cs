@@ -103,9 +103,6 @@ public sealed class Document
     /// <summary>Whether the user gave a key a value; else it has its default.</summary>
     internal bool IsGiven(string path) => Find(_tree, path) is not null;
 
-    /// <summary>The one value that the user gave a key; null where there is none.</summary>
-    internal string? WordAt(string path) => Find(_tree, path) is YamlScalarNode word && !Section.IsNull(word) ? word.Value : null;
-
     /// <summary>Where a key was given its value, for messages.</summary>
     internal string PlaceOf(string path) => Place(Find(_tree, path), path);
 
@@ -115,7 +112,7 @@ public sealed class Document
     /// <summary>What stands at a path; the word itself where that is the short form of a section.</summary>
     private static YamlNode? Find(YamlNode? node, string path)
     {
-        foreach (string key in path.Split('.')) node = node is YamlMappingNode section ? (section.Children.TryGetValue(key, out YamlNode? child) ? child : null) : node is YamlScalarNode && !Section.IsNull(node) ? node : null;
+        foreach (string key in path.Split('.')) node = node is YamlMappingNode section ? (section.Children.TryGetValue(key, out YamlNode? child) ? child : null) : node as YamlScalarNode;
         return node;
     }
 

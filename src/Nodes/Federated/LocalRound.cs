@@ -51,7 +51,7 @@ internal sealed class LocalRound : IDisposable
     {
         IObjective objective = _federation.Objectives[client];
         int steps = _local.StepsOf(client);
-        double rate = _local.Rate * (_local.Schedule?.At(time) ?? 1);
+        double rate = _local.Rate * (_local.Schedule?.Over(time, _federation.Times.Nominal[client]) ?? 1);
         Span<double> x = _memory.Slice(0, _length), g = _memory.Slice(_length, _length);
         Span<double> above = _memory.Slice(2L * _length, _length), second = _memory.Slice(3L * _length, _length);
         LocalCorrection c = _local.Correction;

@@ -105,7 +105,7 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <summary>
     /// Before a stop: gives processes the exact mean of the estimates in their reports, which their nodes then save in the place of their own.
-    /// False where one has not confirmed it in time. Clients of a server and online learners have nothing to average.
+    /// False where a member has not reported, or not confirmed in time. Clients of a server and online learners have nothing to average.
     /// </summary>
     public async Task<bool> ShareMean(IReadOnlyList<ProcessReport> reports, TimeSpan patience, CancellationToken stop = default)
     {
@@ -118,7 +118,7 @@ public sealed class ClusterClient : IAsyncDisposable
             await Task.WhenAny(taken, Task.Delay(patience, stop)).ConfigureAwait(false);
             _orders.TryRemove(query, out _);
             return taken.IsCompleted;
-        })).ConfigureAwait(false)).All(isTaken => isTaken);
+        })).ConfigureAwait(false)).All(isTaken => isTaken) && reports.Sum(report => report.Nodes.Length) >= reports.Max(report => report.Members);
     }
 
     /// <summary>Asks a process to leave in good order; the others go on.</summary>

@@ -73,28 +73,10 @@ public sealed class LiveHost : ProcessHost
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
         NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
-        double seconds = GradientSeconds(own, definition.Dimension);
+        double seconds = GradientSeconds(own[0].Objective, own.Count);
         LiveHost host = new(definition, own, options with { Unit = Math.Max(options.Unit, TimeScaleController.PerGradient * seconds) }, checkpoints);
         host.Units.Learn(seconds, 0, 0);
         return Started(host);
-    }
-
-    /// <summary>
-    /// About how long gradients take when all nodes here want one, after the first, which compiles. A unit that began shorter would lose
-    /// gradients until it has grown. Only gradients that are functions of the point and the draw are tried.
-    /// </summary>
-    private static double GradientSeconds(IReadOnlyList<HostedNode> own, int dimension)
-    {
-        if (own[0].Objective is not (Minibatch or IFiniteSum)) return 0;
-        double[] x = new double[Padding.Of(dimension)], gradient = new double[x.Length];
-        double seconds = 0;
-        for (int turn = 0; turn < 2; turn++)
-        {
-            long began = Stopwatch.GetTimestamp();
-            own[0].Objective.Gradient(x, 0, gradient);
-            seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-        }
-        return seconds * Math.Max(1, (double)own.Count / Environment.ProcessorCount);
     }
 
     /// <inheritdoc/>

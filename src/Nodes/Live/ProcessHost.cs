@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
+using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;
 
@@ -115,6 +117,24 @@ public abstract class ProcessHost : ClusterHost
         await ClusterHost.Started(host).ConfigureAwait(false);
         if (host.Options.CheckpointFolder is not null) _ = host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery));
         return host;
+    }
+
+    /// <summary>
+    /// About how long gradients take when all nodes here want one, after the first, which compiles. A unit that began shorter would lose
+    /// gradients until it has grown. Only gradients that are functions of the point and the draw are tried.
+    /// </summary>
+    private protected static double GradientSeconds(IObjective objective, int nodes)
+    {
+        if (objective is not (Minibatch or IFiniteSum)) return 0;
+        double[] x = new double[Padding.Of(objective.Dimension)], gradient = new double[x.Length];
+        double seconds = 0;
+        for (int turn = 0; turn < 2; turn++)
+        {
+            long began = Stopwatch.GetTimestamp();
+            objective.Gradient(x, 0, gradient);
+            seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+        }
+        return seconds * Math.Max(1, (double)nodes / Environment.ProcessorCount);
     }
 
     /// <summary>An incarnation that is later than this one, and than whatever began before now.</summary>

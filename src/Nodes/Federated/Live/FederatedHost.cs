@@ -72,7 +72,11 @@ public sealed class FederatedHost : ProcessHost
     public static async Task<FederatedHost> Start(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording = null)
     {
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
-        return await Started(new FederatedHost(all, clients, options, recording)).ConfigureAwait(false);
+        Federation f = all.Federation;
+        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]);
+        FederatedHost host = new(all, clients, options with { Unit = Math.Max(options.Unit, seconds) }, recording);
+        host.Units.Learn(seconds, 0, 0);
+        return await Started(host).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
