@@ -298,8 +298,8 @@ internal sealed unsafe class LiveNode : IDisposable
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
         Applied?.Invoke(this, link);
-        // after resends the longer deadline stays, or a slow link would never be measured (Karn's rule)
         if (link.Resends == 0) link.RoundTrip.Learn(now - link.SentAt);
+        else link.RoundTrip.Answered(now - link.SentAt);
         if (link.Backlog == 0) return;
         link.Backlog--;
         Begin(link, time, now);
