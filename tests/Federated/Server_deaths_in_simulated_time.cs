@@ -98,7 +98,12 @@ public class Server_deaths_in_simulated_time
     });
 
     [Fact]
-    public void With_few_bits_too_and_whole_vectors_are_rare() => Seeds(200, seed =>
+    public void With_few_bits_too_and_whole_vectors_are_rare() => Seeds(200, InFewBits);
+
+    [Fact]
+    public void A_holder_learns_from_a_client_of_a_term_that_came_and_went() => InFewBits(52);
+
+    private static void InFewBits(ulong seed)
     {
         using LiveSimulation run = new(FederatedMethod.FedAvg(Local with { Steps = 1, Rate = 0.15 }), Times(1), processes: 5, seed, bits: seed % 2 == 0 ? 4 : 2);
         foreach (Action fault in (Action[])[run.KillHolder, run.KillAny, () => run.Split()])
@@ -112,7 +117,7 @@ public class Server_deaths_in_simulated_time
         for (int k = 0; k < 2; k++) run.Server!.State.Model[k].ShouldBe(Toy.Different.Optimum[k], 1e-9);
         // a tag, and a code or two numbers
         run.Lengths[2].ShouldBeGreaterThan(10 * run.Lengths[3]);
-    });
+    }
 
     [Fact]
     public void Without_the_dead_FedAvg_ends_at_the_optimum_of_the_others() => Seeds(40, seed =>

@@ -57,6 +57,8 @@ internal sealed class LiveClient
     /// <summary>Somebody holds the server.</summary>
     public void Meet(ulong term, int server, double now)
     {
+        // a later holder may have come and gone without this one hearing of it, which would then wait for this client for ever
+        if (term < _term) _mail.Send(EdgeMessageKind.Deny, server, term, _term);
         if (term < _term || (term == _term && server == _server)) return;
         (_term, _server) = (term, server);
         // whatever the last one was told has to be told again
