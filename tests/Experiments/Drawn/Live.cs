@@ -32,26 +32,26 @@ internal static class Live
         }
     }
 
-    /// <summary>Sends lines and hears the answers; false where nobody listens yet.</summary>
+    /// <summary>Sends lines and hears the answers; false where nobody listens yet, or the learner has had enough before the last line.</summary>
     private static bool TryTalk(int port, string[] lines)
     {
         using TcpClient client = new();
         try
         {
             client.Connect(IPAddress.Loopback, port);
+            using NetworkStream stream = client.GetStream();
+            using (StreamWriter to = new(stream, leaveOpen: true))
+                foreach (string line in lines) to.WriteLine(line);
+            client.Client.Shutdown(SocketShutdown.Send);
+            // the learner ends the connection
+            using StreamReader from = new(stream);
+            from.ReadToEnd();
+            return true;
         }
-        catch (SocketException)
+        catch (Exception cause) when (cause is SocketException or IOException)
         {
             return false;
         }
-        using NetworkStream stream = client.GetStream();
-        using (StreamWriter to = new(stream, leaveOpen: true))
-            foreach (string line in lines) to.WriteLine(line);
-        client.Client.Shutdown(SocketShutdown.Send);
-        // the learner ends the connection
-        using StreamReader from = new(stream);
-        from.ReadToEnd();
-        return true;
     }
 
     private static string Line(string row)
