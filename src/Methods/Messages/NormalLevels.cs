@@ -7,6 +7,7 @@ namespace Gossip.Methods.Messages;
 /// The positive levels that round a standard normal number best (Max, "Quantizing for minimum distortion", 1960): Lloyd–Max levels for 2 and 4 bits,
 /// equal steps for 8. One of the bits is the sign.
 /// </summary>
+[method: MethodImpl(MethodImplOptions.AggressiveInlining)]
 internal readonly struct NormalLevels(int bits)
 {
     private const float Step = 0.0308f;

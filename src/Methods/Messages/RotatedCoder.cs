@@ -71,13 +71,17 @@ public sealed record RotatedCoder(int Bits) : Coder
 
     /// <summary>Writes the bits of c, the sign last, and returns ⟨a, a⟩/⟨a, c⟩.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code)
+    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code) => Bits switch { 2 => Round(a, code, 2), 4 => Round(a, code, 4), _ => Round(a, code, 8) };
+
+    /// <summary>With constant bits, the inner loop is unrolled.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, int bits)
     {
-        NormalLevels levels = new(Bits);
+        NormalLevels levels = new(bits);
         Vector256<float> squares = default, products = default;
         foreach (Vector256<float> each in a) squares += each * each;
         Vector256<float> overMean = Vector256.Create((float)Math.Sqrt(Lanes * a.Length / Sum(squares)));
-        for (int k = 0, at = 0, bits = Bits; k < a.Length; k++)
+        for (int k = 0, at = 0; k < a.Length; k++)
         {
             Vector256<float> sizes = Vector256.Abs(a[k]);
             Vector256<int> numbers = levels.Nearest(sizes * overMean);
