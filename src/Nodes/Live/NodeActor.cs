@@ -104,7 +104,7 @@ internal sealed class NodeActor : UntypedActor
     private EdgeReport Edge(Link link)
     {
         long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, Rate(link), finished, finished > 0 ? link.RoundTrip.Mean : 0, link.Backlog)
+        return new(link.Peer, Rate(link), finished, finished > 0 ? link.RoundTrip.Measured : 0, link.Backlog)
         {
             Deadline = link.RoundTrip.Deadline,
             Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
@@ -128,7 +128,7 @@ internal sealed class NodeActor : UntypedActor
         foreach (Link link in _node.Links)
         {
             rate += Rate(link);
-            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, link.RoundTrip.Mean * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
+            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, link.RoundTrip.Measured * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
         }
         return longest * Math.Min(1, rate);
     }

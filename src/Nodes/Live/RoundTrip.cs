@@ -14,6 +14,9 @@ internal struct RoundTrip(double first, double least)
     /// <summary>The smoothed round trip.</summary>
     public double Mean { get; private set; } = first;
 
+    /// <summary>The same; 0 while it is a guess.</summary>
+    public readonly double Measured => _isLearned ? Mean : 0;
+
     /// <summary>How long to wait for an answer now.</summary>
     public readonly double Deadline => _patience * Math.Max(least, Mean + 4 * _deviation);
 
@@ -30,7 +33,7 @@ internal struct RoundTrip(double first, double least)
     public void Answered() => _patience = 1;
 
     /// <summary>The same, so long after the first of them. Until one is measured, the next may take as long: or a slow link never would be (Karn's rule).</summary>
-    public void Answered(double seconds) => _patience = _isLearned ? 1 : Math.Clamp(1.25 * seconds * _patience / Deadline, 1, MostPatience);
+    public void Answered(double seconds) => _patience = _isLearned ? 1 : Math.Max(1, 1.25 * seconds * _patience / Deadline);
 
     /// <summary>No answer came in time.</summary>
     public void Missed() => _patience = Math.Min(MostPatience, 2 * _patience);

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Tests;
 
@@ -29,6 +30,9 @@ public class Faults_in_simulated_time
         run.Nodes[0]!.Links.Single().RoundTrip.Mean.ShouldBe(2, 1e-9);
         run.Nodes[0]!.TotalResends.ShouldBeLessThan(6);
     }
+
+    [Fact]
+    public void Hosts_begin_with_a_deadline_that_can_double() => new LiveOptions().ShouldSatisfyAllConditions(usual => new RoundTrip(usual.FirstRoundTrip, usual.LeastDeadline).Deadline.ShouldBePositive());
 
     [Fact]
     public void In_a_storm_all_reach_the_exact_optimum() => Seeds(40, seed =>
