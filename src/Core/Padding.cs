@@ -8,4 +8,7 @@ public static class Padding
 
     /// <summary>The stored length of a vector of <paramref name="length"/> numbers: the next multiple of eight.</summary>
     public static int Of(int length) => (length + Lanes - 1) & -Lanes;
+
+    /// <summary>A padded copy of a vector.</summary>
+    public static double[] Copy(ReadOnlySpan<double> x) => [.. x, .. new double[Of(x.Length) - x.Length]];
 }
