@@ -36,4 +36,6 @@ public enum RandomStreamId
     Message = 14,
     /// <summary>Which rounds of a live stream are kept to measure regret.</summary>
     Sample = 15,
+    /// <summary>The directions of gated features; id = gate.</summary>
+    Gates = 16,
 }

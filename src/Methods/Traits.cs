@@ -33,4 +33,7 @@ public enum Traits
 
     /// <summary>In rounds, it sends only what its neighbours do not know yet, which bears compression.</summary>
     SendsDifferences = 256,
+
+    /// <summary>It takes regularisers and domains. Its first row is its estimate, and gets a proximal step after each gradient event, or at the end of each round.</summary>
+    Proximal = 512,
 }

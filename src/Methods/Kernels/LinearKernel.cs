@@ -76,6 +76,21 @@ public sealed unsafe class LinearKernel
     }
 
     /// <summary>
+    /// After <see cref="Step"/>: x ← prox_γr(x) of the first row, and all other rows follow as if the gradient had led there.
+    /// <paramref name="room"/> is a padded vector to work in.
+    /// </summary>
+    public void Prox(double* rows, IProximal term, double* room, double time)
+    {
+        Span<double> x = new(rows, Padding.Of(Dimension)), moved = new(room, x.Length);
+        double γ = -Method.GradientGain[0];
+        x.CopyTo(moved);
+        term.Prox(x, γ * (Method.Schedule?.At(time) ?? 1));
+        Vectors.SubtractFrom(x, moved);
+        for (int r = 1; r < Method.Rows.Length; r++)
+            if (Method.GradientGain[r] is not 0 and var g) Vectors.Add(-g / γ, moved, new(rows + r * Stride, x.Length));
+    }
+
+    /// <summary>
     /// The padded length, plus one register where rows would otherwise lie a multiple of 4096 bytes apart: the rows
     /// of a node then fall on the same cache sets, which costs up to a factor of two.
     /// </summary>

@@ -21,7 +21,7 @@ public sealed record A2cid2([Key("the step size; default 1/(2L), less for small 
     public const double Alpha = 0.5;
 
     /// <inheritdoc/>
-    public override Traits Traits => Traits.UsesBothChi | Traits.Biased | Traits.RunsLive;
+    public override Traits Traits => Traits.UsesBothChi | Traits.Biased | Traits.RunsLive | Traits.Proximal;
 
     /// <inheritdoc/>
     public override double? StepSize => Rate;

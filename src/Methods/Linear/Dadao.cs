@@ -22,7 +22,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public const double NoiseTolerance = 7.2;
 
     /// <inheritdoc/>
-    public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive;
+    public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive | Traits.Proximal;
 
     /// <inheritdoc/>
     public override double? Tolerance => NoiseTolerance;

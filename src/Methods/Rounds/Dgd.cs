@@ -11,7 +11,7 @@ namespace Gossip.Methods.Rounds;
 public sealed record Dgd([Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : DescentOptions
 {
     /// <inheritdoc/>
-    public override Traits Traits => Traits.Biased;
+    public override Traits Traits => Traits.Biased | Traits.Proximal;
 
     /// <inheritdoc/>
     public override double? StepSize => Rate;
@@ -28,6 +28,7 @@ public sealed record Dgd([Key("the step size; default (1 + λ_min(W))/(2L)", Nam
             Name = "dgd",
             Rows = ["x", "gradient"],
             Rounds = [[RoundStep.Gradient(x, (g, v)), RoundStep.Gossip(x, (x, x - v - rate * g))]],
+            ProximalStep = rate,
             Weights = GossipWeights.Metropolis,
             Estimate = [1, 0],
             Start = [1, 0],

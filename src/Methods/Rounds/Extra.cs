@@ -8,13 +8,14 @@ namespace Gossip.Methods.Rounds;
 /// x⁺ = Wx − γ∇f(x) − p      p⁺ = p + (W̃ − W)x      W̃ = (I + W)/2,  p = 0 at the start,
 /// </code>
 /// which is the paper's x^(k+2) = (I + W)x^(k+1) − W̃x^(k) − γ(∇f(x^(k+1)) − ∇f(x^(k))), summed up.
+/// With a proximal step where x is set, it is PG-EXTRA (the same authors, IEEE TSP 63, 2015).
 /// </summary>
 /// <param name="Rate">γ; null takes the default.</param>
 [Choice("extra", "exact decentralized gradient descent, with a constant step (Shi et al., 2015)")]
 public sealed record Extra([Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : RoundOptions
 {
     /// <inheritdoc/>
-    public override Traits Traits => Traits.OneGraph;
+    public override Traits Traits => Traits.OneGraph | Traits.Proximal;
 
     /// <inheritdoc/>
     public override double? StepSize => Rate;
@@ -31,6 +32,7 @@ public sealed record Extra([Key("the step size; default (1 + λ_min(W))/(2L)", N
             Name = "extra",
             Rows = ["x", "gradient", "p"],
             Rounds = [[RoundStep.Gradient(x, (g, v)), RoundStep.Gossip(x, (x, x - v - rate * g - p), (p, p + 0.5 * v))]],
+            ProximalStep = rate,
             Weights = GossipWeights.Metropolis,
             Estimate = [1, 0, 0],
             Start = [1, 0, 0],

@@ -36,6 +36,12 @@ public sealed record RoundMethod
     /// <summary>The factor on the gradients of round k, taken at time k; null for constant steps.</summary>
     public StepSchedule? Schedule { get; init; }
 
+    /// <summary>t: where an objective has a term r, each round ends with x ← prox_tr(x) of the first row. Null where the method takes none.</summary>
+    public double? ProximalStep { get; init; }
+
+    /// <summary>L₀: a node with Lᵢ above it takes only L₀/Lᵢ of every gradient, gossip and proximal step. Null where all nodes step alike.</summary>
+    public double? Smoothness { get; init; }
+
     /// <summary>Gradients that a node takes in a round.</summary>
     public int Gradients => Rounds[^1].Count(step => step.Kind == StepKind.Gradient);
 

@@ -1,8 +1,16 @@
+using Gossip.Core;
+using Gossip.Methods.Proximal;
+
 namespace Gossip.Methods.Online;
 
 /// <summary>X, the closed convex set that points are played from. Vectors are padded; what is beyond d stays zero.</summary>
-public abstract record Domain
+public abstract record Domain : ConvexSet
 {
+    /// <inheritdoc/>
+    public sealed override IProximal On(Coefficients coefficients) => Refusal(coefficients.Count) is { } found
+        ? throw InputException.At(coefficients.Place, found, $"{coefficients.Count}, one for each coefficient")
+        : new Projection(this, coefficients.Count);
+
     /// <summary>D, the largest distance of two points, in dimension d; +∞ for all space.</summary>
     public abstract double Diameter(int dimension);
 
@@ -41,5 +49,10 @@ public abstract record Domain
     {
         x.Clear();
         Project(x, dimension);
+    }
+
+    private sealed class Projection(Domain domain, int dimension) : IProximal
+    {
+        public void Prox(Span<double> x, double t) => domain.Project(x, dimension);
     }
 }

@@ -2,15 +2,21 @@ using Gossip.Core;
 
 namespace Gossip.Methods.Online;
 
-/// <summary>xₖ ≥ 0, Σ xₖ = 1: probabilities.</summary>
-[Choice("simplex", "probabilities")]
+/// <summary>xₖ ≥ 0, Σ xₖ = s: probabilities, or shares of a budget.</summary>
+[Choice("simplex", "probabilities, or shares of a budget")]
 public sealed record Simplex : Domain
 {
-    /// <inheritdoc/>
-    public override double Diameter(int dimension) => dimension > 1 ? Math.Sqrt(2) : 0;
+    /// <summary>s; null takes 1.</summary>
+    [Key("the sum of all coordinates; default 1", Name = "simplex", Above = 0)]
+    public double? Sum { get; init; }
+
+    private double S => Sum ?? 1;
 
     /// <inheritdoc/>
-    public override double Reach(int dimension) => 1;
+    public override double Diameter(int dimension) => dimension > 1 ? Math.Sqrt(2) * S : 0;
+
+    /// <inheritdoc/>
+    public override double Reach(int dimension) => S;
 
     /// <inheritdoc/>
     public override double Violation(ReadOnlySpan<double> x, int dimension)
@@ -21,7 +27,7 @@ public sealed record Simplex : Domain
             sum += each;
             worst = Math.Max(worst, -each);
         }
-        return Math.Max(worst, Math.Abs(sum - 1));
+        return Math.Max(worst, Math.Abs(sum - S));
     }
 
     /// <summary>max(yₖ − θ, 0), with θ found by dropping what is below until nothing is (Michelot, 1986): no sorting, no memory.</summary>
@@ -40,7 +46,7 @@ public sealed record Simplex : Domain
             }
             // fewer each time, were it not for rounding: a coordinate at θ itself could come and go for ever
             if (count >= active || count == 0) break;
-            (active, θ) = (count, (sum - 1) / count);
+            (active, θ) = (count, (sum - S) / count);
         }
         foreach (ref double each in y[..dimension]) each = Math.Max(each - θ, 0);
     }
@@ -52,7 +58,7 @@ public sealed record Simplex : Domain
         for (int k = 1; k < dimension; k++)
             if (g[k] < g[least]) least = k;
         x.Clear();
-        x[least] = 1;
+        x[least] = S;
     }
 
     /// <inheritdoc/>
@@ -62,10 +68,10 @@ public sealed record Simplex : Domain
     public override double Barrier(ReadOnlySpan<double> x, double factor, Span<double> gradient, Span<double> hessian, int dimension) =>
         Barriers.OfLimit(x[..dimension], 0, 1, factor, gradient, hessian);
 
-    /// <summary>1/d each.</summary>
+    /// <summary>s/d each.</summary>
     public override void Centre(Span<double> x, int dimension)
     {
         x.Clear();
-        x[..dimension].Fill(1.0 / dimension);
+        x[..dimension].Fill(S / dimension);
     }
 }

@@ -24,7 +24,7 @@ public abstract record MirrorMap
 
     private sealed record EntropyMap : MirrorMap
     {
-        public override string? Refusal(Domain domain) => domain is Simplex ? null : "simplex";
+        public override string? Refusal(Domain domain) => domain is Simplex { Sum: null or 1 } ? null : domain is Simplex ? "a simplex with the sum 1" : "simplex";
 
         public override Geometry On(Domain domain, int dimension) => new EntropyGeometry(dimension);
     }

@@ -1,0 +1,11 @@
+using Gossip.Core;
+
+namespace Gossip.Methods.Proximal;
+
+/// <summary>A closed convex set that the solution has to lie in.</summary>
+public abstract record ConvexSet
+{
+    /// <summary>The projection of some coefficients onto it.</summary>
+    /// <exception cref="InputException">It does not fit them, or is empty.</exception>
+    public abstract IProximal On(Coefficients coefficients);
+}

@@ -1,0 +1,17 @@
+using Gossip.Core;
+
+namespace Gossip.Methods.Proximal;
+
+/// <summary>xₖ ≥ 0 for every k.</summary>
+[Choice("nonnegative", "no coefficient below zero")]
+public sealed record Nonnegative : ConvexSet, IProximal
+{
+    /// <inheritdoc/>
+    public override IProximal On(Coefficients coefficients) => this;
+
+    /// <inheritdoc/>
+    public void Prox(Span<double> x, double t)
+    {
+        foreach (ref double each in x) each = Math.Max(0, each);
+    }
+}
