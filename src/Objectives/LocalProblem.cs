@@ -1,3 +1,5 @@
+using Gossip.Objectives.Models;
+
 namespace Gossip.Objectives;
 
 /// <summary>What some nodes know of a problem: their own objectives, and the constants that all share.</summary>
@@ -11,6 +13,13 @@ public sealed record LocalProblem(IReadOnlyList<IObjective> Objectives, double M
     /// <summary>What the steps of all nodes follow from.</summary>
     public Curvature Curvature { get; init; } = new(Mu, L);
 
+    /// <summary>What the numbers of a model stand for; null where there are no rows.</summary>
+    public FeatureMap? Features { get; init; }
+
     /// <summary>d.</summary>
     public int Dimension => Objectives[0].Dimension;
+
+    /// <summary>The part of a whole problem that belongs to some nodes.</summary>
+    public static LocalProblem Of(Problem whole, IReadOnlyList<int> own) =>
+        new([.. own.Select(node => whole.Objectives[node])], whole.Mu, whole.L, whole.Start is { } x0 ? [.. own.Select(node => x0[node])] : null, whole.Notes) { Curvature = whole.Curvature, Features = whole.Features };
 }

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 using MathNet.Numerics.LinearAlgebra.Factorization;
+using static Gossip.Objectives.PaddedLayout;
 
 namespace Gossip.Objectives;
 
@@ -147,13 +148,6 @@ internal sealed class Newton
         var padded = new double[Padding.Of(v.Count)];
         for (int k = 0; k < v.Count; k++) padded[k] = v[k];
         return padded;
-    }
-
-    private static double Dot(double[] a, double[] b)
-    {
-        double sum = 0;
-        for (int k = 0; k < a.Length; k++) sum += a[k] * b[k];
-        return sum;
     }
 
     private static double Norm(double[] a) => Math.Sqrt(Dot(a, a));

@@ -4,7 +4,7 @@ using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives;
 
-/// <summary>min F(x) = Σᵢ pᵢ fᵢ(x), node i holding fᵢ; pᵢ = 1/n unless weights are given.</summary>
+/// <summary>min F(x) = Σᵢ pᵢ fᵢ(x), node i holding fᵢ; pᵢ = 1/n unless weights are given. A <see cref="Term"/> r is added once.</summary>
 public sealed class Problem
 {
     private readonly ITwiceDifferentiable[] _exact;
@@ -28,7 +28,7 @@ public sealed class Problem
         Curvature = curvature ?? new(Mu, L, () => objectives);
         _exact = [.. objectives.Select(Minibatch.WholeOf).OfType<ITwiceDifferentiable>()];
         IsSmooth = _exact.Length == objectives.Count;
-        _optimum = new Lazy<Optimum>(() => Newton.Minimise(this, Twice()));
+        _optimum = new Lazy<Optimum>(() => Term is null || !IsSmooth ? Newton.Minimise(this, Twice()) : new ProximalGradient(this, Term).Minimise());
     }
 
     /// <summary>fᵢ of every node i.</summary>
@@ -70,6 +70,9 @@ public sealed class Problem
     /// <summary>The loss of rows that it is made of; null where it is of none, or of a network.</summary>
     public RowsLoss? OfRows { get; init; }
 
+    /// <summary>r: a penalty, or the set that x has to lie in; null for none.</summary>
+    public IProximal? Term { get; init; }
+
     /// <summary>Whether all objectives are twice differentiable, so that there is an <see cref="Optimum"/>.</summary>
     public bool IsSmooth { get; }
 
@@ -80,7 +83,10 @@ public sealed class Problem
     public double Weight(int node) => _weights?[node] ?? 1.0 / Nodes;
 
     /// <summary>The same objectives with other weights.</summary>
-    public Problem Weighted(IReadOnlyList<double>? weights) => new(Objectives, Mu, L, weights, Curvature) { Start = Start, Notes = Notes, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
+    public Problem Weighted(IReadOnlyList<double>? weights) => Copy(weights, Term);
+
+    /// <summary>The same objectives with a term.</summary>
+    public Problem With(IProximal? term) => term == Term ? this : Copy(_weights, term);
 
     /// <summary>
     /// The largest rate at which batches are stable at every node by itself, see <see cref="Minibatch.StableRate"/>. Null where gradients are
@@ -98,10 +104,10 @@ public sealed class Problem
     /// <summary>The exact minimiser x*, found at first use.</summary>
     public Optimum Optimum => _optimum.Value;
 
-    /// <summary>F(x), also where the gradients are stochastic.</summary>
+    /// <summary>F(x) + r(x), also where the gradients are stochastic.</summary>
     public double Value(ReadOnlySpan<double> x)
     {
-        double sum = 0;
+        double sum = Term?.Value(x) ?? 0;
         for (int i = 0; i < Nodes; i++) sum += Weight(i) * Objectives[i].Value(x);
         return sum;
     }
@@ -122,14 +128,35 @@ public sealed class Problem
 
     /// <summary>
     /// F(x) − F(x*) ≥ 0, as the mean of Bregman's divergences to x*: they differ from it by ∇F(x*)ᵀ(x − x*), which is
-    /// zero, and keep their relative accuracy however near x is.
+    /// zero, and keep their relative accuracy however near x is. With a term, that of F + r at a point of its set.
     /// </summary>
     public double Suboptimality(ReadOnlySpan<double> x)
     {
         ITwiceDifferentiable[] objectives = Twice();
         double sum = 0;
         for (int i = 0; i < Nodes; i++) sum += Weight(i) * objectives[i].Divergence(x, Optimum.Point);
-        return sum;
+        if (Term is null) return sum;
+        double ofTerm = Term.Value(x) - Term.Value(Optimum.Point);
+        for (int k = 0; k < Dimension; k++) ofTerm += Pull[k] * (x[k] - Optimum.Point[k]);
+        return sum + Math.Max(0, ofTerm);
+    }
+
+    /// <summary>∇F(x*), padded: what the term holds back.</summary>
+    public IReadOnlyList<double> Pull => field ??= GradientAt(Optimum.Point);
+
+    /// <summary>
+    /// Moves x, padded, into the set, and onto the zeros and bounds that a proximal gradient step of length t would reach; a mean of models misses these slightly.
+    /// That is x ← prox_tr(x + ts), with the subgradient s of r after such a step. It makes no progress in other directions.
+    /// </summary>
+    public void Snap(Span<double> x, double t)
+    {
+        if (Term is null) return;
+        Term.Prox(x, 0);
+        double[] v = GradientAt(x);
+        for (int k = 0; k < Dimension; k++) x[k] += v[k] = x[k] - t * v[k];
+        Term.Prox(v, t);
+        for (int k = 0; k < Dimension; k++) x[k] -= v[k];
+        Term.Prox(x, t);
     }
 
     /// <summary>Ends the programs that serve its objectives, where some do.</summary>
@@ -137,6 +164,16 @@ public sealed class Problem
     {
         foreach (IDisposable served in Objectives.OfType<IDisposable>()) served.Dispose();
     }
+
+    private double[] GradientAt(ReadOnlySpan<double> x)
+    {
+        double[] gradient = new double[x.Length];
+        Gradient(x, gradient);
+        return gradient;
+    }
+
+    private Problem Copy(IReadOnlyList<double>? weights, IProximal? term) =>
+        new(Objectives, Mu, L, weights, Curvature) { Term = term, Start = Start, Notes = Notes, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
 
     private ITwiceDifferentiable[] Twice() => IsSmooth
         ? _exact

@@ -72,6 +72,9 @@ public sealed record ProblemOptions
     /// <summary>Whether a feature that is always 1 is appended (after standardising; its parameter has the l2 term too).</summary>
     public bool Bias { get; init; }
 
+    /// <summary>How many <see cref="Models.Gates"/> add features, drawn by the seed; null for none.</summary>
+    public int? Gates { get; init; }
+
     /// <summary>The weights of the nodes' objectives on a graph, summing to 1; null: all equal, or by <see cref="CountsRows"/>.</summary>
     public IReadOnlyList<double>? Weights { get; init; }
 
@@ -120,7 +123,7 @@ public sealed record ProblemOptions
         // a smoothness that is given stands for what batches show as well
         var problem = new Problem(objectives, mu, L ?? (apply ? facts!.L : null), curvature: L is { } l ? new(mu, l) : null)
         {
-            Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
+            Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,
             Test = test,
             Features = tables?.Features,
@@ -152,8 +155,7 @@ public sealed record ProblemOptions
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }
-        Problem whole = Build(reading);
-        return new([.. own.Select(node => whole.Objectives[node])], whole.Mu, whole.L, whole.Start is { } x0 ? [.. own.Select(node => x0[node])] : null, whole.Notes) { Curvature = whole.Curvature };
+        return LocalProblem.Of(Build(reading), own);
     }
 
     /// <summary>Writes what other nodes need to know of the rows that are here, a file for each node, beside the data; returns the files' names.</summary>
@@ -190,11 +192,11 @@ public sealed record ProblemOptions
         if (PreparedTables.Of(this, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
         (IObjective[] objectives, _, double[]? model) = FromTables(tables, loss, l2, notes, own);
         if (loss == Network) (mu, l) = (mu ?? objectives[0].Mu, l ?? objectives[0].L);
-        double[][]? start = Bias || HasClasses(loss) ? null : facts?.Start;
+        double[][]? start = Bias || Gates is not null || HasClasses(loss) ? null : facts?.Start;
         if (start is not null && start.Length != Nodes)
             throw InputException.At(Path.Combine(mine.Folder, ProblemFacts.FileName) + ", x0", $"{start.Length} points", $"{Nodes}, one per node");
         double[][]? points = model is not null ? [.. own.Select(_ => model)] : start is null ? null : CheckStart([.. own.Select(node => start[node])], mine, objectives);
-        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes);
+        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = tables.Features };
         return Batch is null || L is not null ? local : local with { Curvature = new(local.Mu, local.L, () => throw InputException.At("problem.l", "nothing", "a number, or method.step-size: the default for minibatches requires the rows of all nodes")) };
     }
 
@@ -303,7 +305,7 @@ public sealed record ProblemOptions
 
     /// <summary>Whether the facts' μ and L are those of this problem.</summary>
     private bool Describes(ProblemFacts facts, string loss, double l2) =>
-        !Standardise && !Bias && Scale == 1 && TestShare is null && !IsWeighted && loss switch
+        !Standardise && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
         {
             "least-squares" => facts.Task is null or "linear" && l2 == 0,
             "logistic" => facts.Task is null or "logistic" && (facts.Mu is null || l2 == facts.Mu),

@@ -51,11 +51,29 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
     }
 
     [Theory]
-    [MemberData(nameof(Losses))]
-    public void Say_the_same_in_ONNX_Runtime(string loss)
+    [InlineData("logistic")]
+    [InlineData("softmax")]
+    [InlineData("least-squares")]
+    public void With_gates_predict_from_their_file_what_was_trained(string loss)
     {
         string file = (string)Expected(loss)["file"]!;
-        TrainedModel model = Trained(loss, file);
+        TrainedModel trained = Trained(loss, file, 5), read = ModelFile.Read(_folder.Write("model.json", ModelFile.ToJson(trained)));
+        Table rows = ModelRows.Read(Repository.Data("models", file), read).Rows, prepared = trained.Features.Prepare(rows);
+        double[] x = Padding.Copy(read.Parameters(5)), gradient = new double[x.Length];
+        read.Loss.Of(prepared, (double)s_expected["l2"]!, read.Terms.Count).Gradient(x, 0, gradient);
+        gradient.ShouldAllBe(g => Math.Abs(g) < 1e-10);
+        foreach ((int r, double[] said) in read.Predict(rows).Index()) said[0].ShouldBe(prepared[r].ToArray().Zip(x, (a, w) => a * w).Sum(), 1e-10);
+        ShouldAgreeWithOnnx(loss, 5);
+    }
+
+    [Theory]
+    [MemberData(nameof(Losses))]
+    public void Say_the_same_in_ONNX_Runtime(string loss) => ShouldAgreeWithOnnx(loss, null);
+
+    private static void ShouldAgreeWithOnnx(string loss, int? gates)
+    {
+        string file = (string)Expected(loss)["file"]!;
+        TrainedModel model = Trained(loss, file, gates);
         ModelRows rows = ModelRows.Read(Repository.Data("models", file), model);
         ModelScore score = ModelScore.Of(model, rows);
         using InferenceSession session = new(OnnxFile.ToBytes(model));
@@ -133,15 +151,15 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
 
     [Fact]
     public void From_later_versions_are_refused_instead_of_misread() =>
-        Should.Throw<InputException>(() => ModelFile.Read(_folder.Write("model.json", """{ "format": 2, "loss": "huber", "outputs": [] }"""))).Message.ShouldContain("found format 2, expected format 1 or earlier");
+        Should.Throw<InputException>(() => ModelFile.Read(_folder.Write("model.json", """{ "format": 3, "loss": "huber", "outputs": [] }"""))).Message.ShouldContain("found format 3, expected format 2 or earlier");
 
     private static JsonNode Expected(string loss) => s_expected["models"]!.AsArray().Single(model => (string)model!["loss"]! == loss)!;
 
-    private static TrainedModel Trained(string loss, string file)
+    private static TrainedModel Trained(string loss, string file, int? gates = null)
     {
         Problem problem = new ProblemOptions
         {
-            Data = Repository.Data("models", file), Loss = loss, OfRows = loss == "huber" ? new Huber(1.5) : null, Nodes = 1, Standardise = true, Bias = true, Scale = 3,
+            Data = Repository.Data("models", file), Loss = loss, OfRows = loss == "huber" ? new Huber(1.5) : null, Nodes = 1, Standardise = true, Bias = true, Scale = 3, Gates = gates,
             L2 = (double)s_expected["l2"]!, Target = loss.StartsWith("multi", StringComparison.Ordinal) ? new("y", "z") : null,
         }.Build();
         return TrainedModel.Of(problem.OfRows!, problem.Features!, problem.Optimum.Point.AsSpan(0, problem.Dimension));

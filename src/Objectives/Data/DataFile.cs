@@ -14,6 +14,15 @@ public static class DataFile
     /// </summary>
     public static Table Read(string path, ColumnNames? target = null, ReadOptions? reading = null) => TableSet.Read(path, new() { Target = target }, reading).Tables[0];
 
+    /// <summary>The rows of a table that has only numbers, at least one; mistakes are <see cref="InputException"/>s.</summary>
+    public static IReadOnlyList<NumberRow> ReadNumbers(string path)
+    {
+        RawData data = ReadRaw(path, new());
+        if (data.Rows == 0 || data.Labels is not null) throw InputException.At(path, "no rows of a table", "numbers in rows and columns");
+        for (int k = 0; k < data.Width; k++) data.RequireNumbers(k);
+        return [.. data.Values.Chunk(data.Width).Select((values, row) => new NumberRow(data.Place(row), data.Names, values))];
+    }
+
     /// <summary>All cells of a file.</summary>
     internal static RawData ReadRaw(string path, ColumnOptions options, ReadOptions? reading = null)
     {

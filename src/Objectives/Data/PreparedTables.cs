@@ -45,9 +45,15 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         notes.AddRange(standard?.Notes ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
         if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));
-        if (options.Bias) (tables, test) = ([.. tables.Select(Preparation.WithBias)], test is null ? null : Preparation.WithBias(test));
-        else if (loss is not null && labels != Labels.Counts && isAll) notes.AddRange(Intercept.Note(tables, classes));
-        if (!options.Standardise && isAll) notes.AddRange(Sizes.Note(tables));
+        if (options.Gates is { } gates)
+        {
+            Capacity.Require(all.Sum(table => (long)table.Rows), (gates + 1L) * features.Width, "problem.features.gates");
+            features = features with { Gates = Gates.Draw(gates, features.Width, options.Seed) };
+            if (!options.Standardise) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
+        }
+        (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
+        if (!options.Bias && loss is not null && labels != Labels.Counts && isAll) notes.AddRange(Intercept.Note(tables, classes));
+        if (!options.Standardise && options.Gates is null && isAll) notes.AddRange(Sizes.Note(tables));
         if (isOneFile) tables = options.Split.Over(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         return new(tables, test, classes, features, isAll ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };
     }

@@ -73,7 +73,13 @@ public sealed class Table
     public ReadOnlySpan<double> Target(int row) => Targets.AsSpan(row * Outputs, Outputs);
 
     /// <summary>"file, line 3" or "file, record 3": where a row stands, for messages.</summary>
-    public string Place(int row) => Lines is null ? $"{Source}, record {row + 1}" : $"{Source}, line {Lines[row]}";
+    public string Place(int row) => $"{Source}, {(Lines is null ? "record" : "line")} {NumberOf(row)}";
+
+    /// <summary>The line of a row, or its number among the records of its file, from 1.</summary>
+    public int NumberOf(int row) => (Lines ?? Records)?[row] ?? row + 1;
+
+    /// <summary>The numbers of the rows in a file without lines; null where they are all there, in order.</summary>
+    internal int[]? Records { get; init; }
 
     /// <summary>The given rows, in the given order.</summary>
     public Table Take(ReadOnlySpan<int> rows) => Take(rows, Owner);
@@ -81,13 +87,13 @@ public sealed class Table
     internal Table Take(ReadOnlySpan<int> rows, string? owner)
     {
         var targets = new double[rows.Length * Outputs];
-        int[]? lines = Lines is null ? null : new int[rows.Length];
+        int[] numbers = new int[rows.Length];
         for (int r = 0; r < rows.Length; r++)
         {
             Target(rows[r]).CopyTo(targets.AsSpan(r * Outputs));
-            if (lines is not null) lines[r] = Lines![rows[r]];
+            numbers[r] = NumberOf(rows[r]);
         }
-        return new Table(Source, Columns, _features.Take(rows, Width), targets, lines, Outputs) { TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps };
+        return new Table(Source, Columns, _features.Take(rows, Width), targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps };
     }
 
     /// <summary>Copies all features, row after row, rounded to 32 bits.</summary>
@@ -110,7 +116,7 @@ public sealed class Table
         var features = new double[Rows * width];
         if (value != 0) Array.Fill(features, value);
         for (int r = 0; r < Rows; r++) this[r].CopyTo(features.AsSpan(r * width));
-        return new Table(Source, columns, features, Targets, Lines, Outputs) { TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps };
+        return new Table(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps };
     }
 
     internal AlignedMatrix ToMatrix()

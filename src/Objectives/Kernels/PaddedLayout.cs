@@ -7,6 +7,14 @@ namespace Gossip.Objectives;
 /// <summary>The padded-vector contract of <see cref="IObjective"/>, checked once at the edge because kernels read whole registers.</summary>
 internal static unsafe class PaddedLayout
 {
+    /// <summary>⟨a, b⟩, entry by entry.</summary>
+    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b)
+    {
+        double sum = 0;
+        for (int k = 0; k < a.Length; k++) sum += a[k] * b[k];
+        return sum;
+    }
+
     /// <summary>The padded length of a vector of d numbers.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static int Check(int d, ReadOnlySpan<double> x)

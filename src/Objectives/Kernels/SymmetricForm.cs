@@ -38,6 +38,15 @@ internal readonly unsafe struct SymmetricForm
                         new Span<double>(h.Row(column + c) + row, 8).CopyTo(new Span<double>(to, 8));
     }
 
+    /// <summary>The form of a matrix that is symmetric but for rounding.</summary>
+    public static SymmetricForm Of(MathNet.Numerics.LinearAlgebra.Matrix<double> h, ReadOnlySpan<double> linear)
+    {
+        AlignedMatrix form = new(h.RowCount, h.RowCount, brief: true);
+        for (int i = 0; i < h.RowCount; i++)
+            for (int j = 0; j < h.RowCount; j++) form[i][j] = (h[i, j] + h[j, i]) / 2;
+        return new(form, linear);
+    }
+
     /// <summary>Address of the data, which are <see cref="Bytes"/> long; valid as long as this value is reachable.</summary>
     public double* Pointer { get; }
 

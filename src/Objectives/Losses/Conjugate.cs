@@ -25,10 +25,7 @@ public sealed unsafe class Conjugate : IObjective
         f.AddHessian(zero, 1, h);
         Matrix<double> inverse = h.Cholesky().Solve(Matrix<double>.Build.DenseIdentity(d));
         Vector<double> centre = inverse * Vector<double>.Build.Dense(d, k => g[k]);
-        AlignedMatrix form = new(d, d, brief: true);
-        for (int i = 0; i < d; i++)
-            for (int j = 0; j < d; j++) form[i][j] = (inverse[i, j] + inverse[j, i]) / 2;
-        _inverse = new SymmetricForm(form, centre.AsArray());
+        _inverse = SymmetricForm.Of(inverse, centre.AsArray());
     }
 
     /// <summary>Whether an objective is a strongly convex quadratic with exact gradients.</summary>

@@ -49,7 +49,7 @@ public sealed class ModelEvaluator(Problem problem)
 
     private (double Loss, double Accuracy) OnTraining(ReadOnlySpan<double> x, Dictionary<string, double> named, CancellationToken stop)
     {
-        double loss = 0, accuracy = 0;
+        double loss = problem.Term?.Value(x) ?? 0, accuracy = 0;
         for (int i = 0; i < _objectives.Length; i++)
         {
             stop.ThrowIfCancellationRequested();

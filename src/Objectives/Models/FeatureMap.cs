@@ -25,7 +25,17 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     public ColumnOptions Reading { get; init; } = new();
 
     /// <summary>How many features a model is given.</summary>
-    public int Width => Columns.Count + (HasBias ? 1 : 0);
+    public int Width => PlainWidth * (1 + Gates.Count);
+
+    /// <summary>The directions of <see cref="Models.Gates"/>, each with a number for every column and for the bias. Their features stand before the bias.</summary>
+    public IReadOnlyList<double[]> Gates { get; init; } = [];
+
+    /// <summary>All features but the bias, each with the column or the gate that it comes from.</summary>
+    public IEnumerable<(string Name, string Source)> All => Gates.Count == 0 ? Columns.Zip(Origins.Select(origin => origin.Column))
+        : Columns.Select(name => (name, "linear")).Concat(Enumerable.Range(1, Gates.Count).SelectMany(p => Columns.Append("bias").Take(PlainWidth).Select(name => ($"gate{p}:{name}", $"gate{p}"))));
+
+    /// <summary>The width without gates.</summary>
+    internal int PlainWidth => Columns.Count + (HasBias ? 1 : 0);
 
     /// <summary>The column that each feature comes from, and the text that it tells from others; null for numbers.</summary>
     internal IReadOnlyList<(string Column, string? Text)> Origins
@@ -44,13 +54,20 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Rows of a file as the model is given them; targets stay as they are.</summary>
     public Table Prepare(Table rows)
     {
-        Table prepared = rows.With(HasBias ? [.. Columns, "bias"] : Columns, 1);
+        Table prepared = rows.With(Columns, 0);
         for (int r = 0; r < prepared.Rows; r++)
         {
             Span<double> row = prepared[r];
             for (int k = 0; k < Columns.Count; k++) row[k] = (row[k] - Shifts[k]) * Factors[k];
         }
-        return prepared;
+        return Widen(prepared);
+    }
+
+    /// <summary>Appends gated features and the bias, where there are any.</summary>
+    internal Table Widen(Table rows)
+    {
+        if (Gates.Count > 0) rows = Models.Gates.Apply(this, rows);
+        return HasBias ? Preparation.WithBias(rows) : rows;
     }
 
     /// <summary>What was done to some tables: divided by <paramref name="scale"/>, standardised, given a bias.</summary>

@@ -14,7 +14,10 @@ public static class ModelFile
 {
     private const string Expected = "model.json of a run";
 
-    private const int Newest = 1;
+
+    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second.</summary>
+    private const int Plain = 1, Gated = 2;
+
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -23,7 +26,7 @@ public static class ModelFile
     {
         FeatureMap features = model.Features;
         string[] names = Unique(features.Columns);
-        JsonObject json = new() { ["format"] = Newest, ["loss"] = model.Loss.Name };
+        JsonObject json = new() { ["format"] = Plain, ["loss"] = model.Loss.Name };
         Entry loss = Catalogue.Of<RowsLoss>().Single(entry => entry.Name == model.Loss.Name);
         JsonObject keys = [];
         foreach (Key key in loss.Keys)
@@ -31,21 +34,20 @@ public static class ModelFile
         if (keys.Count > 0) json["loss_keys"] = keys;
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
-        json["outputs"] = new JsonArray([.. model.Terms.Select(output => new JsonObject
-        {
-            ["name"] = output.Name,
-            ["intercept"] = output.Intercept,
-            ["coefficients"] = ByName(names, output.Coefficients),
-        })]);
+        json["outputs"] = Outputs(model.Terms);
+        if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         json["preparation"] = PreparationOf(features, names);
         return json.ToJsonString(s_options) + "\n";
+
+        JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
+        JsonObject Output(LinearOutput term) => new() { ["name"] = term.Name, ["intercept"] = term.Intercept, ["coefficients"] = ByName(names, term.Coefficients) };
     }
 
     /// <summary>What belongs to the parameters of a neural network in the file <paramref name="parameters"/>.</summary>
     public static string ToJson(FeatureMap features, string parameters)
     {
         string[] names = Unique(features.Columns);
-        JsonObject json = new() { ["format"] = Newest, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
+        JsonObject json = new() { ["format"] = Plain, ["loss"] = ProblemOptions.Network, ["parameters"] = parameters };
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         (json["classes"], json["features"], json["preparation"]) = (Texts(features.Classes), Texts(names), PreparationOf(features, names));
         return json.ToJsonString(s_options) + "\n";
@@ -59,11 +61,16 @@ public static class ModelFile
         JsonArray outputs = json["outputs"]!.AsArray();
         string[] columns = [.. outputs[0]!["coefficients"]!.AsObject().Select(pair => pair.Key)];
         FeatureMap features = FeaturesOf(json, columns);
-        TrainedModel model = new((RowsLoss)entry.Make(key => json["loss_keys"]?[key.Name]?.Deserialize(key.Type)), features, [.. outputs.Select(output => new LinearOutput((string)output!["name"]!, (double)output["intercept"]!,
-            [.. columns.Select(name => (double?)output["coefficients"]![name] ?? throw InputException.At($"{path}, coefficients", $"no '{name}'", "the same features for all outputs"))]))]);
+        TrainedModel model = new((RowsLoss)entry.Make(key => json["loss_keys"]?[key.Name]?.Deserialize(key.Type)), features, [.. outputs.Select(Output)])
+        {
+            Units = [.. (json["units"]?.AsArray() ?? []).Select(unit => new GatedUnit(Output(unit!["gate"]), [.. outputs.Select((_, o) => Output(unit["outputs"]![o]))]))],
+        };
         int needed = model.Loss.Labels switch { Labels.Classes => features.Classes.Count, Labels.Vectors => outputs.Count, _ => 1 };
         return outputs.Count == needed && (model.Loss.Labels != Labels.Signs || features.Classes.Count == 2) ? model
             : throw InputException.At(path, $"{outputs.Count} outputs and {features.Classes.Count} classes", $"those of {loss}");
+
+        LinearOutput Output(JsonNode? output) => new((string)output!["name"]!, (double)output["intercept"]!,
+            [.. columns.Select(name => (double?)output["coefficients"]![name] ?? throw InputException.At($"{path}, coefficients", $"no '{name}'", "the same features for all outputs"))]);
     });
 
     /// <summary>The features of a neural network and the name of the file with its parameters; null for a linear model.</summary>
@@ -76,7 +83,7 @@ public static class ModelFile
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();
-            FileFormat.Require(path, (int?)json["format"], Newest);
+            FileFormat.Require(path, (int?)json["format"], Gated);
             return read(json);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or NullReferenceException or FormatException or ArgumentException)

@@ -9,6 +9,9 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <inheritdoc/>
     public IReadOnlyList<string> Outputs => [.. Terms.Select(term => term.Name)];
 
+    /// <summary>What gated features add; units that add nothing are left out.</summary>
+    public IReadOnlyList<GatedUnit> Units { get; init; } = [];
+
     /// <summary>The model of parameters x, which stand one output after another.</summary>
     public static TrainedModel Of(RowsLoss loss, FeatureMap features, ReadOnlySpan<double> x)
     {
@@ -19,20 +22,25 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
             Labels.Vectors => Math.Max(1, x.Length / each),
             _ => 1,
         };
-        LinearOutput[] made = new LinearOutput[outputs];
-        for (int o = 0; o < outputs; o++)
+        double[][] rows = [.. x[..(outputs * each)].ToArray().Chunk(each)];
+        IEnumerable<GatedUnit> units = features.Gates.Select((g, p) =>
+            new GatedUnit(InUnits($"gate{p + 1}", g), [.. rows.Select((w, o) => InUnits(NameOf(o), w.AsSpan(width + p * g.Length, g.Length)))]));
+        return new(loss, features, [.. rows.Select((w, o) => InUnits(NameOf(o), w))])
         {
-            ReadOnlySpan<double> w = x.Slice(o * each, each);
-            double intercept = features.HasBias ? w[width] : 0;
+            Units = [.. units.Where(unit => unit.Terms.Any(term => term.Intercept != 0 || term.Coefficients.Any(c => c != 0)))],
+        };
+
+        LinearOutput InUnits(string name, ReadOnlySpan<double> w)
+        {
+            double intercept = features.HasBias ? w[^1] : 0;
             double[] coefficients = new double[width];
             for (int k = 0; k < width; k++)
             {
                 coefficients[k] = w[k] * features.Factors[k];
                 intercept -= coefficients[k] * features.Shifts[k];
             }
-            made[o] = new(NameOf(o), intercept, coefficients);
+            return new(name, intercept, coefficients);
         }
-        return new(loss, features, made);
 
         string NameOf(int output) => loss.Labels switch
         {
@@ -50,6 +58,9 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         {
             found[r] = new double[Terms.Count];
             for (int o = 0; o < Terms.Count; o++) found[r][o] = Terms[o].Of(rows[r]);
+            foreach (GatedUnit unit in Units)
+                if (unit.Gate.Of(rows[r]) >= 0)
+                    for (int o = 0; o < Terms.Count; o++) found[r][o] += unit.Terms[o].Of(rows[r]);
         }
         return found;
     }
@@ -57,11 +68,32 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <inheritdoc/>
     public string AddTo(OnnxGraph graph)
     {
-        // of two classes the first has the number 0, so that the larger number wins here too
-        LinearOutput[] terms = Loss.Labels == Labels.Signs ? [new("", 0, new double[Features.Columns.Count]), .. Terms] : [.. Terms];
+        string rows = graph.Add("Cast", [OnnxGraph.Features], ("to", OnnxGraph.Double));
         int width = Features.Columns.Count;
-        double[] weights = [.. Enumerable.Range(0, width).SelectMany(k => terms.Select(term => term.Coefficients[k]))];
-        string products = graph.Add("MatMul", [graph.Add("Cast", [OnnxGraph.Features], ("to", OnnxGraph.Double)), graph.Constant(weights, width, terms.Length)]);
-        return graph.Add("Add", [products, graph.Constant([.. terms.Select(term => term.Intercept)], terms.Length)]);
+        return Units.Aggregate(Scores(Terms), (sum, unit) =>
+            graph.Add("Where", [graph.Add("Less", [Linear([unit.Gate]), graph.Constant([0.0], 1)]), sum, graph.Add("Add", [sum, Scores(unit.Terms)])]));
+
+        // of two classes the first has the number 0, so that the larger number wins here too
+        string Scores(IReadOnlyList<LinearOutput> terms) => Linear(Loss.Labels == Labels.Signs ? [new("", 0, new double[width]), .. terms] : terms);
+
+        string Linear(IReadOnlyList<LinearOutput> terms)
+        {
+            double[] weights = [.. Enumerable.Range(0, width).SelectMany(k => terms.Select(term => term.Coefficients[k]))];
+            return graph.Add("Add", [graph.Add("MatMul", [rows, graph.Constant(weights, width, terms.Count)]), graph.Constant([.. terms.Select(term => term.Intercept)], terms.Count)]);
+        }
     }
+
+    /// <summary>The parameters x that <see cref="Of"/> has made it of, with so many gates.</summary>
+    public double[] Parameters(int gates) => [.. Terms.SelectMany((term, o) =>
+    {
+        double[] plain = AsTrained(term);
+        IEnumerable<double> gated = Enumerable.Range(1, gates).SelectMany(p => AsTrained(TermAt(p, o)));
+        return plain[..Features.Columns.Count].Concat(gated).Concat(plain[Features.Columns.Count..]);
+    })];
+
+    /// <summary>What a gate, counted from 1, adds to an output; zeros if it was left out.</summary>
+    public LinearOutput TermAt(int gate, int output) => Units.FirstOrDefault(unit => unit.Gate.Name == $"gate{gate}")?.Terms[output] ?? new(Terms[output].Name, 0, new double[Features.Columns.Count]);
+
+    private double[] AsTrained(LinearOutput term) =>
+        [.. term.Coefficients.Zip(Features.Factors, (c, factor) => factor == 0 ? 0 : c / factor).Append(term.Of([.. Features.Shifts])).Take(Features.PlainWidth)];
 }
