@@ -69,6 +69,15 @@ public abstract unsafe class StateVectors : IDisposable
         return mean;
     }
 
+    /// <summary>All rows, node by node: nR vectors of length d.</summary>
+    public double[][] AllRows() => [.. Enumerable.Range(0, Nodes * RowCount).Select(k => Row(k / RowCount, k % RowCount).ToArray())];
+
+    /// <summary>Takes over <see cref="AllRows"/> of a state of the same shape, before a run. Times and counts stay.</summary>
+    public void StartFrom(double[][] rows)
+    {
+        for (int k = 0; k < Nodes * RowCount; k++) rows[k].CopyTo(new Span<double>(Rows(k / RowCount) + k % RowCount * Stride, Dimension));
+    }
+
     /// <summary>SHA-256 over all rows, node by node: equal for equal states, on every runtime and machine.</summary>
     public string Digest()
     {

@@ -30,7 +30,7 @@ public sealed class LiveHost : ProcessHost
         (_definition, _own) = (definition, own);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Applied = Applied(options) })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options) })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -73,7 +73,7 @@ public sealed class LiveHost : ProcessHost
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
         NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
-        double seconds = GradientSeconds(own[0].Objective, own.Count);
+        double seconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count);
         LiveHost host = new(definition, own, options with { Unit = Math.Max(options.Unit, TimeScaleController.PerGradient * seconds) }, checkpoints);
         host.Units.Learn(seconds, 0, 0);
         return Started(host);

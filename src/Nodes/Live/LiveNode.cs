@@ -74,6 +74,9 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>What its objective remembers, where it does.</summary>
     public ILiveState? Memory { get; init; }
 
+    /// <summary>The term whose proximal step follows each gradient; null for none.</summary>
+    public IProximal? Term { get; init; }
+
     /// <summary>The seconds per unit of time that this node asks for, sent along with every message.</summary>
     public double Unit { get; set; }
 
@@ -133,6 +136,7 @@ internal sealed unsafe class LiveNode : IDisposable
         Evaluate(Kernel, Math.Max(0, time - Time));
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
         Kernel.Step(_rows, _entries.Pointer, _message, time);
+        if (Term is not null) Kernel.Prox(_rows, Term, _message, time);
         Time = Math.Max(Time, time);
         Gradients++;
         Memory?.Settle();

@@ -54,6 +54,11 @@ internal sealed unsafe class RoundEngine : IDisposable
     /// <summary>The factor on the gradients of this round.</summary>
     public double StepFactor => _definition.Method.Schedule?.At(Round) ?? 1;
 
+    public double ProximalStep => _definition.Method.ProximalStep ?? throw new InputException($"{_definition.Method.Name} has no {nameof(RoundMethod.ProximalStep)}, which a regulariser or a domain requires");
+
+    /// <summary>How much of each step a node takes.</summary>
+    public double ShareOf(int node) => _definition.Method.Smoothness is { } least ? Math.Min(1, least / Objectives[node].L) : 1;
+
     /// <summary>Communications so far.</summary>
     public long Communications { get; set; }
 

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Rounds;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Rounds;
@@ -36,6 +37,7 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
             for (; s < round.Steps.Length && round.Steps[s].Kind == StepKind.Gradient; s++) Gradient(node, rows, round.Steps[s]);
             if (s == round.Steps.Length)
             {
+                if (engine.Objectives[node] is Composite composite) composite.Term.Prox(new(rows, engine.Padded), engine.ProximalStep * engine.StepFactor * engine.ShareOf(node));
                 engine.State.Times[node] = engine.Round + 1;
                 continue;
             }
@@ -51,7 +53,7 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
     {
         step.Kernel.Take(rows, (double*)step.Factors, Taken);
         engine.Objectives[node].Gradient(new(Taken, engine.Padded), engine.State.Gradients[node]++, new(Vectors, engine.Padded));
-        if (engine.StepFactor is not 1 and var s) Methods.Vectors.Scale(s, new(Vectors, engine.Padded));
+        if (engine.StepFactor * engine.ShareOf(node) is not 1 and var s) Methods.Vectors.Scale(s, new(Vectors, engine.Padded));
         step.Kernel.Change(rows, (double*)step.Factors, Vectors);
     }
 
@@ -61,12 +63,13 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
     {
         ReadOnlySpan<int> neighbours = weights.Columns(node);
         ReadOnlySpan<double> rates = weights.Rates(node);
+        double share = engine.ShareOf(node);
         double* own = engine.Incoming(node), v = Vectors;
         new Span<double>(v, length).Clear();
         for (int n = 0; n < neighbours.Length; n++)
         {
             double* other = engine.Incoming(neighbours[n]);
-            Vector512<double> weight = Vector512.Create(rates[n]);
+            Vector512<double> weight = Vector512.Create(share * rates[n]);
             for (int k = 0; k < length; k += Padding.Lanes)
                 Vector512.FusedMultiplyAdd(weight, Vector512.LoadAligned(own + k) - Vector512.LoadAligned(other + k), Vector512.LoadAligned(v + k)).StoreAligned(v + k);
         }

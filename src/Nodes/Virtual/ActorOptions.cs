@@ -18,7 +18,7 @@ public readonly record struct ActorOptions(int Threads = 0, int NodesEach = 0)
     /// <summary>Nodes that gossip with each other.</summary>
     internal int NodesPerActor(IReadOnlyList<IObjective> objectives, int dimension) => NodesEach > 0
         ? Math.Min(NodesEach, objectives.Count)
-        : dimension >= LongVector || objectives.Any(f => f is IPrefetchable { Data.Bytes: >= MuchData } or ITrainer) ? 1 : objectives.Count;
+        : dimension >= LongVector || objectives.Any(f => Composite.SmoothOf(f) is IPrefetchable { Data.Bytes: >= MuchData } or ITrainer) ? 1 : objectives.Count;
 
     /// <summary>Clients of a server, which do not wait for each other: one each, or as few actors as there are threads.</summary>
     internal int ClientsPerActor(int clients, int dimension) => NodesEach > 0

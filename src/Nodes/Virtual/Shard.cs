@@ -292,6 +292,7 @@ internal sealed unsafe class Shard : IDisposable
             _kernel.Estimate(rows, first, _x);
             _objectives[i].Gradient(new(_x, _padded), Slot(i)->Gradients++, new(_v, _padded));
             _kernel.Step(rows, first, _v, e.Time);
+            if (_objectives[i] is Composite composite) _kernel.Prox(rows, composite.Term, _v, e.Time);
             Gradients++;
         }
         else if (_ends?.Of(_id, e.Clock) is { } end)
