@@ -529,6 +529,12 @@ def forecast(experiment, set={}):
     return _said("forecast", experiment, set)
 
 
+def worth(run, validation=None, retrain=False):
+    """What each node of a finished run, or of its folder, contributes. `validation` is a file of rows with checked labels."""
+    flags = ([f"--validation={validation}"] if validation else []) + (["--retrain"] if retrain else [])
+    return _call("worth", os.fspath(getattr(run, "folder", run)), *flags, "--json")
+
+
 def _said(command, experiment, set, out=None, resume=None, processes=None):
     with tempfile.TemporaryDirectory() as folder:
         if isinstance(experiment, dict):

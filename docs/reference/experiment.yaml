@@ -16,10 +16,10 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
                             #   chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix | gossip | gradient-tracking
-                            #   | lead | msda | oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
+                            #   | lead | msda | nids | oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
-                            #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead: the step size;
-                            #   default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
+                            #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
+                            #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
                             #   gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
   decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the last share of stop.time, in which the step size falls to zero: 1 for
                             #   convex losses, 0.25 for networks
@@ -39,6 +39,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
     box: null               # box: [low, high] for every coordinate (required)
     ellipsoid: null         # ellipsoid: the weights b in Σ bx² ≤ radius² (required)
     radius: null            # ellipsoid: the radius; default 1
+    simplex: null           # simplex: the sum of all coordinates; default 1
   optimism: null            # the predicted next gradient: last-gradient (default; none for ogd, adagrad, ader) | none | average (of past gradients) |
                             #   hint (a line's key hint) | middle-gradient
   averaging: null           # the decay of the average per round; default 0.9
@@ -103,14 +104,15 @@ method:                     # the method: on a graph (docs/methods), with a serv
   buffer: null              # fedbuff: the number of updates per round (required)
   clients: null             # fedbuff: wait (default; until the round ends) | continue (at once, as in the paper)
   interval: null            # fedfix: the duration of a round (required)
+  largest-step-size: null   # nids: each node takes 1/L of its own objective, up to this; faster if a few nodes have a much larger L
 
 problem:                    # the objective and its data
   data: shards              # a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines,
                             #   ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per
                             #   node. mu, L and x0 come from a problem.json in the folder, unless set below
   loss: null                # optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours
-                            #   (docs/how-to/use-python.md): huber | least-squares | logistic | multi-output-least-squares | poisson | softmax |
-                            #   squared-hinge | quadratic | torch | process
+                            #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md): huber | least-squares
+                            #   | logistic | multi-output-least-squares | poisson | softmax | squared-hinge | quadratic | dispatch | torch | process
   delta: null               # huber: the residual beyond which the loss is linear; default 1
   outputs: null             # multi-output-least-squares: the number of targets y per live line; files define it
   target: null              # the target column, by its name or its number from 1; default: y, or else the last. A list names several, for
@@ -185,6 +187,34 @@ problem:                    # the objective and its data
   devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices): the program runs once for each;
                             #   default: once per thread, on the CPU
   timeout: null             # (loss: process) seconds that an answer may take; default 300
+  regulariser:              # a penalty on the coefficients, such as { l1: 0.01 }; the intercept stays free (docs/how-to/constraints.md)
+    kind: null              # elastic-net | group | l1 | nuclear
+    elastic-net: null       # elastic-net: c in c(ρ|x|₁ + (1 − ρ)|x|²/2); for least squares, twice scikit-learn's alpha (required)
+    l1-ratio: null          # elastic-net: ρ, the share of the lasso; default 0.5
+    positive: null          # elastic-net, l1: allow no coefficient below zero; default false
+    group: null             # group: c in c Σ|x_G|₂ (required)
+    groups: null            # group: columns that stay or go together, as { size: [radius, area_*] }; any other column with its categories, or gate,
+                            #   is one group
+    l1: null                # l1: c in c|x|₁; for least squares, twice scikit-learn's alpha (required)
+    nuclear: null           # nuclear: c, the factor of the sum of singular values (required)
+  domain:                   # the set that the coefficients lie in, such as nonnegative or { box: [0, 1] }; the intercept stays free
+    kind: null              # all | ball | bounds | box | ellipsoid | equality | nonnegative | simplex
+    ball: null              # ball: the radius; default 1
+    at-least: null          # bounds: lower bounds by column, as { age: 0, dose_*: -1 }
+    at-most: null           # bounds: upper bounds by column
+    box: null               # box: [low, high] for every coordinate (required)
+    ellipsoid: null         # ellipsoid: the weights b in Σ bx² ≤ radius² (required)
+    radius: null            # ellipsoid: the radius; default 1
+    equality: null          # equality: a table with a row per equation: the factors of the coefficients, then b. With a header, features that it does
+                            #   not name have the factor 0 (required)
+    simplex: null           # simplex: the sum of all coordinates; default 1
+  features:                 # further features, made of the columns
+    gates: null             # the number of random gates, each with a copy of the columns: a two-layer network with one optimum
+                            #   (docs/how-to/constraints.md)
+
+local:                      # constraints that only some nodes know (docs/how-to/constraints.md)
+  domain: null              # a set as in problem.domain for each of some nodes, as { 0: nonnegative, London: { equality: budget.csv } }; the solution
+                            #   lies in all of them
 
 graph:                      # the communication graph. With online learners, each node is one, with its share of the rows (problem.split)
   spec: ring:16             # (required, or schedule) a generator, or a graph file such as an edge list of lines `i j [rate] [cost]`, GraphML, GML or

@@ -21,5 +21,6 @@ target: null                # costs are counted until the measure reaches this v
 band: quantiles             # around curves and counts: quantiles (the median and the middle 80 % of the runs)
                             #   | t (the mean with its t-interval; for errors, the geometric mean)
 confidence: 0.95            # the confidence of t-intervals, also for paired differences
+warm-start: null            # where the weight of a regulariser is swept: start each cell where that of the next larger weight ended; default true
 pair:                       # (default: none) compare with one value of a swept key, seed by seed
   method: DADAO

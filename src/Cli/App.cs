@@ -36,6 +36,7 @@ internal static class App
             GraphCommand.Create(),
             DataCommand.Create(),
             ScoreCommand.Create(),
+            WorthCommand.Create(),
             PlotCommand.Create(),
             ForecastCommand.Create(),
             ReplayCommand.Create(),

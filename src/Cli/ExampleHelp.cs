@@ -41,6 +41,7 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
         ["graph"] = ["gossip graph barbell:16", "gossip graph geometric:64,r=0.25 --seed 2 --svg geometric.svg"],
         ["data"] = ["gossip data examples/data/breast_cancer.csv", "gossip data examples/data/breast_cancer.csv --nodes 8 --split dirichlet --out shares.svg", "gossip data examples/quickstart.yaml"],
         ["score"] = ["gossip score runs/quickstart examples/data/breast_cancer.csv", "gossip score runs/quickstart/model.json new.csv --out predictions.csv"],
+        ["worth"] = ["gossip worth runs/quickstart", "gossip worth runs/quickstart --validation checked.csv --retrain"],
         ["plot"] =
         [
             "gossip plot runs/quickstart runs/ring --labels barbell,ring --out figure.svg",

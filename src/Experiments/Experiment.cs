@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Plugins;
@@ -44,6 +45,10 @@ public sealed record Experiment
     /// <summary>What is minimised.</summary>
     [Key("the objective and its data")]
     public required ProblemSettings Problem { get; init; }
+
+    /// <summary>What only some nodes know.</summary>
+    [Key("constraints that only some nodes know (docs/how-to/constraints.md)")]
+    public LocalSettings Local { get; init; } = new();
 
     /// <summary>Who exchanges with whom.</summary>
     [Key("the communication graph. With online learners, each node is one, with its share of the rows (problem.split)", Word = "spec")]
@@ -179,6 +184,9 @@ public sealed record Experiment
         if (method is ServerOptions server) RefuseBesideServer(root, chosen, experiment, server);
         if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
         if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
+        if (read.Exchange.Bits is not null && experiment.Messages is not null) root.Child("exchange").Refuse("bits", "either bits or messages: both shorten what nodes send");
+        Terms.Refuse(experiment);
+        if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
         document.Check();
         return experiment;
     }
@@ -191,8 +199,7 @@ public sealed record Experiment
         if (method.Local.Batch is not null && experiment.Problem.Batch is not null) root.Child("problem").Refuse("batch", "no batch: method.local.batch replaces it");
         if (experiment.Problem.Program is not null && method.Local.Batch is not null) chosen.Child("local").Refuse("batch", "no batch: your program chooses the rows of each gradient");
         if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the server's first model");
-        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || experiment.Graph.Specs.Count > 0))
-            root.Child("exchange").Refuse("bits", experiment.Messages is null ? "no bits: servers on a graph send whole models; one server or ad-psgd can compress" : "either bits or messages: both shorten what clients send");
+        if (experiment.Exchange.Bits is not null && experiment.Graph.Specs.Count > 0) root.Child("exchange").Refuse("bits", "no bits: servers on a graph send whole models; one server or ad-psgd can compress");
         if (method.Local.NeedsOneProcess is { } key && (experiment.Runtime.Kind == RuntimeSettings.Cluster || experiment.Graph.Specs.Count > 0))
             chosen.Child("local").Refuse(key, Processes.ClusterRules.OnlyInOneProcess);
         if (experiment.Runtime.IsVirtualCluster)
@@ -212,8 +219,7 @@ public sealed record Experiment
                 : $"runtime: {RuntimeSettings.Sequential} or {RuntimeSettings.Actors} (gossip run): {name} does not run on a cluster");
         bool sendsWhole = method.Is(Traits.Dual) || isInRounds && !method.Is(Traits.SendsDifferences);
         if (experiment.Messages is not null && method.Is(Traits.SendsDifferences)) root.Refuse("messages", $"no messages: {name} is compressed by exchange.bits");
-        if (experiment.Exchange.Bits is not null && (experiment.Messages is not null || sendsWhole))
-            root.Child("exchange").Refuse("bits", sendsWhole ? $"no bits: {name} sends whole vectors; dadao and lead can compress" : "either bits or messages: both shorten what nodes send");
+        if (experiment.Exchange.Bits is not null && sendsWhole) root.Child("exchange").Refuse("bits", $"no bits: {name} sends whole vectors; dadao and lead can compress");
         if (experiment.Start.Kind == StartSettings.Gradient && !method.Is(Traits.StartsWarm)) root.Refuse("start", $"zero, or a file: {name} cannot start with a gradient");
         if (method.Is(Traits.Dual) && experiment.Start.From != StartSettings.Auto) root.Refuse("start", $"no start: {name} starts at the optima of the nodes' own objectives");
         if (method.Is(Traits.Averages) && experiment.Start.From == StartSettings.Origin)
@@ -231,6 +237,7 @@ public sealed record Experiment
         foreach (string key in (string[])["speed", "gradient-times"])
             if (nodes.Has(key) && !method.TakesGradients) nodes.Refuse(key, $"no {key}: {name} computes no gradients");
         if (isInRounds && !method.TakesGradients && nodes.Has("downtime")) nodes.Refuse("downtime", $"no downtime: {name} computes no gradients to miss");
+        if (method is Nids { LargestStepSize: not null } && experiment.Problem is not { Batch: null, L: null }) chosen.Refuse("largest-step-size", "no largest-step-size with problem.batch or problem.l: it uses the L of each node's own rows");
         if (isInRounds && experiment.Record.Events) root.Refuse("record", $"events: false: {name} runs in rounds");
     }
 
@@ -311,7 +318,7 @@ public sealed record Experiment
         if (Source.Root.Child("record").Has("measures") && Measure.All.FirstOrDefault(measure => Record.Measures.Contains(measure.Name) && double.IsNaN(start[Column.Of(measure).Name])) is { } missing)
             throw InputException.At(Place("record", "measures"), $"'{missing.Name}'", "measures of this problem: accuracy is for classifiers, r2 for regressions");
         // regressions have no accuracy, and quadratics no rows
-        string[] ofTests = Problem.OfRows is { Labels: not (Labels.Signs or Labels.Classes) } ? ["test_loss"] : Problem.Loss == "quadratic" ? [] : ["test_loss", "test_accuracy"];
+        string[] ofTests = Problem.OfRows is { Labels: not (Labels.Signs or Labels.Classes) } ? ["test_loss"] : Problem.IsOfNodes ? [] : ["test_loss", "test_accuracy"];
         foreach ((string name, double goal) in Stop.Goals ?? [])
             if (double.IsNaN(start[name]))
                 throw InputException.At(Place("stop", Column.Of(name).Key), goal.ToString(System.Globalization.CultureInfo.InvariantCulture), ofTests.Contains(name) && double.IsNaN(start["test_loss"])

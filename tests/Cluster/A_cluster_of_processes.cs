@@ -67,6 +67,15 @@ public sealed class A_cluster_of_processes : IDisposable
         Lab.Distance(estimates.Values, estimates.Keys).ShouldBeLessThan(1e-9, run.Said);
     }
 
+    [FullFact]
+    public void Meets_a_constraint_that_one_node_knows()
+    {
+        _lab.Write("sum.csv", "a,c,equals\n1,1,3\n");
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--set", "local.domain.6.equality=sum.csv", "--set", "stop.error=1e-6", "--out", "out");
+        run.Code().ShouldBe(0, run.Said);
+        foreach (double[] x in _lab.Estimates("out").Values) (x[0] + x[2]).ShouldBe(3, 0.05, run.Said);
+    }
+
     [LongFact]
     public void Ends_with_its_parent_however_that_dies()
     {

@@ -10,6 +10,8 @@ public sealed class Virtual_time : IDisposable
     [LongData("edge-rates=optimal", "graph=barbell:8", 2)]
     [LongData("method={ name: ad-psgd, step-size: 0.05 }", "problem.batch=2", 3)]
     [LongData("graph={ schedule: [ring:8, star:8, grid:2x4], every: 0.7 }", "start=gradient", 3)]
+    [LongData("method=nids", "local.domain={ 1: nonnegative, 6: { ball: 0.01 } }", 2)]
+    [LongData("problem.regulariser.group=0.05", "problem.features.gates=1", 2)]
     [LongData("method=msda", "record.events=false", 2)]
     [LongData("method=allreduce-nesterov", "method.step-size=0.05", 3)]
     [LongData("graph={ schedule: [ring:8, star:8, grid:2x4], every: 0.7 }", "method={ name: adom-plus, multi-consensus: true }", 3)]

@@ -24,6 +24,8 @@ public sealed class Defaults_never_diverge
     [InlineData("choco\nexchange: { bits: 2 }")]
     [InlineData("dgd")]
     [InlineData("extra")]
+    [InlineData("nids")]
+    [InlineData("dadao\nlocal: { domain: { 0: nonnegative } }")]
     [InlineData("gradient-tracking")]
     [InlineData("adom-plus")]
     [InlineData("allreduce-gd")]

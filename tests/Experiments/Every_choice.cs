@@ -55,7 +55,7 @@ public sealed class Every_choice : IDisposable
         bool isOnline = typeof(LearnerOptions).IsAssignableFrom(choice.Type) || path is "method.domain" or "problem.stream.kind", hasServer = !isOnline && (typeof(ServerOptions).IsAssignableFrom(choice.Type) || path != "method");
         string text = isOnline ? "problem: { stream: { kind: iid } }\nmethod: ogd"
             : path == "problem.stream.loss" ? "problem: { stream: { file: q.csv } }\nmethod: ogd"
-            : path == "problem.loss" ? "problem: { data: q.csv }\ngraph: ring:3"
+            : path is "problem.loss" or "problem.regulariser" or "problem.domain" ? "problem: { data: q.csv }\ngraph: ring:3"
             : path == "method.outer" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: ad-psgd"
             : path == "nodes.gradient-times" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: extra"
             : hasServer ? "problem: { loss: quadratic, data: q.csv }\nmethod: fedavg" : "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3";

@@ -28,6 +28,9 @@ public sealed class Every_key_counts : IDisposable
         ["problem.model"] = "softmax", ["problem.module"] = "m.pt", ["problem.returns"] = "loss", ["problem.hidden"] = "[3]", ["problem.shape"] = "[2]", ["problem.device"] = "cuda:0", ["problem.dtype"] = "float64",
         ["problem.command"] = "model.py", ["problem.devices"] = "cuda:0", ["problem.timeout"] = "7",
         ["problem.stream.command"] = "model.py", ["problem.stream.devices"] = "cuda:0", ["problem.stream.timeout"] = "7",
+        ["problem.regulariser.kind"] = "l1", ["problem.regulariser.l1"] = "0.1", ["problem.regulariser.elastic-net"] = "0.1", ["problem.regulariser.l1-ratio"] = "0.1", ["problem.regulariser.group"] = "0.1", ["problem.regulariser.groups"] = "{ both: [a, b] }", ["problem.regulariser.nuclear"] = "0.1",
+        ["problem.domain.kind"] = "simplex", ["problem.domain.ball"] = "0.01", ["problem.domain.box"] = "[1, 2]", ["problem.domain.ellipsoid"] = "[1, 2]", ["problem.domain.radius"] = "0.5", ["problem.domain.simplex"] = "2", ["problem.domain.equality"] = "x0.csv",
+        ["problem.regulariser.positive"] = "true", ["problem.domain.at-least"] = "{ a: 1 }", ["problem.domain.at-most"] = "{ a: -1 }", ["local.domain"] = "{ 1: simplex }", ["problem.features.gates"] = "2", ["method.domain.simplex"] = "2", ["method.largest-step-size"] = "0.01",
         ["graph.spec"] = "star:4", ["graph.schedule"] = "[ring:4, star:4]", ["graph.every"] = "2", ["graph.parallel"] = "sum", ["graph.part"] = "largest", ["graph.weight"] = "cost",
         ["edge-rates.kind"] = "optimal|uniform", ["edge-rates.total"] = "50", ["edge-rates.objective"] = "connectivity", ["edge-rates.gap"] = "0.5", ["edge-rates.costs"] = "edges.txt", ["edge-rates.caps"] = "edges.txt", ["edge-rates.budgets"] = "nodes.txt",
         ["method.name"] = "extra", ["method.chi1"] = "9", ["method.multi-consensus"] = "true", ["method.as-published"] = "true", ["method.step-size"] = "0.001", ["method.interval"] = "0.3", ["method.buffer"] = "2",
@@ -93,6 +96,8 @@ public sealed class Every_key_counts : IDisposable
         ["learners with plain steps"] = "problem: { stream: { file: rows.csv, loss: least-squares } }\ngraph: ring:4\nmethod: ogd\nrecord: { every: 4 }\n",
         ["learners with one step"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: sea-omd, step-size: 0.1 }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
         ["learners on clocks"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: ogd, schedule: asynchronous }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
+        ["groups"] = Rows + "least-squares, regulariser: { group: 0.01 } }\nmethod: nids\ngraph: ring:4" + Short,
+        ["dispatch"] = "problem: { data: grid.csv, loss: dispatch }\nmethod: nids\ngraph: ring:4" + Short,
     };
 
     private readonly TempFolder _temp = new();
@@ -176,6 +181,7 @@ public sealed class Every_key_counts : IDisposable
         File.WriteAllText(_temp["other.csv"], "a,b,c,y,client\n" + string.Join('\n', rows.Skip(4)));
         for (int node = 0; node < 4; node++) File.WriteAllText(_temp[$"shards/{node}.csv"], "a,b,c,y\n" + string.Join('\n', rows.Skip(6 * node).Take(6).Select(row => row[..row.LastIndexOf(',')])));
         File.WriteAllText(_temp["q.csv"], "1,0,1\n2,1,0\n1.5,3,1\n1,0,0\n");
+        File.WriteAllText(_temp["grid.csv"], "node,demand,min,max,quadratic,linear\n0,1,0,5,0.5,0\n2,3,0,5,1.5,1\n");
         File.WriteAllText(_temp["x0.csv"], "1,0\n2,1\n1.5,3\n1,0\n");
         File.WriteAllText(_temp["edges.txt"], "0 1 0.55\n1 2 3\n2 3 2\n0 3 4\n");
         File.WriteAllText(_temp["nodes.txt"], "0 1.15\n1 9\n2 9\n3 9\n");

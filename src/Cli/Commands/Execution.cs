@@ -102,7 +102,7 @@ internal static class Execution
         Console.Out.WriteLine($"{summary.Name}: {summary.Outcome}");
         if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
-        else PrintGossip(summary);
+        else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
         foreach (string name in (summary.Measures ?? []).Keys) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         if (experiment.Problem.Network is not null || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
         if (summary.SimulatedTime is { } simulated && experiment.Links != new Experiments.Settings.LinkSettings()) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
@@ -113,12 +113,14 @@ internal static class Execution
         Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
     }
 
-    private static void PrintGossip(Summary summary)
+    private static void PrintGossip(Summary summary, string ofLoss)
     {
         Console.Out.WriteLine($"  gradients       {Display.Count(summary.Gradients)}");
         Console.Out.WriteLine($"  exchanges       {Display.Count(summary.Communications)}");
-        if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}, consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
+        if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{ofLoss}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}, consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
         PrintAccuracy(summary);
+        if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
+        foreach (ReportEntry fact in summary.Dispatch?.Facts() ?? []) Console.Out.WriteLine($"  {fact.Label,-15} {fact.Value}; {fact.Note}");
         if (double.IsFinite(summary.Error))
         {
             string expected = summary.ForecastRate is { } rate ? $", {NumberFormat.Number(rate)} predicted" : "";

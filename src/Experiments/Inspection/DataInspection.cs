@@ -44,7 +44,7 @@ public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileCol
     /// <summary>The rows of an experiment as its nodes get them.</summary>
     internal static PreparedTables Read(Experiment experiment, ReadOptions reading)
     {
-        if (experiment.Problem.Loss == "quadratic" || experiment.Problem.Stream is not null || experiment.Problem.Program is not null) throw InputException.At(experiment.Place("problem", "loss"), "no rows of a table", "a problem with rows that are split over nodes");
+        if (experiment.Problem.IsOfNodes || experiment.Problem.Stream is not null || experiment.Problem.Program is not null) throw InputException.At(experiment.Place("problem", "loss"), "no rows of a table", "a problem with rows that are split over nodes");
         DataSource source = DataSource.Find(experiment.Locate(experiment.Problem.Data));
         int? nodes = NodesOf(experiment);
         if (nodes is null && !source.PerNode && experiment.Problem.ClientColumn is null)

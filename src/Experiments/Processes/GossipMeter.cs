@@ -73,12 +73,10 @@ internal sealed class GossipMeter : ClusterMeter
 
     public override void Leave(RunFolder folder)
     {
-        if (_rows is not { } rows) return;
-        if (_setup.Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, rows.State, _setup.Schedule.Union, rows.Nodes));
-        _setup.WriteModel(folder, rows.State.Mean());
+        if (_rows is { } rows) _setup.Leave(folder, rows.State, rows.Nodes);
     }
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => _setup.Add(summary, run, _last.Score(stop), _nodeErrors);
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => _setup.Add(summary, run, _last.Score(stop), _nodeErrors, _rows?.State, _rows?.Nodes);
 
     public override void Dispose()
     {
@@ -90,7 +88,6 @@ internal sealed class GossipMeter : ClusterMeter
     {
         string key = NodeList.Text(members);
         if (_recorders.TryGetValue(key, out Recorder? known)) return known;
-        Problem part = new([.. members.Select(node => _setup.Problem.Objectives[node])], _setup.Problem.Mu, _setup.Problem.L) { Test = _setup.Problem.Test };
-        return _recorders[key] = new(_setup, part, Theory.None) { Origin = _all.Origin };
+        return _recorders[key] = new(_setup, _setup.PartOf(members), Theory.None) { Origin = _all.Origin };
     }
 }

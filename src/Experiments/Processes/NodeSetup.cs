@@ -52,7 +52,7 @@ public sealed class NodeSetup
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
     {
-        foreach (IDisposable served in Own.Select(node => node.Objective).Concat(Federated?.Federation.Objectives ?? []).OfType<IDisposable>()) served.Dispose();
+        foreach (IDisposable served in Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []).OfType<IDisposable>()) served.Dispose();
     }
 
     /// <summary>The speeds of nodes by number; nothing where all have the speed of their machine.</summary>
@@ -92,6 +92,7 @@ public sealed class NodeSetup
         int n = graphs[0].Graph.Nodes;
         IReadOnlyList<int> own = ownOf(n, null);
         LocalProblem problem = Problems.BuildFor(experiment, n, own, setup: options);
+        problem = problem with { Objectives = [.. problem.Objectives.Zip(Constraints.Terms.Of(experiment, graphs[0].Graph, own, problem.Features, problem.Dimension), Composite.Of)] };
         double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new());
         TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);

@@ -28,6 +28,21 @@ internal static class PageFrame
         page.Add($"</body>\n</html>");
     }
 
+    /// <summary>A table whose rows begin with their names.</summary>
+    public static void Table(Markup page, IEnumerable<string> heads, IEnumerable<string[]> rows)
+    {
+        page.Add($"<div class=\"scroll\" tabindex=\"0\"><table class=\"numbers\"><thead><tr>");
+        foreach (string head in heads) page.Add($"<th scope=\"col\">{head}</th>");
+        page.Add($"</tr></thead><tbody>");
+        foreach (string[] cells in rows)
+        {
+            page.Add($"<tr><th scope=\"row\">{cells[0]}</th>");
+            foreach (string cell in cells.Skip(1)) page.Add($"<td>{cell}</td>");
+            page.Add($"</tr>");
+        }
+        page.Add($"</tbody></table></div>");
+    }
+
     /// <summary>A large figure.</summary>
     public static void Tile(Markup page, string label, string value) => page.Add($"<div><dt>{label}</dt><dd>{value}</dd></div>");
 }

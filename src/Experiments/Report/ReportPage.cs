@@ -24,6 +24,7 @@ public static class ReportPage
         page.Add($"<main>");
         Warnings(page, run.Warnings);
         if (figures is not null) Convergence(page, figures);
+        run.Dispatch?.Write(page);
         run.Confusion?.Write(page);
         if (run.Graph is not null) Network(page, run);
         Facts(page, run.Facts);
@@ -48,7 +49,7 @@ public static class ReportPage
         page.Add($"</dl></header>");
     }
 
-    private static void Warnings(Markup page, IReadOnlyList<string> warnings)
+    internal static void Warnings(Markup page, IReadOnlyList<string> warnings)
     {
         if (warnings.Count == 0) return;
         page.Add($"<section class=\"warnings\" aria-labelledby=\"warnings\"><h2 id=\"warnings\">Before you trust the numbers</h2><ul>");
@@ -99,18 +100,11 @@ public static class ReportPage
 
     private static void Numbers(Markup page, RunFigures figures)
     {
-        page.Add($"<details><summary>As a table</summary><div class=\"scroll\" tabindex=\"0\"><table class=\"numbers\"><thead><tr>");
-        foreach ((string head, _) in figures.Table) page.Add($"<th scope=\"col\">{head}</th>");
-        page.Add($"</tr></thead><tbody>");
         int rows = Math.Min(figures.Points.Count, TableRows);
-        for (int k = 0; k < rows; k++)
-        {
-            Row row = figures.Points[rows == 1 ? 0 : (int)((long)k * (figures.Points.Count - 1) / (rows - 1))];
-            string[] cells = [.. figures.Table.Select(cell => Column.Of(cell.Column).IsCount && !double.IsNaN(row[cell.Column]) ? Display.Count(row.Count(cell.Column)) : Display.Number(row[cell.Column]))];
-            page.Add($"<tr><th scope=\"row\">{cells[0]}</th>");
-            foreach (string cell in cells.Skip(1)) page.Add($"<td>{cell}</td>");
-            page.Add($"</tr>");
-        }
-        page.Add($"</tbody></table></div></details>");
+        page.Add($"<details><summary>As a table</summary>");
+        PageFrame.Table(page, figures.Table.Select(cell => cell.Head), Enumerable.Range(0, rows).Select(k => Cells(figures.Points[rows == 1 ? 0 : (int)((long)k * (figures.Points.Count - 1) / (rows - 1))])));
+        page.Add($"</details>");
+
+        string[] Cells(Row row) => [.. figures.Table.Select(cell => Column.Of(cell.Column).IsCount && !double.IsNaN(row[cell.Column]) ? Display.Count(row.Count(cell.Column)) : Display.Number(row[cell.Column]))];
     }
 }

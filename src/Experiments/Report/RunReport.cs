@@ -33,6 +33,9 @@ public sealed record RunReport
     /// <summary>The confusion matrix; null for models without classes.</summary>
     internal ConfusionTable? Confusion { get; init; }
 
+    /// <summary>Prices and outputs; null for other problems.</summary>
+    internal Constraints.Dispatch? Dispatch { get; init; }
+
     /// <summary>The command that reproduces the run in the folder of the report; may be empty.</summary>
     public string Command { get; init; } = "";
 

@@ -9,6 +9,8 @@ internal static class GossipReport
     /// <summary>The facts as people read them.</summary>
     public static IEnumerable<ReportEntry> Facts(GossipSetup setup, Summary summary) =>
     [
+        .. summary.Dispatch?.Facts() ?? [],
+        .. summary.Sparsity is { } kept ? [new("coefficients", $"{kept}")] : (ReportEntry[])[],
         .. Summaries.OfModel(summary, "of the mean x̄ of the nodes' models"),
         new("error", Display.Number(summary.Error), "mean squared distance to the optimum, relative to the start"),
         new("F(x̄) − F(x*)", Display.Number(summary.Suboptimality)),
@@ -26,7 +28,7 @@ internal static class GossipReport
         new("total rate", Display.Number(summary.TotalRate), "expected exchanges per unit of time"),
         .. setup.Plans.Select(Summaries.OfPlan),
         new("nodes, edges, dimension", $"{Display.Count(summary.Nodes)}, {Display.Count(summary.Edges)}, {Display.Count(summary.Dimension)}"),
-        new("optimum's residual", Display.Number(summary.OptimumResidual), "|∇F(x*)|"),
+        new("optimum's residual", Display.Number(summary.OptimumResidual), setup.Problem.Term is null ? "|∇F(x*)|" : "of a proximal gradient step at x*"),
         Summaries.Speed(summary, "events"),
     ];
 

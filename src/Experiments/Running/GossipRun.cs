@@ -41,6 +41,22 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override double[] Model => State.Mean();
 
+    /// <summary>The rows of all nodes at this moment, to start another run from. Sums that a method keeps hold only at a common time.</summary>
+    public double[][] Rows()
+    {
+        using NodeStates? flowed = (State as NodeStates)?.At(Time);
+        return (flowed ?? State).AllRows();
+    }
+
+    /// <summary>Starts from the <see cref="Rows"/> of another run. Errors are relative to the size of the coefficients at least: a large intercept would hide them.</summary>
+    public void StartFrom(double[][] rows)
+    {
+        State.StartFrom(rows);
+        if (!setup.KnowsOptimum) return;
+        double size = Constraints.Coefficient.Of(setup, setup.Problem.Optimum.Point[..setup.Dimension]).Sum(c => c.Scaled * c.Scaled);
+        if (Math.Max(size, _recorder.HeldBack) is > 0 and var least) Origin = Math.Max(least, _recorder.NodeDistances(State.Nodes, State.Estimate).Average());
+    }
+
     public override void Advance(double until) => runtime.Advance(until);
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
@@ -52,14 +68,10 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override IEnumerable<string>? EventLines() => setup.Rounds is null ? EventFile.Lines(setup.Definition, Time) : null;
 
-    public override void Leave(RunFolder folder)
-    {
-        if (setup.Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, State, setup.Schedule.Union));
-        setup.WriteModel(folder, Model);
-    }
+    public override void Leave(RunFolder folder) => setup.Leave(folder, State);
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        setup.Add(summary, run, _recorder.Score(stop), _recorder.NodeDistances(State.Nodes, State.Estimate));
+        setup.Add(summary, run, _recorder.Score(stop), _recorder.NodeDistances(State.Nodes, State.Estimate), State);
 
     public override void Dispose()
     {

@@ -1,19 +1,20 @@
 using Gossip.Core;
+using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Methods.Rounds;
-using Gossip.Methods;
+using Gossip.Nodes;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Simulated;
 using Gossip.Nodes.Virtual;
 using Gossip.Nodes.Wire;
-using Gossip.Nodes;
-using Gossip.Objectives.Measures;
 using Gossip.Objectives;
+using Gossip.Objectives.Measures;
 using Gossip.Sdp;
 using Gossip.Topology;
 
@@ -36,7 +37,7 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Theories.Warnings(this)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this)];
         Fingerprint = Fingerprint.Of(this, start);
     }
 
@@ -136,7 +137,9 @@ public sealed class GossipSetup : Setup
         options.Begin("setting the starting points");
         double[][]? points = BaselineProblems.Points(experiment, problem);
         problem = BaselineProblems.Of(experiment, problem, points);
-        IReadOnlyList<IObjective> objectives = BaselineProblems.Objectives(experiment, problem);
+        IProximal?[] terms = Terms.Of(experiment, graphs[0].Graph, Enumerable.Range(0, problem.Nodes), problem.Features, problem.Dimension);
+        problem = problem.With(Intersection.Of(terms));
+        IObjective[] objectives = [.. BaselineProblems.Objectives(experiment, problem).Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
         double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options);
@@ -190,7 +193,30 @@ public sealed class GossipSetup : Setup
     }
 
     /// <inheritdoc/>
-    internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => folder.WriteModel(Problem.Scored, x);
+    internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => WriteReported(folder, Reported(x));
+
+    /// <summary>The problem of some nodes by themselves, with the terms that they know.</summary>
+    internal Problem PartOf(IReadOnlyList<int> nodes) => new([.. nodes.Select(node => Problem.Objectives[node])], Problem.Mu, Problem.L)
+    {
+        Test = Problem.Test,
+        Term = Intersection.Of(nodes.Select(node => (Definition.Objectives[node] as Composite)?.Term)),
+    };
+
+    /// <summary>The model of a mean of some nodes' estimates, or of all; see <see cref="Problem.Snap"/>. Length d.</summary>
+    internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null)
+    {
+        double[] x = Padding.Copy(mean[..Dimension]);
+        (nodes is null ? Problem : PartOf(nodes)).Snap(x, PlainStep);
+        return x[..Dimension];
+    }
+
+    /// <summary>Writes the files of the last state of some nodes, or of all.</summary>
+    internal void Leave(RunFolder folder, StateVectors state, IReadOnlyList<int>? nodes = null)
+    {
+        if (Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, state, Schedule.Union, nodes));
+        WriteReported(folder, Reported(state.Mean(), nodes));
+        Dispatch.Of(this, state, nodes)?.Write(folder);
+    }
 
     /// <inheritdoc/>
     internal override string Told(Outcome run, Summary summary) => Endings.Of(run, Experiment.Stop, BatchBound.Advice(Problem, Options.StepSize ?? double.NaN,
@@ -206,15 +232,17 @@ public sealed class GossipSetup : Setup
     internal override IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary) => GossipReport.Facts(this, summary);
 
     /// <inheritdoc/>
-    internal override RunFigures Figures(Outcome run, Summary summary) => ConvergencePlot.Figures(run.Shown, Summaries.Quality(summary), summary.ForecastRate);
+    internal override RunFigures Figures(Outcome run, Summary summary) => ConvergencePlot.Figures(run.Shown, summary.Dispatch?.Facts() ?? Summaries.Quality(summary), summary.ForecastRate);
 
     /// <inheritdoc/>
     internal override IEnumerable<string> Doubts(Outcome run, Summary summary) => Forecast is { Rates.Regime: PredictionAccuracy.Unknown, Notes: var unknown } ? unknown : [];
 
     /// <summary>Adds to a summary what only nodes on a graph have.</summary>
-    internal Summary Add(Summary summary, Outcome run, ModelMetrics score, IReadOnlyList<double> nodeErrors)
+    internal Summary Add(Summary summary, Outcome run, ModelMetrics score, IReadOnlyList<double> nodeErrors, StateVectors? state, IReadOnlyList<int>? nodes = null)
     {
         string[] slow = run.Reason is StopReason.Diverged or StopReason.LostQuorum ? [] : Aside.Try(() => SlowdownAnalysis.Of(this, run, summary.ConvergenceRate, nodeErrors).ToArray(), _ => []);
+        Dispatch? dispatch = state is null ? null : Dispatch.Of(this, state, nodes);
+        slow = [.. slow, .. Terms.Shortfall(Experiment, summary), .. dispatch?.Shortfall() ?? []];
         return summary with
         {
             Edges = Schedule.Union.Edges.Length,
@@ -234,7 +262,15 @@ public sealed class GossipSetup : Setup
             TestLoss = Summary.Known(score.TestLoss),
             TestAccuracy = Summary.Known(score.TestAccuracy),
             NodeErrors = nodeErrors,
+            Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(this, Reported(state.Mean(), nodes))),
+            Dispatch = dispatch,
         };
+    }
+
+    private void WriteReported(RunFolder folder, double[] x)
+    {
+        folder.WriteModel(Problem.Scored, x);
+        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(this, x), each => each));
     }
 
     /// <summary>A runtime at time 0 whose nodes live in the processes at the given lanes.</summary>

@@ -9,6 +9,14 @@ namespace Gossip.Experiments.Running;
 /// <summary>From the sections <c>graph</c> and <c>rates</c> to a schedule of rated graphs.</summary>
 internal static class Networks
 {
+    /// <summary>The number that was found for a node's name. Refuses nodes that the graph does not have.</summary>
+    public static int Node(Graph graph, string name, int found, string place)
+    {
+        if (found >= 0 && found < graph.Nodes) return found;
+        string known = graph.Names.IsEmpty ? $"0 to {graph.Nodes - 1}" : $"one of {string.Join(", ", graph.Names.Take(8))}{(graph.Nodes > 8 ? ", ..." : "")}";
+        throw InputException.At(place, $"node {name}", $"{known}: the graph has {graph.Nodes} nodes{Nearest.Hint(name, graph.Names)}");
+    }
+
     /// <summary>The experiment's graphs, with rates and costs where their files have some.</summary>
     public static GraphFile[] Graphs(Experiment experiment)
     {

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -16,6 +17,7 @@ internal static class Problems
     public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup)
     {
         if (setup.Problem is { } read) return read;
+        if (experiment.Problem.IsDispatch) return Dispatch.Read(experiment, setup);
         if (experiment.Problem.Program is not null) return ProgramProblems.Build(experiment, nodes!.Value, setup);
         ProblemOptions options = Options(experiment, nodes);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
@@ -33,8 +35,9 @@ internal static class Problems
         InputException.At(place, "only features that are 0", "a feature that varies between rows, or problem.bias: true");
 
     /// <summary>The part of the problem that some nodes need, with μ and L of the whole where they are needed.</summary>
-    public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) => experiment.Problem.Program is null
-        ? Options(experiment, nodes).BuildFor(own, needsConstants, setup?.Reading)
+    public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) =>
+        experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
+        : experiment.Problem.Program is null ? Options(experiment, nodes).BuildFor(own, needsConstants, setup?.Reading)
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 
     /// <summary>How the rows of one file are split over the nodes.</summary>
@@ -43,7 +46,9 @@ internal static class Problems
     /// <summary>What a user should know where errors refer to the optimum, a sentence each.</summary>
     public static IEnumerable<string> OptimumNotes(Problem problem)
     {
-        if (!(problem.Mu > 0)) yield return "mu = 0: the optimum may not exist or be unique, so errors may mislead; set problem.l2 above zero";
+        if (problem.Objectives.All(f => f is Bus bus && bus.Slope(problem.Optimum.Point[0]) == 0)) yield return "all generators are at a limit: many prices meet the demand, so errors may mislead";
+        if (!(problem.Mu > 0) && problem.Objectives[0] is not Bus)
+            yield return problem.Term is null ? "mu = 0: the optimum may not exist or be unique, so errors may mislead; set problem.l2 above zero" : "mu = 0: if the error stalls while the suboptimality falls, there are several optima";
         if (!problem.Optimum.IsReached) yield return $"the search for the optimum ended too early, where |∇F| = {NumberFormat.Number(problem.Optimum.Residual)}: errors and suboptimality refer to that point";
     }
 
@@ -88,6 +93,7 @@ internal static class Problems
             L2 = settings.L2,
             Standardise = settings.Standardise,
             Bias = settings.Bias,
+            Gates = settings.Features?.Gates,
             Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,
             Mu = settings.Mu,
             L = settings.L,

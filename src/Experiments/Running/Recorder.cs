@@ -49,10 +49,11 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
             spread += SquaredDistance(_estimate, _mean);
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
+        if (problem.Term is not null) problem.Snap(_mean, setup.PlainStep);
         Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean));
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
-        if (knowsOptimum && double.IsNaN(Origin)) Origin = distance > 0 ? distance : 1;
+        if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(distance);
         return setup.Columns.Row(
         [
             ("time", time), .. counts, ("consensus_distance", spread / models),
@@ -77,6 +78,15 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         }
         return distances;
     }
+
+    /// <summary>The squared length of the gradient step that a term takes back at the optimum; 0 without one.</summary>
+    public double HeldBack => problem.Term is null || !problem.Optimum.IsReached ? 0 : problem.Pull.Sum(g => g * g) * setup.PlainStep * setup.PlainStep;
+
+    /// <summary>
+    /// A term may hold the optimum at the start, but for rounding. Then errors are relative to the first steps, which the nodes take all the same.
+    /// Where it is only very near, these steps must not look like divergence.
+    /// </summary>
+    private double OriginOf(double distance) => distance > 1e-24 * HeldBack ? Math.Max(distance, 1e-10 * HeldBack) : HeldBack > 0 ? HeldBack : 1;
 
     /// <summary>|a − b|², padding included, which is zero.</summary>
     public static double SquaredDistance(ReadOnlySpan<double> a, ReadOnlySpan<double> b)

@@ -46,6 +46,12 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The parameters and buffers of a network.</summary>
     public const string Parameters = "model.safetensors";
 
+    /// <summary>The price and the output of each node.</summary>
+    public const string Dispatch = "dispatch.csv";
+
+    /// <summary>The solution of a problem with a regulariser or a domain, by the names of its coefficients.</summary>
+    public const string Coefficients = "coefficients.csv";
+
     /// <summary>What an online learner said of each round.</summary>
     public const string Predictions = "predictions.csv";
 
@@ -76,6 +82,8 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The checkpoint before that.</summary>
     public const string PreviousCheckpoint = "checkpoint.previous.bin";
 
+    private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Dispatch, Coefficients, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
+
     /// <summary>The folder.</summary>
     public string Path { get; } = System.IO.Path.GetFullPath(path);
 
@@ -91,10 +99,14 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         if (File.Exists(System.IO.Path.Combine(folder, file))) throw InputException.At(folder, $"the files of {what}", "another folder");
     }
 
+    /// <summary>Whether a run would replace the file of a full path.</summary>
+    internal bool Replaces(string file) => s_files.Any(name => this[name] == file);
+
     /// <summary>Removes what an earlier run left.</summary>
     public void Clear()
     {
-        foreach (string file in (string[])[Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint]) File.Delete(this[file]);
+        foreach (string file in s_files) File.Delete(this[file]);
+        Worth.WorthFiles.Clear(this);
         foreach (string plan in Directory.EnumerateFiles(Path, "plan*.json"))
             if (PlanName().IsMatch(System.IO.Path.GetFileName(plan))) File.Delete(plan);
     }

@@ -81,6 +81,8 @@ public static class Runner
     /// <summary>Begins the folder of a run with the experiment, and tells what should be known before the numbers are.</summary>
     internal static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew)
     {
+        foreach ((string key, string value) in setup.Experiment.Settings().Where(each => each.Key.Split('.')[0] is "problem" or "local" && each.Value.EndsWith(".csv", StringComparison.Ordinal)))
+            if (folder.Replaces(setup.Experiment.Locate(value))) throw InputException.At(setup.Experiment.Source.PlaceOf(key), $"'{value}', which the run would replace", "another name, or another output folder");
         if (isNew)
         {
             if (File.Exists(folder[RunFolder.Checkpoint])) options.Notice?.Invoke($"replacing an unfinished run in {options.Folder}");

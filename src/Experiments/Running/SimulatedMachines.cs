@@ -43,14 +43,7 @@ internal static class SimulatedMachines
     {
         double[] speeds = [.. Enumerable.Repeat(1.0, graph.Nodes)];
         foreach ((int k, (string? name, double speed)) in (experiment.Nodes.Speed ?? []).Index())
-        {
-            int node = name is null ? k : graph.Find(name);
-            if (node < 0 || node >= graph.Nodes) throw InputException.At(experiment.Place("nodes", "speed"), $"node {name ?? $"{k}"}", $"{Known(graph)}: the graph has {graph.Nodes} nodes{Nearest.Hint(name ?? "", graph.Names)}");
-            speeds[node] = speed;
-        }
+            speeds[Networks.Node(graph, name ?? $"{k}", name is null ? k : graph.Find(name), experiment.Place("nodes", "speed"))] = speed;
         return speeds;
     }
-
-    private static string Known(Graph graph) =>
-        graph.Names.IsEmpty ? $"0 to {graph.Nodes - 1}" : $"one of {string.Join(", ", graph.Names.Take(8))}{(graph.Nodes > 8 ? ", ..." : "")}";
 }

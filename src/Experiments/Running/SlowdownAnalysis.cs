@@ -32,7 +32,7 @@ internal static class SlowdownAnalysis
 
     private static string TooShort(ProblemSettings problem, double expected) =>
         $"the run is short for this problem: each digit of the error takes about {NumberFormat.Number(Math.Log(10) / expected)} units of time (stop.time)"
-        + (problem.Standardise || problem.Loss == "quadratic" ? "" : "; problem.standardise: true helps if features differ in size");
+        + (problem.Standardise || problem.IsOfNodes ? "" : "; problem.standardise: true helps if features differ in size");
 
     private static IEnumerable<string> OfMachines(GossipSetup setup)
     {

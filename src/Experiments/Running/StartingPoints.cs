@@ -46,7 +46,7 @@ internal static class StartingPoints
     private static double[]? Model(string file, Experiment experiment, IObjective objective)
     {
         if (!file.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase)) return null;
-        return Minibatch.WholeOf(objective) is INamedParameters network
+        return Minibatch.WholeOf(Composite.SmoothOf(objective)) is INamedParameters network
             ? Safetensors.Read(experiment.Locate(file), network.Parameters)
             : throw InputException.At(experiment.Source.Root.Place("start"), $"'{file}'", $"a CSV file: only a network (loss: {ProblemOptions.Network}) has named parameters");
     }

@@ -82,6 +82,7 @@ internal static class Summaries
         Figures = setup.Figures(run, summary).With(setup.Measures),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
+        Dispatch = summary.Dispatch,
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
@@ -96,7 +97,7 @@ internal static class Summaries
         if (summary.R2 is { } r2) yield return new("R²", Display.Number(r2), "on the nodes' own rows: 1 is perfect, 0 equals predicting the mean");
         if (summary.OneProcess is { } alone) yield return new("one process", alone.Beside(summary), "with all rows, in as many gradients");
         if (summary.TestLoss is { } testLoss) yield return new("test loss", Display.Number(testLoss), "on rows held out from training");
-        if (summary.Loss is { } loss) yield return new("loss", Display.Number(loss), $"F {whose}");
+        if (summary.Loss is { } loss) yield return new("loss", Display.Number(loss), $"F {whose}{(summary.Sparsity is null ? "" : ", with any penalty")}");
     }
 
     /// <summary>What people know a model by: its accuracy or its R² where it has one, and the same on rows that no node learns from.</summary>

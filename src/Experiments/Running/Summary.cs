@@ -243,6 +243,14 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<double>? NodeErrors { get; init; }
 
+    /// <summary>Of a problem with a regulariser or a domain; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Constraints.Sparsity? Sparsity { get; init; }
+
+    /// <summary>Of <c>loss: dispatch</c>; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Constraints.Dispatch? Dispatch { get; init; }
+
     /// <summary>Of a cluster in real time; else absent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClusterFacts? Cluster { get; init; }

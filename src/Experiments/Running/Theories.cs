@@ -41,6 +41,8 @@ internal static class Theories
             yield return $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} to prevent divergence; larger batches make it faster";
         if (setup.Experiment.Exchange.Bits is not null && setup.Problem.Dimension < ShortVector)
             yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
+        if (setup.Rounds?.Method.Smoothness is { } assumed && setup.Problem.Objectives.Min(f => f.L) is var least && least > 2 * assumed)
+            yield return $"method.largest-step-size is more than any node takes, which weakens the gossip: {NumberFormat.Number(1 / least)} is faster";
         if (setup.Options is not Dadao) yield break;
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
@@ -62,6 +64,7 @@ internal static class Theories
     private static bool IsProven(GossipSetup setup) =>
         setup.Options is Dadao
         && setup.KnowsOptimum
+        && setup.Problem.Term is null
         && setup.Recorded is null
         && !setup.Machines.ChangesEvents
         && setup.Schedule.Graphs.Length == 1

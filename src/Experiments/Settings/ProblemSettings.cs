@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Methods.Online;
+using Gossip.Methods.Proximal;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Settings;
@@ -8,32 +9,50 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>problem</c>: what the nodes minimise, and how the data reach them.</summary>
 public sealed record ProblemSettings(
     [Key("a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions))] string Data,
-    [Key("optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours (docs/how-to/use-python.md)", Name = "loss", IsFlat = true, Words = "quadratic | torch | process", Not = typeof(LearnerOptions))] RowsLoss? OfRows = null,
+    [Key("optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md)", Name = "loss", IsFlat = true, Words = "quadratic | dispatch | torch | process", Not = typeof(LearnerOptions))] RowsLoss? OfRows = null,
     [Key("", Name = "loss", Not = typeof(LearnerOptions))] string? Loss = null,
-    [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: process")] IReadOnlyList<string>? Targets = null,
-    [Key("the column of a single file with the number or name of each row's node or client", Without = "loss: process", Not = typeof(LearnerOptions))] string? ClientColumn = null,
-    [Key("for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data", Least = 2, Without = "loss: quadratic | loss: process", Not = typeof(LearnerOptions))] int? Classes = null,
-    [Key("for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order", Without = "loss: quadratic | loss: process")] string? Positive = null,
-    [Key("the feature columns, default all: names, numbers from 1, ranges such as 2-5, patterns such as temp_*", Without = "loss: quadratic | loss: process")] IReadOnlyList<string>? Columns = null,
-    [Key("columns to ignore, chosen in the same way", Without = "loss: quadratic | loss: process")] IReadOnlyList<string>? Drop = null,
-    [Key("text columns: each text becomes a feature, 0 or 1, unless there are too many (auto) or more than a number; none ignores these columns", Without = "loss: quadratic | loss: process")] string Categories = "auto",
-    [Key("date columns: text | days (numbers of days since 1970-01-01)", Without = "loss: quadratic | loss: process")] DateColumns Dates = DateColumns.Text,
-    [Key("missing values (an empty field, NA, ?, NaN, null): refuse | drop (these rows) | mean | median | indicator (the mean, and a feature that marks them)", Without = "loss: quadratic | loss: process")] MissingValues Missing = MissingValues.Refuse,
+    [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Targets = null,
+    [Key("the column of a single file with the number or name of each row's node or client", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? ClientColumn = null,
+    [Key("for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data", Least = 2, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] int? Classes = null,
+    [Key("for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order", Without = "loss: quadratic | loss: dispatch | loss: process")] string? Positive = null,
+    [Key("the feature columns, default all: names, numbers from 1, ranges such as 2-5, patterns such as temp_*", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Columns = null,
+    [Key("columns to ignore, chosen in the same way", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Drop = null,
+    [Key("text columns: each text becomes a feature, 0 or 1, unless there are too many (auto) or more than a number; none ignores these columns", Without = "loss: quadratic | loss: dispatch | loss: process")] string Categories = "auto",
+    [Key("date columns: text | days (numbers of days since 1970-01-01)", Without = "loss: quadratic | loss: dispatch | loss: process")] DateColumns Dates = DateColumns.Text,
+    [Key("missing values (an empty field, NA, ?, NaN, null): refuse | drop (these rows) | mean | median | indicator (the mean, and a feature that marks them)", Without = "loss: quadratic | loss: dispatch | loss: process")] MissingValues Missing = MissingValues.Refuse,
     [Key("whether the first line of a text file has the column names; default: detected", Without = "loss: process")] bool? Header = null,
     [Key("the decimal mark of a text file: auto (detected) | point | comma", Without = "loss: process")] DecimalMark Decimal = DecimalMark.Auto,
-    [Key("the factor of |x|^2/2 in every node's objective; default 0, or as in problem.json", Least = 0, Without = "loss: quadratic | loss: process", Not = typeof(LearnerOptions))] double? L2 = null,
-    [Key("how the rows of one file are split over the nodes", Word = "kind", Without = "loss: quadratic | loss: process | client-column")] SplitSettings? Split = null,
-    [Key("test rows, held out from training: a file, or a share of the rows, such as 0.2. The run records their loss and accuracy", Name = "test", Without = "loss: process", Not = typeof(LearnerOptions))] string? HeldOut = null,
-    [Key("divide all features by this first, such as 255 for pixels", Above = 0, Without = "loss: quadratic | loss: process")] double Scale = 1,
-    [Key("scale features to mean 0 and standard deviation 1, over all nodes", Without = "loss: quadratic | loss: process")] bool Standardise = false,
-    [Key("append a feature that is always 1; the layers of a network have their own", Without = "loss: quadratic | loss: torch | loss: process")] bool Bias = false,
-    [Key("rows per stochastic gradient, or full for exact gradients", Least = 1, None = "full", Without = "loss: process", Not = typeof(LearnerOptions))] int? Batch = null,
+    [Key("the factor of |x|^2/2 in every node's objective; default 0, or as in problem.json", Least = 0, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] double? L2 = null,
+    [Key("how the rows of one file are split over the nodes", Word = "kind", Without = "loss: quadratic | loss: dispatch | loss: process | client-column")] SplitSettings? Split = null,
+    [Key("test rows, held out from training: a file, or a share of the rows, such as 0.2. The run records their loss and accuracy", Name = "test", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? HeldOut = null,
+    [Key("divide all features by this first, such as 255 for pixels", Above = 0, Without = "loss: quadratic | loss: dispatch | loss: process")] double Scale = 1,
+    [Key("scale features to mean 0 and standard deviation 1, over all nodes", Without = "loss: quadratic | loss: dispatch | loss: process")] bool Standardise = false,
+    [Key("append a feature that is always 1; the layers of a network have their own", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")] bool Bias = false,
+    [Key("rows per stochastic gradient, or full for exact gradients", Least = 1, None = "full", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] int? Batch = null,
     [Key("for online learners: the losses, one per round (docs/how-to/online.md)", For = typeof(LearnerOptions))] StreamSettings? Stream = null,
-    [Key("strong convexity; default: computed from the data", Above = 0, Not = typeof(LearnerOptions))] double? Mu = null,
-    [Key("smoothness; default: computed from the data", Above = 0, Not = typeof(LearnerOptions))] double? L = null,
+    [Key("strong convexity; default: computed from the data", Above = 0, Without = "loss: dispatch", Not = typeof(LearnerOptions))] double? Mu = null,
+    [Key("smoothness; default: computed from the data", Above = 0, Without = "loss: dispatch", Not = typeof(LearnerOptions))] double? L = null,
     [Key("of neural networks", IsFlat = true, Beside = "loss: torch")] NetworkSettings? Network = null,
     [Key("of a program that serves the objectives", IsFlat = true, Beside = "loss: process")] ProgramSettings? Program = null) : IChecked
 {
+    /// <summary>The penalty beside the mean of the objectives; null for none.</summary>
+    [Key("a penalty on the coefficients, such as { l1: 0.01 }; the intercept stays free (docs/how-to/constraints.md)", Word = "kind")]
+    public Regulariser? Regulariser { get; init; }
+
+    /// <summary>The set that all nodes know; null for none.</summary>
+    [Key("the set that the coefficients lie in, such as nonnegative or { box: [0, 1] }; the intercept stays free", Word = "kind")]
+    public ConvexSet? Domain { get; init; }
+
+    /// <summary>Features that are made of the columns; null for none.</summary>
+    [Key("further features, made of the columns", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
+    public FeatureSettings? Features { get; init; }
+
+    /// <summary>Whether the nodes look for a price.</summary>
+    internal bool IsDispatch => Loss == "dispatch";
+
+    /// <summary>Whether a line of the data describes a node, and no sample.</summary>
+    internal bool IsOfNodes => Loss == "quadratic" || IsDispatch;
+
     /// <summary>The column to be predicted, or several; null takes the column y, or else the last.</summary>
     public ColumnNames? Target => Targets is null ? null : new(Targets);
 

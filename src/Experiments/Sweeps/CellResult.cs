@@ -31,6 +31,12 @@ internal sealed record CellResult
     /// <summary>What is kept of all of them.</summary>
     public required IReadOnlyList<CurvePoint> Curve { get; init; }
 
+    /// <summary>On a <see cref="PenaltyPath"/>: its model.</summary>
+    public Constraints.Coefficient[]? Coefficients { get; init; }
+
+    /// <summary>With warm starts: the rows of all nodes at the end.</summary>
+    public double[][]? Rows { get; init; }
+
     /// <summary>What it was measured by.</summary>
     [JsonIgnore]
     public Column Measure => Sweep.Measures.First(m => m.Key == MeasureName);

@@ -11,18 +11,20 @@ internal static class CellRun
     internal static readonly string[] Usual = ["relative_squared_distance", "regret", "loss"];
 
     /// <summary>What the cell came to. Throws <see cref="InputException"/> where it cannot run, and <see cref="OperationCanceledException"/> where it was stopped.</summary>
-    public static CellResult Of(Sweep sweep, SweepCell cell, SharedProblems shared, CancellationToken stop)
+    public static CellResult Of(Sweep sweep, SweepCell cell, SharedProblems shared, CellResult? before, CancellationToken stop)
     {
         Experiment experiment = sweep.Experiment(cell);
         Runner.RefuseMeasuredCosts(experiment);
         using Setup setup = Setup.Of(experiment, new() { Problems = shared, Predicts = false, Stop = stop });
         using Session session = new(setup);
+        if (before?.Rows is { } rows) ((GossipRun)session.Runnable).StartFrom(rows);
         StopReason reason = session.Run(stop);
         if (reason == StopReason.Interrupted) throw new OperationCanceledException();
         Summary summary = Summaries.Of(setup, session.Outcome(reason, stop), "", stop);
         Column measure = sweep.Measure ?? Column.Of(Usual.First(name => session.Points.Any(p => double.IsFinite(p[name]))));
         if (!session.Points.Any(p => double.IsFinite(p[measure.Name])))
             throw InputException.At("measure", $"'{measure.Key}', which this run does not have", $"another of {string.Join(", ", Sweep.Measures.Where(m => m != measure).Select(m => m.Key))}");
-        return CellResult.Of(summary, measure, sweep.Target ?? (measure.Name == "relative_squared_distance" ? experiment.Stop.Error : experiment.Stop.GoalOf(measure)), [.. session.Points.Select(p => CurvePoint.Of(p, measure))]);
+        CellResult result = CellResult.Of(summary, measure, sweep.Target ?? (measure.Name == "relative_squared_distance" ? experiment.Stop.Error : experiment.Stop.GoalOf(measure)), [.. session.Points.Select(p => CurvePoint.Of(p, measure))]);
+        return sweep.Penalties?.Add(result, (GossipSetup)setup, (GossipRun)session.Runnable) ?? result;
     }
 }

@@ -72,6 +72,9 @@ public sealed class Sweep
     /// <summary>The axis and the value that others are compared with, seed by seed; null compares none.</summary>
     internal (int Axis, int Value)? Pair { get; private set; }
 
+    /// <summary>The swept weight of a regulariser; null where there is none.</summary>
+    internal PenaltyPath? Penalties { get; private init; }
+
     /// <summary>How many runs it is.</summary>
     public int Cells => Combinations.Count * Seeds.Count;
 
@@ -110,6 +113,8 @@ public sealed class Sweep
         if (name.AsSpan().IndexOfAny(Path.GetInvalidFileNameChars()) >= 0 || name is "" or "." or "..") root.Refuse("name", "a valid folder name, without slashes");
         if (experiment is null or YamlSequenceNode) root.Refuse("experiment", "an experiment file, or an experiment with its keys");
         if (axes.Count == 0 && !root.Has("seeds")) root.Refuse("sweep", "keys of the experiment with the values they take, such as { graph: [ring:16, grid:4x4] }");
+        PenaltyPath? penalties = PenaltyPath.Of(axes, settings.WarmStart != false);
+        if (penalties is null && settings.WarmStart is not null) root.Refuse("warm-start", "no warm-start: it needs a swept weight, such as problem.regulariser.l1");
         document.Check();
         double cells = axes.Aggregate(1.0, (all, axis) => all * axis.Values.Count) * (seeds?.Count ?? count);
         if (cells > MostCells) throw InputException.At(path, $"{cells:0} cells", $"at most {MostCells}");
@@ -118,6 +123,7 @@ public sealed class Sweep
         {
             Name = name,
             Measure = Measures.FirstOrDefault(m => m.Key == settings.Measure || m.Also == settings.Measure),
+            Penalties = penalties,
             Target = settings.Target,
             IsOfMeans = settings.Band == "t",
             Confidence = settings.Confidence,

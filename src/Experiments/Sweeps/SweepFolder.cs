@@ -37,8 +37,11 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>The same over two axes.</summary>
     public const string MapPlot = "map.svg";
 
+    /// <summary>Coefficients against the weight of a regulariser.</summary>
+    public const string PathPlot = "path.svg";
+
     private const string Cells = "cells";
-    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, BarPlot, MapPlot, RunFolder.Summary, RunFolder.Report];
+    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, BarPlot, MapPlot, PathPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
     private readonly RunFolder _folder = new(path, stop);
 
     /// <summary>The folder.</summary>

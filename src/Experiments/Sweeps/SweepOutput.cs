@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Exports;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps.Page;
@@ -17,6 +18,9 @@ internal static class SweepOutput
         foreach (TableColumn<SweepRow> column in columns) column.AddTo(table, rows);
         table.Write(folder[SweepFolder.ResultsParquet]);
 
+        if (sweep.Penalties is not null)
+            folder.Write(RunFolder.Coefficients, Coefficient.Writer(rows.SelectMany(row => (row.Result?.Coefficients ?? []).Select(each => (row.Cell, each))), row => row.each,
+                [.. ResultColumns.Swept<(SweepCell Cell, Coefficient each)>(sweep.Axes, row => row.Cell.Values), TableColumn<(SweepCell Cell, Coefficient each)>.Text("seed", row => $"{row.Cell.Seed}")]));
         SweepGroup[] groups = [.. rows.GroupBy(r => r.Cell.Group).Select(g => new SweepGroup(sweep, [.. g]))];
         WriteCsv(folder, SweepFolder.Curves, TableColumn<(SweepGroup Group, QuantileBand Band)>.Twice(CurveColumns(sweep)), groups.SelectMany(g => g.Bands.Select(b => (g, b))));
         IReadOnlyList<PairedDifference> paired = PairedDifference.Of(sweep, groups);
@@ -24,7 +28,8 @@ internal static class SweepOutput
         else File.Delete(folder[SweepFolder.Paired]);
         SweepSummary summary = Sum(sweep, rows, groups, paired, folder, threads, seconds);
         SweepReport report = new(sweep, summary, rows, groups, paired, resolved);
-        if (BestGroup.Of(groups, new PagePlan(report).Effort) is (var best, var why)) report = report with { Summary = summary = summary with { Best = new(summary.Groups[Array.IndexOf(groups, best)].Values, why) } };
+        // weights are different problems: only a measure that was asked for can rank them
+        if ((sweep.Penalties is null || sweep.Measure is not null) && BestGroup.Of(groups, new PagePlan(report).Effort) is (var best, var why)) report = report with { Summary = summary = summary with { Best = new(summary.Groups[Array.IndexOf(groups, best)].Values, why) } };
         SweepPage.Write(folder[RunFolder.Report], report);
         SweepFigures.Write(folder, report);
         folder.Write(RunFolder.Summary, text => text.WriteLine(summary.ToJson()));
@@ -35,10 +40,11 @@ internal static class SweepOutput
     {
         SweepRow[] failed = [.. rows.Where(r => r.Result is null)];
         int diverged = rows.Count(IsDiverged);
+        int early = sweep.Penalties is null ? 0 : rows.Count(row => row.Result?.Summary is { StopReason: StopReason.Time } run && run.Error > sweep.Experiments[row.Cell.Group]!.Stop.Error);
         return new()
         {
             Name = sweep.Name,
-            Outcome = $"{(failed.Length == 0 ? $"all {rows.Count}" : $"{rows.Count - failed.Length} of {rows.Count}")} cells done{(failed.Length == 0 ? "" : $", {failed.Length} could not run")}{(diverged == 0 ? "" : $", {diverged} diverged")}",
+            Outcome = $"{(failed.Length == 0 ? $"all {rows.Count}" : $"{rows.Count - failed.Length} of {rows.Count}")} cells done{(failed.Length == 0 ? "" : $", {failed.Length} could not run")}{(diverged == 0 ? "" : $", {diverged} diverged")}{(early == 0 ? "" : $", {early} ended before stop.error was reached")}",
             Cells = rows.Count,
             Done = rows.Count - failed.Length,
             Failed = [.. failed.Select(r => new SweepSummary.Failure(ByAxis(r.Cell.Values), r.Cell.Seed, r.Failure))],
@@ -87,8 +93,5 @@ internal static class SweepOutput
         TableColumn<PairedDifference>.Text("verdict", r => r.Verdict),
     ];
 
-    private static void WriteCsv<TRow>(SweepFolder folder, string file, IReadOnlyList<TableColumn<TRow>> columns, IEnumerable<TRow> rows) => folder.Write(file, text =>
-    {
-        foreach (string line in TableColumn<TRow>.Lines(columns, rows)) text.WriteLine(line);
-    });
+    private static void WriteCsv<TRow>(SweepFolder folder, string file, IReadOnlyList<TableColumn<TRow>> columns, IEnumerable<TRow> rows) => folder.Write(file, TableColumn<TRow>.Writer(rows, columns));
 }

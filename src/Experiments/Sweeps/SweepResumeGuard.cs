@@ -36,6 +36,7 @@ internal static class SweepResumeGuard
     {
         SortedDictionary<string, string> values = new(StringComparer.Ordinal) { ["seeds"] = string.Join(", ", sweep.Seeds), ["measure"] = sweep.Measure?.Key ?? Sweep.Auto };
         if (sweep.Target is { } target) values["target"] = FormattableString.Invariant($"{target}");
+        if (sweep.Penalties is { } path) values["warm-start"] = Key.Text(path.IsWarm);
         foreach (Axis axis in sweep.Axes) values[OldNames.Path(axis.Name)] = string.Join(", ", axis.Values.Select(v => v.Label));
         return values;
     }

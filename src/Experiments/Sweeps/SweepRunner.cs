@@ -50,7 +50,8 @@ public static class SweepRunner
     private static void RunAll(Sweep sweep, SweepFolder folder, SweepCell[] cells, SweepRow?[] rows, int threads, SweepOptions options)
     {
         // seed by seed: cells with the same data come together, and every combination has a first result early
-        ConcurrentQueue<SweepCell> waiting = new(cells.Where(cell => rows[cell.Index] is null).OrderBy(cell => cell.Index - cell.Group * sweep.Seeds.Count));
+        IEnumerable<SweepCell> ordered = cells.OrderBy(cell => cell.Index - cell.Group * sweep.Seeds.Count);
+        ConcurrentQueue<SweepCell[]> waiting = new(sweep.Penalties is { IsWarm: true } path ? path.Through(ordered) : ordered.Chunk(1));
         SharedProblems shared = new(threads + SpareProblems);
         Lock telling = new(), keeping = new();
         int done = rows.Count(r => r is not null), failed = 0, before = done;
@@ -73,18 +74,19 @@ public static class SweepRunner
 
         void Work()
         {
-            RunCells();
+            while (waiting.TryDequeue(out SweepCell[]? inTurn)) RunCells(inTurn);
             if (Interlocked.Decrement(ref working) == 0) ended.SetResult();
         }
 
-        void RunCells()
+        void RunCells(SweepCell[] inTurn)
         {
-            while (Volatile.Read(ref broken) is null && !options.Stop.IsCancellationRequested && waiting.TryDequeue(out SweepCell? cell))
+            foreach ((int k, SweepCell cell) in inTurn.Index().Where(each => rows[each.Item.Index] is null))
             {
+                if (Volatile.Read(ref broken) is not null || options.Stop.IsCancellationRequested) return;
                 Tell(cell, 0, 0);
                 try
                 {
-                    SweepRow row = Run(sweep, cell, shared, options.Stop);
+                    SweepRow row = Run(sweep, cell, shared, k == 0 ? null : rows[inTurn[k - 1].Index]!.Result, options.Stop);
                     lock (keeping)
                         if (row.Result is { } result && !options.Stop.IsCancellationRequested) folder.Keep(cell, result);
                     rows[cell.Index] = row;
@@ -114,11 +116,11 @@ public static class SweepRunner
         }
     }
 
-    private static SweepRow Run(Sweep sweep, SweepCell cell, SharedProblems shared, CancellationToken stop)
+    private static SweepRow Run(Sweep sweep, SweepCell cell, SharedProblems shared, CellResult? before, CancellationToken stop)
     {
         try
         {
-            return new(cell, Interruptible.Run(() => CellRun.Of(sweep, cell, shared, stop), stop));
+            return new(cell, Interruptible.Run(() => CellRun.Of(sweep, cell, shared, before, stop), stop));
         }
         catch (Exception error) when (error is not OperationCanceledException || !stop.IsCancellationRequested)
         {

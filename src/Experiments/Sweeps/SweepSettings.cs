@@ -15,4 +15,5 @@ internal sealed record SweepSettings(
     [Key("the value of the measure at which counts are taken; default: its value in `stop`")] double? Target = null,
     [Key("around curves and counts: quantiles (the median and the middle 80 % of the runs) | t (the mean with its t-interval; of errors the geometric mean)", Words = "quantiles | t")] string Band = "quantiles",
     [Key("the confidence of t-intervals, also in paired differences", Above = 0, Below = 1)] double Confidence = 0.95,
-    [Key("one value of a swept key to compare with, seed by seed")] object? Pair = null);
+    [Key("one value of a swept key to compare with, seed by seed")] object? Pair = null,
+    [Key("where the weight of a regulariser is swept: start each cell where that of the next larger weight ended; default true")] bool? WarmStart = null);

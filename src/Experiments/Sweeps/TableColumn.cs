@@ -31,6 +31,12 @@ internal abstract record TableColumn<TRow>(string Name)
     public static IEnumerable<string> Lines(IReadOnlyList<TableColumn<TRow>> columns, IEnumerable<TRow> rows) =>
         rows.Select(row => string.Join(',', columns.Select(c => c.Csv(row)))).Prepend(string.Join(',', columns.Select(c => LineCells.Quoted(c.Name))));
 
+    /// <summary>What writes these lines.</summary>
+    public static Action<TextWriter> Writer(IEnumerable<TRow> rows, params IReadOnlyList<TableColumn<TRow>> columns) => text =>
+    {
+        foreach (string line in Lines(columns, rows)) text.WriteLine(line);
+    };
+
     private sealed record Texts(string Name, Func<TRow, string?> Of) : TableColumn<TRow>(Name)
     {
         public override string Csv(TRow row) => LineCells.Quoted(Of(row) ?? "");

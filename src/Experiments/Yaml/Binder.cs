@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
@@ -37,7 +38,7 @@ internal static class Binder
             string owners = Series([.. other.Select(pair => pair.Owner.Name)]);
             // what is meant may have its place further in: local.step-size
             Key? around = chosen?.Keys.FirstOrDefault(own => !own.IsSimple && own.Choices.Count == 0 && Catalogue.Section(own.Type).Keys.Any(inner => inner.Name == other.Key));
-            section.Refuse(other.Key, around is null ? $"no {other.Key}: it belongs to {owners}" : $"{around.Name}.{other.Key}; {other.Key} alone belongs to {owners}");
+            section.Refuse(other.Key, owners == other.Key && !section.Has(word) ? $"only one of {name} and {other.Key}" : around is null ? $"no {other.Key}: it belongs to {owners}" : $"{around.Name}.{other.Key}; {other.Key} alone belongs to {owners}");
         }
         if (chosen is null) return null;
         object made = Make(section, chosen);
@@ -91,8 +92,18 @@ internal static class Binder
         if (type == typeof(object)) return section.Node(name);
         if (type == typeof(IReadOnlyList<KeyValuePair<string?, double>>)) return section.ByNode(name, ValueFormat.Of(key, typeof(double)));
         if (!type.IsGenericType) return section.Value(name, key.Usual, ValueFormat.Of(key, type));
-        Type item = type.GetGenericArguments()[0];
+        Type item = type.GetGenericArguments()[^1];
+        if (type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)) return ByName(section.Child(name), key with { Type = item });
         return section.List(name, item, ValueFormat.Of(key, item)) ?? (key.IsNeeded ? Array.CreateInstance(item, 0) : null);
+    }
+
+    /// <summary>A value of a key's kind under each name that the user has chosen; null where there is none.</summary>
+    private static IDictionary? ByName(Section section, Key each)
+    {
+        IDictionary values = (IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(typeof(string), each.Type))!;
+        foreach ((string name, _) in section.Entries())
+            if (Value(section, each with { Name = name }) is { } value) values[name] = value;
+        return values.Count > 0 ? values : null;
     }
 
     /// <summary>A list in the place of a word is the choice that takes nothing but a list.</summary>

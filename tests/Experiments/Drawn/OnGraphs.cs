@@ -24,7 +24,7 @@ internal static class OnGraphs
 
     public static void DrawRounds(Draft draft, params string[] losses)
     {
-        string name = losses.Length > 0 ? draft.Dice.Pick("dgd", "gradient-tracking", "allreduce-gd") : draft.Dice.Pick("dgd", "extra", "gradient-tracking", "allreduce-gd", "allreduce-nesterov", "msda", "adom-plus", "chebyshev-gossip", "lead", "choco");
+        string name = losses.Length > 0 ? draft.Dice.Pick("dgd", "gradient-tracking", "allreduce-gd") : draft.Dice.Pick("dgd", "extra", "gradient-tracking", "allreduce-gd", "allreduce-nesterov", "msda", "adom-plus", "chebyshev-gossip", "lead", "choco", "nids");
         if (name is "lead" or "choco") draft.Maybe(draft.Text, "exchange", 0.8, new JsonObject { ["bits"] = draft.Dice.Pick(2, 4, 8) });
         Draw(draft, name, losses.Length > 0 ? losses : name == "msda" ? Conjugate : All);
         if (name == "adom-plus") draft.Maybe(draft.Text["method"]!.AsObject(), "multi-consensus", 0.4, true, false);
@@ -45,6 +45,11 @@ internal static class OnGraphs
         JsonObject problem = Problems.Draw(draft, nodes, losses);
         bool averages = name.Contains("gossip");
         if (averages) problem.Remove("batch");
+        if (name is "dadao" or "a2cid2" or "ad-psgd" or "dgd" or "extra" or "nids" && losses is not ["torch"])
+        {
+            draft.Maybe(problem, "regulariser", 0.12, new JsonObject { [dice.Pick("l1", "elastic-net", "group")] = dice.Scale(0.001, 1) });
+            draft.Maybe(problem, "domain", 0.08, "nonnegative", "simplex", "ball");
+        }
         JsonObject method = new() { ["name"] = name };
         if (name is "a2cid2" or "ad-psgd" or "dgd" or "extra" or "gradient-tracking" or "allreduce-gd")
         {

@@ -14,6 +14,7 @@ internal static class SweepFigures
         WriteOne(SweepFolder.AccuracyPlot, panels.Accuracies(), 2, panels.Legend());
         WriteOne(SweepFolder.BarPlot, panels.Bars(), 2, []);
         WriteOne(SweepFolder.MapPlot, panels.Maps(), 1, []);
+        WriteOne(SweepFolder.PathPlot, PathPanel.Of(report), 1, []);
 
         void WriteOne(string file, IEnumerable<Panel> drawings, int columns, IReadOnlyList<(string, string)> legend)
         {

@@ -23,6 +23,7 @@ internal static class SweepPage
         Header(page, report, plan);
         page.Add($"<main>");
         Failures(page, report);
+        Paths(page, report);
         Convergence(page, report, plan, panels);
         Counts(page, report, plan, panels);
         Maps(page, report, panels);
@@ -63,6 +64,15 @@ internal static class SweepPage
             SweepRow[] all = [.. rows];
             return all.Length == 1 ? all[0].Cell.Name : $"{all.Length} cells ({all[0].Cell.Name}; …)";
         }
+    }
+
+    private static void Paths(Markup page, SweepReport report)
+    {
+        if (PathPanel.Of(report).ToArray() is not [_, ..] paths) return;
+        string warm = report.Sweep.Penalties!.IsWarm ? " Each weight started where the next larger one ended." : "";
+        page.Add($"<section aria-labelledby=\"paths\"><h2 id=\"paths\">Coefficients against the weight</h2><p>Of the features as they were trained; {RunFolder.Coefficients} has all paths, also in the units of the file.{warm}</p><figure class=\"wide\">");
+        Draw(page, paths);
+        page.Add($"</figure></section>");
     }
 
     private static void Convergence(Markup page, SweepReport report, PagePlan plan, SweepPanels panels)

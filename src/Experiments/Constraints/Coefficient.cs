@@ -1,0 +1,27 @@
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Experiments.Constraints;
+
+/// <summary>A coefficient of a model with a term.</summary>
+/// <param name="Name">Its feature, and its output where there are several.</param>
+/// <param name="Scaled">Its value as it was trained and penalised.</param>
+/// <param name="Value">Its value in the units of the file.</param>
+internal sealed record Coefficient(string Name, double Scaled, double Value)
+{
+    /// <summary>What writes a CSV file with a coefficient in each row, after some other columns.</summary>
+    public static Action<TextWriter> Writer<T>(IEnumerable<T> rows, Func<T, Coefficient> of, params IEnumerable<TableColumn<T>> before) => TableColumn<T>.Writer(rows,
+        [.. before, TableColumn<T>.Text("feature", row => of(row).Name), TableColumn<T>.Number("coefficient", row => of(row).Value), TableColumn<T>.Number("scaled", row => of(row).Scaled)]);
+
+    /// <summary>All of a model x, without intercepts.</summary>
+    public static Coefficient[] Of(GossipSetup setup, double[] x)
+    {
+        if (setup.Problem.Features is not { } map) return [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
+        TrainedModel model = TrainedModel.Of(setup.Problem.OfRows!, map, x);
+        return [.. model.Terms.SelectMany((term, o) => map.All.Zip(x.Skip(o * map.Width), term.Coefficients.Concat(OfGates(o)))
+            .Select(each => new Coefficient(model.Terms.Count == 1 ? each.First.Name : $"{each.First.Name} for {term.Name}", each.Second, each.Third)))];
+
+        IEnumerable<double> OfGates(int output) => map.Gates.SelectMany((gate, p) => model.TermAt(p + 1, output) is var term ? term.Coefficients.Append(term.Intercept).Take(gate.Length) : []);
+    }
+}

@@ -1,0 +1,83 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Yaml;
+using Gossip.Methods;
+using Gossip.Methods.Linear;
+using Gossip.Methods.Online;
+using Gossip.Methods.Proximal;
+using Gossip.Objectives;
+using Gossip.Objectives.Models;
+using Gossip.Topology;
+
+namespace Gossip.Experiments.Constraints;
+
+/// <summary>From <c>problem.regulariser</c>, <c>problem.domain</c> and <c>local.domain</c> to the term of each node.</summary>
+internal static class Terms
+{
+    /// <summary>The key that gives an experiment its terms; null where it has none.</summary>
+    public static string? KeyOf(Experiment experiment) => Given(experiment).Select(at => $"{at.Section}.{at.Key}").FirstOrDefault();
+
+    /// <summary>Notes what does not go with them.</summary>
+    public static void Refuse(Experiment experiment)
+    {
+        if (Given(experiment).ToArray() is not [.. var others, var (name, key)]) return;
+        Section section = experiment.Source.Root.Child(name);
+        if (experiment.Problem.Network is not null || experiment.Problem.IsDispatch) section.Refuse(key, $"no {key} with loss: {experiment.Problem.Loss}");
+        else if (experiment.Method is LearnerOptions) section.Refuse(key, $"no {key}: online learners have method.domain");
+        else if (experiment.Method is GossipSgd { Outer: not null }) section.Refuse(key, $"no {key} with method.outer, which has no proximal step");
+        else if (!Takes(experiment.Method)) section.Refuse(key, $"no {key}: {experiment.Method.Name} has no proximal step; use one of {string.Join(", ", Catalogue.Of<GossipOptions>().Where(entry => Takes(entry.Make(_ => null))).Select(entry => entry.Name))}");
+        else if (others is [var first, ..]) section.Refuse(key, $"no {key} with {first.Section}.{first.Key}: a node takes one proximal step{(first.Key == key ? "; give each set to another node in local.domain" : "; l1 and elastic-net have positive: true")}");
+
+        static bool Takes(object method) => (method as GossipOptions)?.Is(Traits.Proximal) == true;
+    }
+
+    /// <summary>The term of each of some nodes, or null. Files of other nodes' sets are not read.</summary>
+    public static IProximal?[] Of(Experiment experiment, Graph graph, IEnumerable<int> nodes, FeatureMap? features, int dimension)
+    {
+        if (KeyOf(experiment) is not { } key) return [.. nodes.Select(_ => (IProximal?)null)];
+        Coefficients coefficients = CoefficientsOf(experiment, features, dimension);
+        IProximal? common = Free(experiment.Problem.Regulariser?.On(coefficients) ?? Projection(experiment.Problem.Domain, key));
+        Dictionary<int, string> names = [];
+        foreach (string name in experiment.Local.Domain?.Keys ?? [])
+            if (!names.TryAdd(Networks.Node(graph, name, graph.Find(name), coefficients.Place), name)) throw InputException.At(coefficients.Place, $"node {name} twice", "one set per node");
+        return [.. nodes.Select(node => common ?? (names.TryGetValue(node, out string? name) ? Free(Projection(experiment.Local.Domain![name], $"{key}.{name}")) : null))];
+
+        IProximal? Projection(ConvexSet? set, string path) => set is AllSpace ? null : set?.On(coefficients with { Place = experiment.Source.PlaceOf(path) });
+        IProximal? Free(IProximal? term) => term is not null && features is { HasBias: true } ? new WithoutIntercepts(term, coefficients) : term;
+    }
+
+    /// <summary>What the terms of an experiment act on.</summary>
+    private static Coefficients CoefficientsOf(Experiment experiment, FeatureMap? features, int dimension)
+    {
+        (string Name, string Source)[] all = [.. features?.All ?? Enumerable.Range(1, dimension).Select(k => ($"x{k}", $"x{k}"))];
+        return new([.. all.Select(each => each.Name)], [.. all.Select(each => each.Source)], dimension / (features?.Width ?? dimension),
+            experiment.Source.PlaceOf(KeyOf(experiment)!), file => DataFile.ReadNumbers(experiment.Locate(file)))
+        { Factors = features is null ? null : [.. features.Factors, .. features.Gates.SelectMany(gate => features.Factors.Append(1).Take(gate.Length))] };
+    }
+
+    /// <summary>What a user should know, a sentence each.</summary>
+    public static IEnumerable<string> Notes(Experiment experiment)
+    {
+        if (KeyOf(experiment) is not { } key) yield break;
+        if (((GossipOptions)experiment.Method).Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
+        else if (experiment.Method is EventOptions) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
+        ConvexSet?[] sets = [experiment.Problem.Domain, .. experiment.Local.Domain?.Values ?? []];
+        if (experiment.Problem is not { Standardise: false, Scale: 1 } && sets.Any(set => set is not (null or AllSpace or Nonnegative or Bounds)))
+            yield return $"{key} bounds the coefficients of the scaled features; model.json has those of the file's columns, which may lie outside";
+    }
+
+    /// <summary>A sentence where a run with a term has ended far from its optimum; no forecast tells that.</summary>
+    public static IEnumerable<string> Shortfall(Experiment experiment, Summary run)
+    {
+        if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || ((GossipOptions)experiment.Method).Is(Traits.Biased)) yield break;
+        yield return "not converged: the coefficients and their zeros may be wrong; raise stop.time" + (experiment.Problem is { Standardise: false, OfRows: not null } ? ", or set problem.standardise: true"
+            : experiment.Method is not Dadao ? ", or try dadao with a small problem.l2" : "");
+    }
+
+    private static IEnumerable<(string Section, string Key)> Given(Experiment experiment)
+    {
+        if (experiment.Problem.Regulariser is not null) yield return ("problem", "regulariser");
+        if (experiment.Problem.Domain is not (null or AllSpace)) yield return ("problem", "domain");
+        if (experiment.Local.Domain?.Values.Any(set => set is not AllSpace) == true) yield return ("local", "domain");
+    }
+}

@@ -1,0 +1,104 @@
+using Gossip.Core;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Methods;
+using Gossip.Objectives;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Experiments.Worth;
+
+/// <summary>Finds what the nodes and rows of a finished run are worth, by one further run of its method over its edges; see <see cref="Influence"/>.</summary>
+public static class Valuation
+{
+    /// <summary>The largest error of a run that still gives three digits, and the share of rows that is held out where a run has none.</summary>
+    private const double Near = 1e-6, HeldOut = 0.3;
+
+    /// <summary>Writes worth.html and worth.json into the folder of a run, and what is for each node alone into its folder worth. All runs in this process.</summary>
+    /// <exception cref="InputException">The run is not one of a linear model on a graph that has reached its optimum.</exception>
+    public static WorthReport Of(string path, WorthOptions options)
+    {
+        RunFolder folder = new(path, options.Stop);
+        if (!File.Exists(folder[RunFolder.Experiment]) || !File.Exists(folder[RunFolder.Summary])) throw InputException.At(path, "no finished run", "the folder of one, such as runs/hospitals");
+        using FolderLock held = FolderLock.Take(path);
+        Experiment experiment = Experiment.Read(folder[RunFolder.Experiment]);
+        Require(experiment, path);
+        bool trainsAgain = experiment.Problem.HeldOut is null && options.Validation is null;
+        experiment = Here(trainsAgain ? experiment.With("problem.test", HeldOut) : experiment);
+        SetupOptions how = new() { Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
+        using GossipSetup setup = GossipSetup.Of(experiment, how);
+        if (!Influence.Accepts(setup.Problem) || !(setup.Problem.Mu > 0) || setup.Nodes < 2) throw InputException.At(path, $"{setup.Nodes} nodes with mu = {NumberFormat.Number(setup.Problem.Mu)}", "several nodes, and a loss with known Hessians and problem.l2 above zero");
+        double[] w = trainsAgain ? Solve(setup, "training without the validation rows", how).Point : ModelOf(setup, path);
+
+        PreparedTables tables = Problems.Options(experiment, setup.Nodes).ReadTables(how.Reading);
+        List<string> notes = trainsAgain ? [$"the run held out no rows, so it was repeated with problem.test: {Key.Text(HeldOut)}; all numbers refer to that model"] : [], ofRows = [];
+        IFiniteSum validation = options.Validation is { } file ? RowsOf(file, setup.Problem, w, tables, ofRows) : (IFiniteSum)setup.Problem.Test!;
+        if (options.Validation is null && experiment.Problem.TestShare is not null) notes.Add("the validation rows come from the nodes and share their mistakes; to find wrong labels, give checked rows with --validation");
+
+        Influence influence = new(setup.Problem, validation, w);
+        if (Math.Abs(influence.Loss / influence.LossAtOptimum - 1) > Math.Sqrt(Near))
+            throw InputException.At(path, $"a validation loss of {influence.Loss:G5}", $"{influence.LossAtOptimum:G5} as at the optimum: run again with a smaller stop.error, such as 1e-20");
+        using GossipSetup further = GossipSetup.Of(experiment with { Start = new() }, how with { Problem = influence.Adjoint() });
+        (double[] p, long exchanges) = Solve(further, "the further run", how);
+        WorthReport report = new(experiment.Name, influence.Loss, validation.Rows, ((IFiniteSum)Minibatch.WholeOf(setup.Problem.Objectives[0])).L2, influence.OfL2(p), exchanges, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows };
+        WorthFiles.Write(folder, report);
+        return report;
+
+        NodeWorth OfNode(Table rows, int node)
+        {
+            how.Begin($"node {node + 1} of {setup.Nodes}");
+            RowWorth[] own = [.. influence.OfRows(node, p).Select((worth, r) => new RowWorth(Path.GetFileName(rows.Source), rows.NumberOf(r), LabelOf(rows, r, tables.Features.Classes), worth)).OrderBy(row => row.Worth)];
+            bool hasOwnFile = setup.Schedule.Graphs[0].Graph.Names.IsEmpty && tables.Nodes[0].Source != tables.Nodes[1].Source;
+            string name = rows.Owner ?? (hasOwnFile ? Path.GetFileNameWithoutExtension(rows.Source) : setup.Schedule.Graphs[0].Graph.NameOf(node));
+            return new(name, rows.Rows, own.Sum(row => row.Worth), options.Retrains ? influence.Retrained(node) : null) { Own = own };
+        }
+    }
+
+    private static void Require(Experiment experiment, string path)
+    {
+        if (experiment.Problem is not { IsOfNodes: false, Network: null, Program: null }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
+        if (experiment.Method is not GossipOptions method || method.Is(Traits.Averages) || method.Is(Traits.Biased)) throw InputException.At(path, $"a run of {experiment.Method.Name}", "an exact method on a graph, such as dadao or extra");
+        if (Terms.KeyOf(experiment) is { } key) throw InputException.At(path, key, "a smooth problem: run it with problem.l2 instead");
+        Runner.RefuseMeasuredCosts(experiment);
+    }
+
+    /// <summary>The same in this process, until it is at least as near its optimum as was asked of the run.</summary>
+    private static Experiment Here(Experiment experiment) => experiment with
+    {
+        Runtime = experiment.Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : experiment.Runtime,
+        Stop = new(Math.Clamp(experiment.Stop.Error ?? 1, 1e-20, 1e-10), 4 * (experiment.Stop.Time ?? 25_000)),
+        Record = new(Every: 50, Optimum: RecordSettings.Always),
+        ReplayEvents = new(),
+    };
+
+    private static (double[] Point, long Exchanges) Solve(GossipSetup setup, string phase, SetupOptions how)
+    {
+        using Session session = new(setup);
+        session.Progressed = _ => how.Told?.Invoke($"{phase}, error {NumberFormat.Number(session.Points[^1]["relative_squared_distance"])}");
+        session.Run(how.Stop);
+        how.Stop.ThrowIfCancellationRequested();
+        double error = session.Points[^1]["relative_squared_distance"];
+        return error <= Near ? (Padding.Copy(session.Runnable.Model), session.Points[^1].Count("exchanges")) : throw TooFar(phase, error);
+    }
+
+    private static double[] ModelOf(GossipSetup setup, string path)
+    {
+        double[] w = Padding.Copy(((TrainedModel)TrainedModels.Read(path)).Parameters(setup.Problem.Features!.Gates.Count)), optimum = setup.Problem.Optimum.Point;
+        double error = w.Length == optimum.Length ? Vectors.SquaredDistance(w, optimum) / Vectors.Dot(optimum, optimum) : double.PositiveInfinity;
+        return error <= Near ? w : throw TooFar(path, error);
+    }
+
+    private static InputException TooFar(string place, double error) => InputException.At(place, $"an error of {NumberFormat.Number(error)} on the present data", "at most 1e-6: run again with exact gradients until stop.error: 1e-8");
+
+    private static IFiniteSum RowsOf(string file, Problem problem, double[] w, PreparedTables training, List<string> notes)
+    {
+        if (DataSource.Find(file).Files.Select(Path.GetFullPath).Intersect(training.Nodes.Select(own => Path.GetFullPath(own.Source))).Any())
+            throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
+        ModelRows read = ModelRows.Read(file, TrainedModel.Of(problem.OfRows!, problem.Features!, w.AsSpan(0, problem.Dimension)));
+        notes.AddRange(read.Notes);
+        return read.IsLabelled ? problem.OfRows!.Of(problem.Features!.Prepare(read.Rows), 0, training.Classes) : throw InputException.At(file, "no targets", "the columns of the training data");
+    }
+
+    private static string LabelOf(Table rows, int row, IReadOnlyList<string> classes) =>
+        classes.Count > 0 ? classes[Math.Max(0, (int)rows.Targets[row])] : string.Join(' ', rows.Target(row).ToArray().Select(target => Key.Text(target)));
+}
