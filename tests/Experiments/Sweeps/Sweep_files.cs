@@ -142,7 +142,7 @@ public sealed class Sweep_files : IDisposable
         Document bare = Document.Parse(SomeSweep.Of($"experiment: {SomeSweep.Experiment}\nseeds: 1").ResolvedFor(_folder.Path), "bare.yaml");
         Sweep reference = Sweep.Read(Repository.PathOf("docs/reference/sweep.yaml"));
         reference.Cells.ShouldBeGreaterThan(1);
-        given.Keys.ShouldBe(["name", "experiment", "plugins", "sweep", "variants", "seeds", "measure", "target", "band", "confidence", "pair"]);
+        given.Keys.ShouldBe(["name", "experiment", "plugins", "sweep", "variants", "seeds", "measure", "target", "band", "confidence", "warm-start", "pair"]);
         foreach ((string key, string value) in Keys(bare.Resolved()).Where(p => p.Key is "measure" or "band" or "confidence")) given[key].ShouldBe(value, key);
     }
 
