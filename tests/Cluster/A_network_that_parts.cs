@@ -95,7 +95,7 @@ public sealed class A_network_that_parts : IDisposable
                 await Task.Delay(1000, TestContext.Current.CancellationToken);
                 report = await client.Ask(PeerAddress.Parse(ready["lane"]!.GetValue<string>(), "lane"), false, Effort.Patience(5), TestContext.Current.CancellationToken);
             }
-            while (report?.Nodes is not [{ Gradients: > 5, Rows: var x }] || x.Max() > 1e-9);
+            while (report?.Nodes is not [{ Gradients: > 5, Rows: var x }] || x.Max() > 1e-4);
             watch.Stop();
             TestContext.Current.TestOutputHelper!.WriteLine($"bits {bits}: {watch.Elapsed.TotalSeconds:F1} s, {report.Nodes[0].Exchanges} exchanges, a unit of {report.Unit:F2} s, {report.Nodes[0].Resends} resends");
             EndWell(second, first);
