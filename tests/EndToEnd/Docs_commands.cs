@@ -102,6 +102,8 @@ public sealed partial class Docs_commands : IDisposable
     private List<string> Short(List<string> words, string page)
     {
         if (words[0] is not ("run" or "cluster") || !File.Exists(_shell[words[1]])) return words;
+        // worth is refused for a run that was cut short
+        if (words[1] == "examples/hospitals.yaml") return words;
         bool isOnline = File.ReadAllText(_shell[words[1]]).Contains("stream:", StringComparison.Ordinal);
         string[] brief = ["--set", isOnline ? "stop.rounds=40" : "stop.time=5"];
         // the optimum of 650 numbers takes longer than all else
