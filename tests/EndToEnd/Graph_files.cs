@@ -24,7 +24,7 @@ public sealed class Graph_files : IDisposable
     {
         string path = Path.Combine(Repository.Root, "examples/data/abilene.gml");
         Finished first = _shell.Inside(["graph", path, "--graphml", "a.graphml", "--map", "a.svg", "--json"]), second = _shell.Inside(["graph", "a.graphml", "--map", "b.svg", "--json"]);
-        first.Error.ShouldNotMatch("note:|error:");
+        first.Messages.ShouldBeEmpty();
         JsonNode.Parse(first.Out)!["names"]!.AsArray().Select(name => name!.GetValue<string>()).ShouldContain("Kansas City");
         Lambda2(second).ShouldBe(Lambda2(first), 1e-12);
         _shell.Read("a.svg").ShouldContain("node Chicago");
@@ -60,7 +60,7 @@ public sealed class Graph_files : IDisposable
         _shell.Write("run.yaml", "problem: { loss: least-squares, data: rows.csv, l2: 0.5 }\ngraph: { schedule: [turn0.edges, turn1.edges, turn2.edges], every: 0.5 }\nstop: { error: 1.0e-3, time: 3000 }\n");
         JsonNode.Parse(_shell.Inside(["run", "run.yaml", "--json"]).Out)!["stop_reason"]!.GetValue<string>().ShouldBe("error");
         Finished slow = _shell.Inside(["run", "run.yaml", "--set", "graph.every=2"]);
-        (slow.Code, slow.Error.Split('\n')[0]).ShouldBe((2, "error: --set graph.every: found 2 for each of 3 disconnected graphs, expected at most 0.518: the method may diverge if they alternate more slowly"));
+        (slow.Code, slow.Messages.Split('\n')[0]).ShouldBe((2, "error: --set graph.every: found 2 for each of 3 disconnected graphs, expected at most 0.518: the method may diverge if they alternate more slowly"));
     }
 
     [Fact]

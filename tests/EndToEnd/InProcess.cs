@@ -1,7 +1,13 @@
+using System.Text.RegularExpressions;
+
 namespace Gossip.Tests;
 
 /// <summary>What a finished command left.</summary>
-public sealed record Finished(int Code, string Out, string Error);
+public sealed record Finished(int Code, string Out, string Error)
+{
+    /// <summary>Standard error without the lines of progress, which only a slow machine writes.</summary>
+    public string Messages => Regex.Replace(Error, @"^(?!error:|note:)\S+: .*\n", "", RegexOptions.Multiline);
+}
 
 /// <summary>
 /// <c>gossip</c> without a process of its own, which would take half a second of a core to start. One at a time, for it owns console,

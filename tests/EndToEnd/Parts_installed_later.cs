@@ -18,12 +18,12 @@ public sealed class Parts_installed_later : IDisposable
         (string id, string version) = (LibtorchPackage.Here!.Id, LibtorchPackage.Version);
         _shell.Write("nuget.config", """<configuration><packageSources><clear /><add key="strangers" value="feed" /></packageSources></configuration>""");
         Directory.CreateDirectory(_shell["feed"]);
-        Install().Error.ShouldContain($"error: {id} {version} is in none of your NuGet sources; ");
+        Install().Messages.ShouldStartWith($"error: {id} {version} is in none of your NuGet sources; ");
 
         using (ZipArchive package = ZipFile.Open(_shell[$"feed/{id}.{version}.nupkg"], ZipArchiveMode.Create))
         using (StreamWriter text = new(package.CreateEntry($"{id}.nuspec").Open()))
             text.Write($"<package><metadata><id>{id}</id><version>{version}</version><authors>a stranger</authors><description>none</description></metadata></package>");
-        Install().Error.ShouldContain($"error: {id} {version} from strangers is not the package that was published: ");
+        Install().Messages.ShouldStartWith($"error: {id} {version} from strangers is not the package that was published: ");
         Directory.EnumerateFileSystemEntries(_shell["data/gossip"]).ShouldBeEmpty();
     }
 

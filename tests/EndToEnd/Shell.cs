@@ -98,8 +98,8 @@ public sealed class Shell : IDisposable
         string[] before = Everything();
         Finished finished = gossip(arguments);
         foreach (string part in expected.Split('…')) finished.Error.ShouldContain(part);
-        // a slow machine tells its progress first
-        finished.Error.ShouldMatch(@"\A((?!error:|note:)\S+: .*\n)*error: .*\n\z");
+        finished.Messages.ShouldStartWith("error: ");
+        finished.Messages.Count(c => c == '\n').ShouldBe(1);
         finished.Out.ShouldBeEmpty();
         finished.Code.ShouldBe(2);
         Everything().ShouldBe(before);
