@@ -20,7 +20,7 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         (Network, Device, Rows, L2) = (network, device, data.Rows, l2);
         int each = network.IsSingle ? sizeof(float) : sizeof(double);
         if ((long)data.Rows * data.Width * each > int.MaxValue) throw InputException.At(data.Source, $"{data.Rows} rows of {data.Width} numbers for one node", "at most 2 GB: more nodes, or fewer rows");
-        torch.Tensor rows = torch.zeros([data.Rows, .. network.Shape], network.Type);
+        torch.Tensor rows = torch.empty([data.Rows, .. network.Shape], network.Type);
         if (network.IsSingle) data.CopyTo(MemoryMarshal.Cast<byte, float>(rows.bytes));
         else data.CopyTo(MemoryMarshal.Cast<byte, double>(rows.bytes));
         ContentHash = Hash(network, rows, targets, l2);

@@ -41,13 +41,11 @@ public sealed class Narrow_numbers : IDisposable
     [Fact]
     public void Pictures_take_a_byte_a_pixel()
     {
-        const int rows = 1000, width = 784;
-        _folder.Write("labels.idx", [0, 0, 8, 1, 0, 0, rows >> 8, rows & 255, .. new byte[rows]]);
+        const int rows = 20_000, width = 784;
+        _folder.Write("labels.idx", [0, 0, 8, 1, 0, 0, rows >> 8, rows & 255, .. Enumerable.Range(0, rows).Select(r => (byte)(r % 3))]);
         string path = _folder.Write("images.idx", [0, 0, 8, 2, 0, 0, rows >> 8, rows & 255, 0, 0, width >> 8, width & 255, .. new byte[rows * width]]);
         long before = GC.GetAllocatedBytesForCurrentThread();
-        Table table = DataFile.Read(path);
-        Preparation.Divide([table], 255);
-        Split.Iid.Over(table, 10, seed: 1).Count.ShouldBe(10);
+        new ProblemOptions { Data = path, Loss = ProblemOptions.Network, Scale = 255, Nodes = 10 }.ReadTables().Nodes.Count.ShouldBe(10);
         (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(3 * rows * width);
     }
 

@@ -28,7 +28,7 @@ internal static class Intercept
         int width = tables[0].Width;
         long rows = tables.Sum(table => (long)table.Rows), step = Math.Max(1, (long)(rows * Math.Pow(width + 1, 2) / Work));
         if (rows / step < RowsEach * (width + 1L)) yield break;
-        Matrix<double> a = Matrix<double>.Build.DenseOfRowArrays(Every(step, tables, (table, r) => (double[])[.. table[r], 1]));
+        Matrix<double> a = Matrix<double>.Build.DenseOfRowArrays(Every(step, tables, (table, r) => (double[])[.. table.CopyOf(r), 1]));
         Matrix<double> b = Matrix<double>.Build.DenseOfRowArrays(Every(step, tables, (table, r) => Wanted(table.Target(r), classes)));
         if (!double.IsFinite(Squares(a) + Squares(b))) yield break;
         Matrix<double> without = Fit(a.RemoveColumn(width), b), with = Fit(a, b);

@@ -41,6 +41,12 @@ internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where
     public override void CopyTo(int start, Span<float> to)
     {
         ReadOnlySpan<T> from = values.AsSpan(start, to.Length);
+        if (values is byte[] pixels)
+        {
+            float[] shades = [.. Enumerable.Range(0, 256).Select(shade => (float)(shade / divisor))];
+            for (int k = 0; k < to.Length; k++) to[k] = shades[pixels[start + k]];
+            return;
+        }
         for (int k = 0; k < from.Length; k++) to[k] = (float)(double.CreateTruncating(from[k]) / divisor);
     }
 }

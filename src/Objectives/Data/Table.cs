@@ -102,6 +102,14 @@ public sealed class Table
     /// <summary>Copies all features, row after row.</summary>
     public void CopyTo(Span<double> features) => _features.CopyTo(0, features[..(Rows * Width)]);
 
+    /// <summary>A copy of a row's features. Unlike the indexer, it leaves narrow numbers narrow.</summary>
+    internal double[] CopyOf(int row)
+    {
+        double[] features = new double[Width];
+        _features.CopyTo(row * Width, features);
+        return features;
+    }
+
     /// <summary>Divides every feature by a number, in place.</summary>
     internal void Divide(double by) => _features = _features.DividedBy(by);
 
@@ -115,7 +123,7 @@ public sealed class Table
         Capacity.Require(Rows, width, Source);
         var features = new double[Rows * width];
         if (value != 0) Array.Fill(features, value);
-        for (int r = 0; r < Rows; r++) this[r].CopyTo(features.AsSpan(r * width));
+        for (int r = 0; r < Rows; r++) _features.CopyTo(r * Width, features.AsSpan(r * width, Width));
         return new Table(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps };
     }
 

@@ -31,13 +31,17 @@ internal static unsafe class ExtremeEigenvalues
             return (wide || least <= size * 2.2e-16 * greatest ? 0 : least, greatest);
         }
         int d = a.Columns;
-        var (low, high) = Lanczos(d, Steps, (x, y) =>
-        {
-            new Span<double>(y, Padding.Of(d)).Clear();
-            for (int r = 0; r < a.Rows; r++) Gram.AddScaled(Lanes.Dot(a.Row(r), x, Padding.Of(d)), a.Row(r), y, 0, d);
-        });
+        var (low, high) = Lanczos(d, Steps, ByRows(a));
         double error = 0.103 * Math.Pow(Math.Log(d * Math.Pow(Steps - 1, 4)) / (Steps - 1), 2);
         return (wide ? 0 : Math.Max(0, low - error * high), high * (1 + error));
+    }
+
+    /// <summary>The greatest alone. In large tables it often stands out, as in images, and a few steps find it to rounding.</summary>
+    public static double GreatestOfGram(AlignedMatrix a)
+    {
+        if (Math.Min(a.Rows, a.Columns) is <= Steps or > Exact) return OfGram(a).Greatest;
+        double rough = Lanczos(a.Columns, 10, ByRows(a)).Greatest, fine = Lanczos(a.Columns, 14, ByRows(a)).Greatest;
+        return fine - rough <= 1e-12 * fine ? fine : OfGram(a).Greatest;
     }
 
     /// <summary>The greatest eigenvalue of a symmetric matrix of the given size that is known by its products.</summary>
@@ -45,6 +49,13 @@ internal static unsafe class ExtremeEigenvalues
 
     /// <summary>y ← Mx.</summary>
     public delegate void Product(double* x, double* y);
+
+    /// <summary>y ← AᵀAx.</summary>
+    private static Product ByRows(AlignedMatrix a) => (x, y) =>
+    {
+        new Span<double>(y, Padding.Of(a.Columns)).Clear();
+        for (int r = 0; r < a.Rows; r++) Gram.AddScaled(Lanes.Dot(a.Row(r), x, Padding.Of(a.Columns)), a.Row(r), y, 0, a.Columns);
+    };
 
     private static (double Least, double Greatest) Lanczos(int size, int steps, Product product)
     {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 using Gossip.Core;
 
 namespace Gossip.Objectives;
@@ -51,6 +52,14 @@ internal sealed unsafe class FeatureBlocks
         {
             int count = Math.Min(_block, _samples - first), done = 0;
             double* targets = b + first;
+            if (!Avx512F.IsSupported)
+            {
+                HalfRegisters.Predict(data, count, features, x, slopes);
+                HalfRegisters.Slopes(link, targets, count, scale, slopes);
+                HalfRegisters.Add(data, count, features, slopes, gradient);
+                data += (long)features * count;
+                continue;
+            }
             // one sum alone would wait for itself at every feature
             for (; done + Together <= count; done += Together)
             {

@@ -29,7 +29,7 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
         Dimension = checked(classes * data.Width);
         _a = data.ToMatrix();
         _labels = [.. data.Targets.Select(b => (int)b)];
-        L = ExtremeEigenvalues.OfGram(_a).Greatest / (2.0 * Rows) + l2;
+        L = ExtremeEigenvalues.GreatestOfGram(_a) / (2.0 * Rows) + l2;
     }
 
     /// <summary>C, the number of classes.</summary>
