@@ -3,6 +3,7 @@ using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 using Gossip.Core;
 
 namespace Gossip.Methods.Messages;
@@ -10,7 +11,7 @@ namespace Gossip.Methods.Messages;
 /// <summary>
 /// C(v) = DHc·⟨a, a⟩/⟨a, c⟩, where a = HDv is a random rotation and c its nearest levels (Vargaftik et al., DRIVE, 2021, and EDEN, 2022).
 /// A vector is cut into blocks of 2ᵏ numbers. The code of a block is its scale, the upper half of a double, and then for every eight numbers one
-/// byte for each bit. Blocks below 1e-290 arrive as zero; those with a number that is not finite arrive as NaN.
+/// byte for each bit, or with 8 bits one for each number. Blocks below 1e-290 arrive as zero; those with a number that is not finite arrive as NaN.
 /// </summary>
 /// <param name="Bits">2, 4 or 8 for each number.</param>
 [SkipLocalsInit]
@@ -44,7 +45,7 @@ public sealed record RotatedCoder(int Bits) : Coder
             Rotation.Flip(a, draws, first);
             Rotation.Hadamard(a);
             code[..BytesOf(n)].Clear();
-            double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..]) : unit;
+            double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..], v[Math.Min(first + n, v.Length)..]) : unit;
             BinaryPrimitives.WriteUInt32LittleEndian(code, (uint)((BitConverter.DoubleToUInt64Bits(scale) + (1UL << 31)) >> 32));
         }
     }
@@ -57,7 +58,7 @@ public sealed record RotatedCoder(int Bits) : Coder
         {
             n = Block(v.Length - first);
             Span<Vector256<float>> c = room[..(n / Lanes)];
-            Read(code[sizeof(uint)..], c);
+            Read(code[sizeof(uint)..], c, v[first..]);
             Rotation.Hadamard(c);
             Rotation.Flip(c, draws, first);
             Widen(c, BitConverter.UInt64BitsToDouble((ulong)BinaryPrimitives.ReadUInt32LittleEndian(code) << 32), v[first..Math.Min(first + n, v.Length)]);
@@ -70,14 +71,15 @@ public sealed record RotatedCoder(int Bits) : Coder
     private int BytesOf(int block) => sizeof(uint) + block / Lanes * Bits;
 
     /// <summary>Writes the bits of c, the sign last, and returns ⟨a, a⟩/⟨a, c⟩.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code) => Bits switch { 2 => Round(a, code, 2), 4 => Round(a, code, 4), _ => Round(a, code, 8) };
+    [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
+    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next) => Bits switch { 2 => Round(a, code, next, 2), 4 => Round(a, code, next, 4), _ => Round(a, code, next, 8) };
 
     /// <summary>With constant bits, the inner loop is unrolled.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, int bits)
+    private static double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next, int bits)
     {
         NormalLevels levels = new(bits);
+        Span<long> eights = MemoryMarshal.Cast<byte, long>(code);
         Vector256<float> squares = default, products = default;
         foreach (Vector256<float> each in a) squares += each * each;
         Vector256<float> overMean = Vector256.Create((float)Math.Sqrt(Lanes * a.Length / Sum(squares)));
@@ -86,6 +88,15 @@ public sealed record RotatedCoder(int Bits) : Coder
             Vector256<float> sizes = Vector256.Abs(a[k]);
             Vector256<int> numbers = levels.Nearest(sizes * overMean);
             products += sizes * levels.At(numbers);
+            Fetch(next, k);
+            if (bits == 8)
+            {
+                // negative levels are the complements of their numbers
+                numbers ^= a[k].AsInt32() >> 31;
+                Vector128<short> halves = Vector128.Narrow(numbers.GetLower(), numbers.GetUpper());
+                eights[k] = Vector128.Narrow(halves, halves).AsInt64().ToScalar();
+                continue;
+            }
             numbers <<= 33 - bits;
             for (int bit = 1; bit < bits; bit++, numbers <<= 1) code[at++] = (byte)numbers.ExtractMostSignificantBits();
             code[at++] = (byte)a[k].ExtractMostSignificantBits();
@@ -94,15 +105,29 @@ public sealed record RotatedCoder(int Bits) : Coder
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Read(ReadOnlySpan<byte> code, Span<Vector256<float>> c)
+    private void Read(ReadOnlySpan<byte> code, Span<Vector256<float>> c, ReadOnlySpan<double> next)
     {
         NormalLevels levels = new(Bits);
+        ReadOnlySpan<long> eights = MemoryMarshal.Cast<byte, long>(code);
         for (int k = 0, at = 0, bits = Bits; k < c.Length; k++)
         {
+            Fetch(next, k);
+            if (bits == 8)
+            {
+                c[k] = levels.At(Vector256.WidenLower(Vector128.WidenLower(Vector128.CreateScalar(eights[k]).AsSByte()).ToVector256Unsafe()));
+                continue;
+            }
             Vector256<int> numbers = default;
             for (int bit = 1; bit < bits; bit++) numbers = numbers << 1 | Rotation.Lanes(code[at++]);
             c[k] = levels.At(numbers) ^ (Rotation.Lanes(code[at++]) << 31).AsSingle();
         }
+    }
+
+    /// <summary>Asks for the k-th eight of the numbers that come next, so that memory works while the processor does.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static unsafe void Fetch(ReadOnlySpan<double> next, int k)
+    {
+        if (Sse.IsSupported) Sse.Prefetch1((double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(next)) + Lanes * k);
     }
 
     /// <summary>a = v/unit, which fits into floats. Returns the unit: about the largest entry, or 0, or NaN.</summary>

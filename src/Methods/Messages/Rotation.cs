@@ -7,6 +7,8 @@ namespace Gossip.Methods.Messages;
 /// <summary>Random signs D and Hadamard's matrix H, on 2ᵏ registers of eight numbers. Entries of HDv are nearly normal, whatever v is.</summary>
 internal static class Rotation
 {
+    private static readonly Vector256<float>[] s_signs = [.. Enumerable.Range(0, 256).Select(bits => (Lanes(bits) << 31).AsSingle())];
+
     /// <summary>Lane k is 1 where bit k is set, else 0.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static Vector256<int> Lanes(int bits) => Vector256.Min(Vector256.Create(bits) & Vector256.Create(1, 2, 4, 8, 16, 32, 64, 128), Vector256<int>.One);
@@ -15,11 +17,12 @@ internal static class Rotation
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Flip(Span<Vector256<float>> a, CounterStream draws, int first)
     {
+        Vector256<float>[] signs = s_signs;
         ulong bits = 0;
         for (int k = 0; k < a.Length; k++, bits >>= 8)
         {
             if ((k & 7) == 0) bits = draws.Bits(first / 64 + k / 8);
-            a[k] ^= (Lanes((int)bits) << 31).AsSingle();
+            a[k] ^= signs[(byte)bits];
         }
     }
 
@@ -30,8 +33,8 @@ internal static class Rotation
         foreach (ref Vector256<float> each in a)
         {
             Vector256<float> v = each;
-            v = Vector256.Shuffle(v, Vector256.Create(1, 0, 3, 2, 5, 4, 7, 6)) + v * Vector256.Create(1f, -1, 1, -1, 1, -1, 1, -1);
-            v = Vector256.Shuffle(v, Vector256.Create(2, 3, 0, 1, 6, 7, 4, 5)) + v * Vector256.Create(1f, 1, -1, -1, 1, 1, -1, -1);
+            v = Vector256.MultiplyAddEstimate(v, Vector256.Create(1f, -1, 1, -1, 1, -1, 1, -1), Vector256.Shuffle(v, Vector256.Create(1, 0, 3, 2, 5, 4, 7, 6)));
+            v = Vector256.MultiplyAddEstimate(v, Vector256.Create(1f, 1, -1, -1, 1, 1, -1, -1), Vector256.Shuffle(v, Vector256.Create(2, 3, 0, 1, 6, 7, 4, 5)));
             each = Vector256.Create(v.GetLower() + v.GetUpper(), v.GetLower() - v.GetUpper());
         }
         int half = 1;
