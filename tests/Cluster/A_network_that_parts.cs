@@ -86,21 +86,29 @@ public sealed class A_network_that_parts : IDisposable
             Running first = Node("wide.yaml", spaces.A, Spaces.AddressOfA, "0", null);
             JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
             Running second = Node("wide.yaml", spaces.B, Spaces.AddressOfB, "1", ready["address"]!.GetValue<string>());
+            PeerAddress[] lanes = [.. new[] { ready, JsonNode.Parse(second.Prints("^{"))! }.Select(said => PeerAddress.Parse(said["lane"]!.GetValue<string>(), "lane"))];
             first.Tells("2 of 2 nodes");
             Stopwatch watch = Stopwatch.StartNew();
             ProcessReport? report;
             do
             {
-                watch.Elapsed.ShouldBeLessThan(Effort.Patience(300));
+                watch.Elapsed.ShouldBeLessThan(Effort.Patience(600), first.Said + second.Said);
                 await Task.Delay(1000, TestContext.Current.CancellationToken);
-                report = await client.Ask(PeerAddress.Parse(ready["lane"]!.GetValue<string>(), "lane"), false, Effort.Patience(5), TestContext.Current.CancellationToken);
+                report = await Ask(lanes[0]);
             }
-            while (report?.Nodes is not [{ Gradients: > 5, Rows: var x }] || x.Max() > 1e-4);
+            // one node alone may pass the optimum on its way
+            while (!IsThere(report) || !IsThere(await Ask(lanes[1])));
             watch.Stop();
-            TestContext.Current.TestOutputHelper!.WriteLine($"bits {bits}: {watch.Elapsed.TotalSeconds:F1} s, {report.Nodes[0].Exchanges} exchanges, a unit of {report.Unit:F2} s, {report.Nodes[0].Resends} resends");
+            TestContext.Current.TestOutputHelper!.WriteLine($"bits {bits}: {watch.Elapsed.TotalSeconds:F1} s, {report!.Nodes[0].Exchanges} exchanges, a unit of {report.Unit:F2} s, {report.Nodes[0].Resends} resends");
+            // the end that only answers keeps the same pace
+            ((await Ask(lanes[1]))!.Unit / report.Unit).ShouldBeInRange(0.5, 2);
             EndWell(second, first);
             return watch.Elapsed.TotalSeconds;
+
+            Task<ProcessReport?> Ask(PeerAddress lane) => client.Ask(lane, false, Effort.Patience(5), TestContext.Current.CancellationToken);
         }
+
+        static bool IsThere(ProcessReport? report) => report?.Nodes is [{ Gradients: > 5, Rows: var x }] && x.Max() <= 1e-6;
     }
 
     private static void EndWell(params Running[] processes)

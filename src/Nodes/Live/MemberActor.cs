@@ -9,6 +9,7 @@ internal sealed class MemberActor : MembershipListener
 {
     private readonly LiveHost _host;
     private readonly EdgeCostEstimator? _costs;
+    private readonly SlowUnits _slow = new();
     private ImmutableArray<uint> _planned = [];
     private CostTable _plannedFor = CostTable.None;
     private string _plannedAs = "";
@@ -41,9 +42,13 @@ internal sealed class MemberActor : MembershipListener
     protected override void Beat()
     {
         if (_host.Epoch is { } epoch) _costs?.Beat(epoch.Rated.Graph);
+        _host.Units.OfOthers = _slow.Asked;
+        if (_slow.Beat(_host.PausedBecause is null ? _host.Units.OfWork : 0) is not { } line) return;
+        foreach (Member member in Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Address != Cluster.SelfAddress))
+            Context.ActorSelection(new RootActorPath(member.Address) / "user" / "member").Tell(line, Self);
     }
 
-    protected override bool Heard(string line) => _costs?.Heard(line) == true;
+    protected override bool Heard(string line) => _slow.Heard(line) || _costs?.Heard(line) == true;
 
     protected override void Consider(Member?[] owners)
     {

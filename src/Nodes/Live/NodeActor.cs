@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class NodeActor : UntypedActor
 {
-    private const int MostWaitingGradients = 4;
+    private const int MostWaitingGradients = 4, LongVector = 200_000;
     private readonly LiveNode _node;
     private readonly NodeEnvironment _around;
     private readonly double[] _x, _gradient;
@@ -66,7 +66,7 @@ internal sealed class NodeActor : UntypedActor
             case CheckTimeouts check:
                 _node.Unit = _around.Units.Asked;
                 _lag += (check.Take() - _lag) / 16;
-                _around.Units.Learn(_gradientSeconds, RoundTrip(), _lag);
+                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -122,13 +122,15 @@ internal sealed class NodeActor : UntypedActor
     /// one exchange under way at a time and should not be busy for more than half of it. Where a node exchanges less than once
     /// in a unit, delays only have to be short beside the time between its exchanges.
     /// </summary>
-    private double RoundTrip()
+    private double RoundTrip(double now)
     {
         double longest = 0, rate = 0;
         foreach (Link link in _node.Links)
         {
             rate += Rate(link);
-            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, link.RoundTrip.Measured * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
+            // the first exchange of a long vector may take seconds, and the run must not race ahead of it
+            double seconds = link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
+            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, seconds * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
         }
         return longest * Math.Min(1, rate);
     }

@@ -46,7 +46,7 @@ public abstract class ProcessHost : ClusterHost
 
     internal ClockThread Clocks { get; }
 
-    private protected TimeScaleController Units { get; }
+    internal TimeScaleController Units { get; }
 
     /// <summary>Has checkpoints written; null where none are kept.</summary>
     internal CheckpointWriter? Checkpoints { get; }

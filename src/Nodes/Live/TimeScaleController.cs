@@ -37,6 +37,12 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The unit this process asks for, which its messages carry.</summary>
     public double Asked { get; private set; }
 
+    /// <summary>The unit that this process's own gradients and exchanges need.</summary>
+    public double OfWork { get; private set; }
+
+    /// <summary>The same of the slowest other process, see <see cref="SlowUnits"/>.</summary>
+    public double OfOthers { get; set; }
+
     /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed.</summary>
     public void Learn(double gradientSeconds, double roundTrip, double lag)
     {
@@ -70,10 +76,11 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        double need = Math.Max(_options.LeastUnit, Math.Max(PerRoundTrip * _roundTrip, Math.Max(PerGradient * _gradient, PerLateness * late)));
+        OfWork = Math.Max(PerRoundTrip * _roundTrip, PerGradient * _gradient);
+        double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
         double unit = _clock.Unit;
         Margin = unit / need;
-        Asked = Math.Min(Longest, Math.Max(need, Echo * _heard));
+        Asked = Math.Min(Longest, Math.Max(Math.Max(need, OfOthers), Echo * _heard));
         if (Asked > unit || Asked < 0.9 * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
         bool isOutside = Margin < 0.5;
         if (isOutside && !_isOutside)
