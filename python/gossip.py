@@ -16,6 +16,9 @@ It may also have `mu`, `l` (strong convexity and smoothness), `hash` (of its dat
 of `gradient`, out, is where to write all of a long result without a copy. Answers may depend on nothing but the arguments: several copies of the program
 run at once, and any of them may be asked. Ready-made are `from_function`, `from_torch` and `from_jax`.
 
+Privacy needs `rows`, the number of a node's rows, and `row_gradients(x, rows)`: as `gradient`, with one more axis in front for these rows. `batch` is how
+many rows a gradient takes on average, and `l2` the weight of a term (l2/2)|x|^2 that they leave out.
+
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`.
 """
 import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
@@ -147,7 +150,7 @@ class _Server:
 
     def __init__(self, make):
         self.make, self.models, self.asked, self.starts = make, {}, collections.Counter(), set()
-        self.operations = [self.describe, self.start, self.gradient, self.train, self.measure, self.save, self.loss, self.train_all]
+        self.operations = [self.describe, self.start, self.gradient, self.train, self.measure, self.save, self.loss, self.train_all, self.clipped_sum]
 
     def run(self, requests, answers):
         while frame := _read(requests, _REQUEST.size):
@@ -176,6 +179,8 @@ class _Server:
                 print("start() differs between nodes, but only that of a process's first node is used: return the same for all")
         said = {"protocol": PROTOCOL, "dimension": layout.size, "dtype": _kind(model), "parameters": layout.shapes, "trains": hasattr(model, "train"), "saves": hasattr(model, "save")}
         optional = ("mu", float), ("l", float), ("hash", str), ("together", int)
+        if hasattr(model, "row_gradients"):
+            optional += ("rows", int), ("batch", int), ("l2", float)
         said.update((key, kind(getattr(model, key))) for key, kind in optional if getattr(model, key, None) is not None)
         return 0, json.dumps(said)
 
@@ -207,6 +212,24 @@ class _Server:
             gradient(self.x, draw, self.y)
         else:
             _fill(self.y, gradient(self.x, draw))
+        return 0, ""
+
+    def clipped_sum(self, node, draw, steps, text):
+        clip, rows = json.loads(text)
+        y = self.vectors[1]
+        y[:] = 0
+        most = max(1, 2 ** 24 // len(y))
+        for first in range(0, len(rows), most):
+            some = np.array(rows[first:first + most])
+            each = self.model(node).row_gradients(self.x, some)
+            parts = [(each[name], like) for name, like in self.y.items()] if isinstance(self.y, dict) else [(each, self.y)]
+            for part, like in parts:
+                if np.shape(part) != (len(some), *like.shape):
+                    raise ValueError(f"row_gradients has shape {np.shape(part)}, expected {(len(some), *like.shape)}")
+            slopes = np.hstack([np.reshape(part, (len(some), -1)) for part, _ in parts])
+            lengths = np.linalg.norm(slopes, axis=1)
+            sound = np.isfinite(lengths)
+            y += clip / np.maximum(lengths[sound], clip) @ slopes[sound]
         return 0, ""
 
     def train(self, node, draw, steps, text):
@@ -333,7 +356,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
         def __init__(self, node):
             is_own = isinstance(loader, (list, tuple))
             self.node, self.loader = node, loader[node] if is_own else loader
-            self.rows = np.arange(0 if is_own else node, len(self.loader.dataset), 1 if is_own else nodes)
+            self.own = np.arange(0 if is_own else node, len(self.loader.dataset), 1 if is_own else nodes)
+            self.rows, self.batch = len(self.own), self.loader.batch_size
 
         def start(self):
             return begin
@@ -346,32 +370,42 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
                 inputs, targets = self.loader.collate_fn([data[int(row)] for row in rows])
             return inputs.to(device), targets.to(device)
 
-        def batch(self, draw):
-            return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.rows, self.loader.batch_size))
+        def drawn(self, draw):
+            return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.own, self.loader.batch_size))
 
         def loss(self, x, draw):
             put(x)
             with torch.no_grad():
-                inputs, targets = self.batch(draw)
+                inputs, targets = self.drawn(draw)
                 return loss(module(inputs), targets)
 
         def gradient(self, x, draw):
             put(x)
-            inputs, targets = self.batch(draw)
+            inputs, targets = self.drawn(draw)
             slopes = torch.autograd.grad(loss(module(inputs), targets), list(parameters.values()), allow_unused=True)
             return fetched([torch.zeros_like(value) if slope is None else slope for value, slope in zip(parameters.values(), slopes)])
+
+        def row_gradients(self, x, rows):
+            functional_call, vmap = _functional()
+            copies = [value.expand(len(rows), *value.shape).requires_grad_() for value in sent(x)]
+
+            def one(values, inputs, targets):
+                return loss(functional_call(module, dict(zip(parameters, values)), (inputs[None],)), targets[None])
+
+            slopes = torch.autograd.grad(vmap(one)(copies, *self.take(self.own[rows])).sum(), copies, allow_unused=True)
+            return {name: (torch.zeros_like(copy) if slope is None else slope).cpu().numpy() for name, copy, slope in zip(parameters, copies, slopes)}
 
         def measure(self, x):
             put(x)
             total, right = 0.0, 0
             with torch.no_grad():
-                for rows in np.array_split(self.rows, -(-len(self.rows) // 512)):
+                for rows in np.array_split(self.own, -(-len(self.own) // 512)):
                     inputs, targets = self.take(rows)
                     outputs = module(inputs)
                     total += float(loss(outputs, targets)) * len(rows)
                     is_classifier = outputs.dim() == 2 and targets.dim() == 1 and not targets.is_floating_point()
                     right += int((outputs.argmax(1) == targets).sum()) if is_classifier else math.nan
-            return {"loss": total / len(self.rows), "accuracy": right / len(self.rows)}
+            return {"loss": total / len(self.own), "accuracy": right / len(self.own)}
 
     if optimizer is None:
         return Network
@@ -381,7 +415,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
             put(x)
             way = optimizer(list(parameters.values()))
             for step in range(steps):
-                inputs, targets = self.batch(draw + step)
+                inputs, targets = self.drawn(draw + step)
                 way.zero_grad(set_to_none=True)
                 loss(module(inputs), targets).backward()
                 way.step()
@@ -398,7 +432,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
                 return loss(functional_call(module, dict(zip(parameters, values)), (inputs,)), targets)
 
             for step in range(steps):
-                inputs, targets = map(torch.stack, zip(*[model.batch(draw + step) for model, draw in zip(models, draws)]))
+                inputs, targets = map(torch.stack, zip(*[model.drawn(draw + step) for model, draw in zip(models, draws)]))
                 way.zero_grad(set_to_none=True)
                 vmap(one)(stacked, inputs, targets).sum().backward()
                 way.step()
@@ -527,6 +561,11 @@ def plan(graph, **options):
 def forecast(experiment, set={}):
     """How fast an experiment converges, without running it."""
     return _said("forecast", experiment, set)
+
+
+def audit(experiment, set={}, out=None):
+    """Runs a private experiment and attacks it; `privacy.audit` of the result has the lower bound on epsilon. A broken promise is an Error."""
+    return _said("audit", experiment, set, out)
 
 
 def worth(run, validation=None, retrain=False):

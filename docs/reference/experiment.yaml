@@ -76,6 +76,12 @@ method:                     # the method: on a graph (docs/methods), with a serv
     averaging: null         # sea-omd: the decay of the average per round; default 0.9
     diameter: null          # sea-omd: the largest distance between models; replaces server-step-size
     gradient-bound: null    # sea-omd: (required with diameter) the largest norm of an update
+  aggregator:               # a rule that withstands lying clients; default: the weighted mean (docs/how-to/lying-nodes.md)
+    kind: null              # centred | geometric | krum | median | multi-krum | trimmed
+    clip: null              # centred: the largest distance of an update from the last result (required)
+    liars: null             # centred, geometric, krum, median, multi-krum, trimmed: the most updates of a round that may be lies (required)
+    nearest-neighbour-mixing: null # centred, geometric, krum, median, multi-krum, trimmed: first replace each update by the mean of those nearest to
+                            #   it (Allouah et al., 2023); default false
   local:                    # how clients train the model
     steps: null             # steps per local round; default 1
     epochs: null            # passes over a client's rows per local round, instead of steps: as many steps as its rows have batches
@@ -99,7 +105,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
     mix: null               # fedspeed: the share of the perturbed gradient; default 1
   consensus-step: null      # choco: the step towards the neighbours; default 0.5 | lead: the step of the correction towards the neighbours; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
-  sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement)
+  sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
+                            #   client by its own coin)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1
   buffer: null              # fedbuff: the number of updates per round (required)
   clients: null             # fedbuff: wait (default; until the round ends) | continue (at once, as in the paper)
@@ -273,8 +280,22 @@ messages:                   # the compression of messages; default: none (docs/h
   name: null                # dither | float32
   levels: null              # dither: levels on each side of zero; 127 take 8 bits per number, 7 take 4; default 127
 
-exchange:                   # compressed exchanges (docs/methods/compression.md)
+exchange:                   # compressed (docs/methods/compression.md), clipped or secure exchanges
   bits: null                # bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven
+  clip: null                # against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)
+  adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
+  secure: null              # true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates
+                            #   (docs/how-to/privacy.md)
+  range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
+
+privacy:                    # differential privacy; default: none (docs/how-to/privacy.md)
+  epsilon: null             # the most that the whole run may spend; the noise follows from it and from stop.time
+  noise: null               # instead of epsilon: the standard deviation of the noise, in clips; the run reports epsilon
+  delta: null               # the probability that the bound may fail; below 1 over the number of a node's rows, or of clients; default 1E-05
+  protects: null            # rows: each node adds noise to its gradients | clients: a trusted server adds noise to the sum of updates; default rows
+  clip: null                # the largest length of a row's gradient, or of a client's update; default 1
+  adaptive-clip: null       # (protects: clients) for fedavg: the clip follows the median length of the updates; default false
+  generator: null           # seed: a simulation that can be repeated, the default in virtual time | system: secret noise, as always in real time
 
 cluster:                    # options of a cluster in real time
   time-scale: 0.02          # seconds per unit of time at the start; it adapts to the duration of gradients and exchanges
@@ -286,14 +307,25 @@ cluster:                    # options of a cluster in real time
   certificate: null         # the process's certificate: .pfx, or PEM with certificate-key
   certificate-key: null     # the PEM file of its key
   authority: null           # the authority's certificate, if the other files do not contain it
+  screening:                # rules for suspect vectors (docs/how-to/lying-nodes.md)
+    longest: null           # longer updates, or differences to a neighbour, are reported and not applied; default: no limit
+    jump: null              # a vector is reported if it is so many times as long as all earlier ones of its sender; default 1000
+    exclude: null           # exclude whoever is reported, without waiting for an operator; default false
 
-nodes:                      # simulated nodes; all keys but speed require virtual time (sequential, actors)
+nodes:                      # simulated nodes; all keys but speed and attack require virtual time (sequential, actors)
   speed: null               # slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed
   gradient-times: null      # the duration of gradients, for methods in rounds; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   downtime:                 # absences, during which a node does nothing
     fraction: null          # the share of time that each node is away; default 0
     mean-duration: null     # (fraction) the mean duration of an absence; durations are exponential; default 10
+  attack:                   # nodes or clients that lie, to test a defence; results then refer to the others (docs/how-to/lying-nodes.md)
+    kind: null              # constant | equivocating | inner-product | label-flip | little-is-enough | sign | silent | slow
+    value: null             # constant: the number; default 10 | equivocating: the size of each coordinate; default 10
+    nodes: null             # constant, equivocating, inner-product, label-flip, little-is-enough, sign, silent, slow: the numbers of the attacking
+                            #   nodes or clients, from 0 on (required)
+    factor: null            # inner-product: the part; default 0.1 | little-is-enough: the number of standard deviations; default 1.5 | sign: the
+                            #   multiple; default 5 | slow: how many times as long; default 10
 
 links:                      # simulated links, in virtual time only. Times are in gradients on a node of speed 1
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0
@@ -321,6 +353,7 @@ stop:                       # a run ends when it reaches the first of these limi
   accuracy: null            # accuracy to reach
   accuracy-least: null      # accuracy of the worst node to reach
   accuracy-median: null     # accuracy of the median node to reach
+  epsilon: null             # the most epsilon to spend
   gradient-norm: null       # gradient norm to reach
   loss: null                # loss to reach
   r2: null                  # R² to reach
@@ -336,7 +369,7 @@ record:                     # the output in addition to the summary
   optimum: always           # measure against the exact optimum: always (the default on a graph) | auto (the default with a server; where d <= 1000) |
                             #   never: measure only the loss, as for networks
   measures: null            # further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all: accuracy |
-                            #   accuracy-least | accuracy-median | gradient-norm | loss | r2
+                            #   accuracy-least | accuracy-median | epsilon | gradient-norm | loss | r2
   average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
                             #   cohorts
   predictions: null         # for rows: write predictions.csv; default true for live streams

@@ -41,6 +41,8 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
         ["graph"] = ["gossip graph barbell:16", "gossip graph geometric:64,r=0.25 --seed 2 --svg geometric.svg"],
         ["data"] = ["gossip data examples/data/breast_cancer.csv", "gossip data examples/data/breast_cancer.csv --nodes 8 --split dirichlet --out shares.svg", "gossip data examples/quickstart.yaml"],
         ["score"] = ["gossip score runs/quickstart examples/data/breast_cancer.csv", "gossip score runs/quickstart/model.json new.csv --out predictions.csv"],
+        ["audit"] = ["gossip audit examples/private.yaml", "gossip audit examples/private.yaml --fault clip-of-mean"],
+        ["exclude"] = ["gossip exclude 3 --seeds 127.0.0.1:4053"],
         ["worth"] = ["gossip worth runs/quickstart", "gossip worth runs/quickstart --validation checked.csv --retrain"],
         ["plot"] =
         [

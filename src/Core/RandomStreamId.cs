@@ -38,4 +38,7 @@ public enum RandomStreamId
     Sample = 15,
     /// <summary>The directions of gated features; id = gate.</summary>
     Gates = 16,
+
+    /// <summary>Coins and noise of simulated privacy; id = node or server.</summary>
+    Privacy = 17,
 }

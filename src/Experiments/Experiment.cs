@@ -5,6 +5,7 @@ using Gossip.Experiments.Online;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Training;
+using Gossip.Experiments.Trust;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -12,6 +13,7 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
+using Gossip.Methods.Trust;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 
@@ -79,15 +81,19 @@ public sealed record Experiment
     public MessageTransform? Messages { get; init; }
 
     /// <summary>In how many bits nodes exchange.</summary>
-    [Key("compressed exchanges (docs/methods/compression.md)", Not = typeof(LearnerOptions))]
+    [Key("compressed (docs/methods/compression.md), clipped or secure exchanges", Not = typeof(LearnerOptions))]
     public ExchangeSettings Exchange { get; init; } = new();
+
+    /// <summary>What is kept private; null for nothing.</summary>
+    [Key("differential privacy; default: none (docs/how-to/privacy.md)")]
+    public PrivacySettings? Privacy { get; init; }
 
     /// <summary>Among whom, where that is a cluster.</summary>
     [Key("options of a cluster in real time")]
     public ClusterSettings Cluster { get; init; } = new();
 
     /// <summary>What the nodes are imagined to run on.</summary>
-    [Key("simulated nodes; all keys but speed require virtual time (sequential, actors)", For = typeof(GossipOptions))]
+    [Key("simulated nodes; all keys but speed and attack require virtual time (sequential, actors)", Not = typeof(LearnerOptions))]
     public NodeSettings Nodes { get; init; } = new();
 
     /// <summary>What their messages take.</summary>
@@ -121,6 +127,18 @@ public sealed record Experiment
 
     /// <summary>What was chosen for the user, a sentence each.</summary>
     internal IReadOnlyList<string> Choices { get; init; } = [];
+
+    /// <summary>How the run is audited; null for not at all.</summary>
+    internal AuditOptions? Audit { get; init; }
+
+    /// <summary>Whether gradients are clipped row by row, and noisy.</summary>
+    internal bool ProtectsRows => Privacy?.IsOfRows == true;
+
+    /// <summary>Whether nobody can compute its noise.</summary>
+    internal bool HasSecretNoise => Privacy is not null && (Runtime.IsReal || Privacy.Generator == PrivacySettings.System);
+
+    /// <summary>Lies and their clipping; null for none.</summary>
+    internal Distrust? Distrust => Nodes.Attack is null && Exchange.Radius is null ? null : new(Nodes.Attack, Exchange.Radius ?? double.PositiveInfinity);
 
     /// <summary>Whether anything is said of machines that only virtual time has.</summary>
     internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
@@ -188,14 +206,19 @@ public sealed record Experiment
         Terms.Refuse(experiment);
         if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
         document.Check();
+        TrustRules.Refuse(experiment);
         return experiment;
     }
 
+    /// <summary>The same on actors, if it is for a cluster.</summary>
+    internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
+
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults };
+    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit };
 
     private static void RefuseBesideServer(Section root, Section chosen, Experiment experiment, ServerOptions method)
     {
+        if (experiment.Nodes.Downtime is not null) root.Child("nodes").Refuse("downtime", "clients.lost-updates: a server's clients have no downtime");
         if (method.Local.Batch is not null && experiment.Problem.Batch is not null) root.Child("problem").Refuse("batch", "no batch: method.local.batch replaces it");
         if (experiment.Problem.Program is not null && method.Local.Batch is not null) chosen.Child("local").Refuse("batch", "no batch: your program chooses the rows of each gradient");
         if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the server's first model");
@@ -287,6 +310,9 @@ public sealed record Experiment
         return $"{(made < 0 ? place : place[..(made + 1 + section.Length)])}.{key}";
     }
 
+    /// <summary>The mistake at a key, such as <c>privacy.delta</c>.</summary>
+    internal InputException Refusal(string key, string expected) => InputException.At(Source.PlaceOf(key), Source.Found(key), expected);
+
     /// <summary>The same with the seed that its random numbers follow from.</summary>
     internal Outbox? Outbox => Method is RoundOptions && Exchange.Coder is { } coder ? new(new CodedMessages(coder), Seed) : Messages is null ? null : new(Messages, Seed);
 
@@ -308,6 +334,7 @@ public sealed record Experiment
     private string? WhyNoEnd(Column column) => (column.Name, Method) switch
     {
         ("consensus_distance", ServerOptions) when Graph.Specs.Count == 0 => "the server has the only model",
+        ("epsilon", _) when Privacy is null => "the run has no privacy section",
         ("gradients", GossipOptions method) when method.Is(Traits.Averages) => $"{method.Name} computes none",
         _ => null,
     };
@@ -316,7 +343,7 @@ public sealed record Experiment
     internal void RequireMeasures(Row start)
     {
         if (Source.Root.Child("record").Has("measures") && Measure.All.FirstOrDefault(measure => Record.Measures.Contains(measure.Name) && double.IsNaN(start[Column.Of(measure).Name])) is { } missing)
-            throw InputException.At(Place("record", "measures"), $"'{missing.Name}'", "measures of this problem: accuracy is for classifiers, r2 for regressions");
+            throw InputException.At(Place("record", "measures"), $"'{missing.Name}'", "measures of this problem: accuracy is for classifiers, r2 for regressions, epsilon for private runs");
         // regressions have no accuracy, and quadratics no rows
         string[] ofTests = Problem.OfRows is { Labels: not (Labels.Signs or Labels.Classes) } ? ["test_loss"] : Problem.IsOfNodes ? [] : ["test_loss", "test_accuracy"];
         foreach ((string name, double goal) in Stop.Goals ?? [])

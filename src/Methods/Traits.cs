@@ -36,4 +36,7 @@ public enum Traits
 
     /// <summary>It takes regularisers and domains. Its first row is its estimate, and gets a proximal step after each gradient event, or at the end of each round.</summary>
     Proximal = 512,
+
+    /// <summary>Nodes exchange their models and keep no sum, so clipped differences bound what a liar can do.</summary>
+    Clips = 1024,
 }

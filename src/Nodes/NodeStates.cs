@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Nodes;
 
@@ -35,7 +36,7 @@ public sealed unsafe class NodeStates : StateVectors
         for (int i = 0; i < state.Nodes; i++)
         {
             points?[i].CopyTo(x, 0);
-            if (warm) objectives[i].Gradient(x, 0, gradient);
+            if (warm) objectives[i].Gradient(x, PrivateGradient.Again(objectives[i], 0), gradient);
             for (int r = 0; r < state.RowCount; r++)
             {
                 Span<double> row = new(state.Rows(i) + r * state.Stride, d);

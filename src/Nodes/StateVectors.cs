@@ -57,15 +57,18 @@ public abstract unsafe class StateVectors : IDisposable
     }
 
     /// <summary>x̄ = (1/n) Σ xᵢ, length d.</summary>
-    public double[] Mean()
+    public double[] Mean() => Mean([.. Enumerable.Range(0, Nodes)]);
+
+    /// <summary>The same of some nodes.</summary>
+    public double[] Mean(IReadOnlyList<int> nodes)
     {
         double[] mean = new double[Dimension], x = new double[Stride];
-        for (int i = 0; i < Nodes; i++)
+        foreach (int i in nodes)
         {
             Estimate(i, x);
             for (int c = 0; c < mean.Length; c++) mean[c] += x[c];
         }
-        for (int c = 0; c < mean.Length; c++) mean[c] /= Nodes;
+        for (int c = 0; c < mean.Length; c++) mean[c] /= nodes.Count;
         return mean;
     }
 

@@ -81,6 +81,9 @@ public sealed record ProblemOptions
     /// <summary>Whether nodes of a graph are weighted by their number of rows, so that all rows count the same.</summary>
     public bool CountsRows { get; init; }
 
+    /// <summary>Nodes whose labels are turned: c into C − 1 − c, and signs and numbers into their negatives. Null for none.</summary>
+    public IReadOnlyList<int>? Flipped { get; init; }
+
     /// <summary>Rows of a stochastic gradient; null: all rows.</summary>
     public int? Batch { get; init; }
 
@@ -234,11 +237,18 @@ public sealed record ProblemOptions
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
         notes.AddRange(data.Notes);
         notes.AddRange(model?.Notes ?? []);
-        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(Objective(table, l2, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start);
+        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(Objective(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, l2, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start);
 
         int Node(int k) => own?[k] ?? k;
 
         IFiniteSum Objective(Table table, double weight, int node) => rows?.Of(table, weight, data.Classes) ?? model!.Objective(table, weight, node);
+    }
+
+    private static Table Flip(Table table, Labels labels, int classes)
+    {
+        double top = labels switch { Labels.Classes => classes - 1, Labels.Counts => table.Targets.Max(), _ => 0 };
+        foreach (ref double target in table.Targets.AsSpan()) target = top - target;
+        return table;
     }
 
     /// <summary>The objective times n pᵢ, as the nodes of a graph all count 1/n.</summary>

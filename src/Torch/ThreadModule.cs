@@ -104,6 +104,9 @@ internal sealed class ThreadModule
         return ((torch.nn.IModule<torch.Tensor, torch.Tensor>)_module).call(batch);
     }
 
+    /// <summary>Listens to the next pass.</summary>
+    public RowNorms Listen() => new(_module);
+
     /// <summary>What a module that returns losses says of a batch and its targets.</summary>
     public torch.Tensor Losses(torch.Tensor batch, torch.Tensor targets)
     {

@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 using TorchSharp;
 
 namespace Gossip.Torch;
@@ -10,7 +11,7 @@ namespace Gossip.Torch;
 /// f(x) = (1/m) Σᵣ φᵣ(x) + (l2/2)|x|² over a node's rows and their targets, with x all of the model's parameters. Rows and targets stay on the
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
-internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
+internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed, IClippedRows
 {
     private torch.Tensor _rows, _targets;
 
@@ -93,13 +94,21 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         // borrowed first: a module that is made for it outlives what is made for these rows
         ThreadModule replica = Network.Borrow(Device, x);
         using DisposeScope scope = torch.NewDisposeScope();
-        torch.Tensor index = torch.zeros([rows.Length], torch.ScalarType.Int64);
-        Span<long> to = MemoryMarshal.Cast<byte, long>(index.bytes);
-        for (int k = 0; k < to.Length; k++) to[k] = rows[k];
-        index = To(index);
+        torch.Tensor index = Index(rows);
         Sum(replica, _rows.index_select(0, index), _targets.index_select(0, index)).backward();
         replica.AddGradient(scale, gradient);
         Network.Return(replica);
+    }
+
+    /// <summary>A loss of all rows together has no gradient of one.</summary>
+    int IClippedRows.Rows => this is TorchLoss { Network.LosesByRow: false } ? 0 : Rows;
+
+    /// <summary>Built-in models take two passes back for a batch: for the lengths, and for the weighted sum. TorchScript hides its layers, and goes row by row.</summary>
+    public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        const int Together = 64;
+        for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
+            if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
     }
 
     /// <summary>See <see cref="Network.Pool"/>.</summary>
@@ -143,6 +152,29 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         double square = 0;
         for (int k = 0; k < Dimension; k++) square += x[k] * x[k];
         return L2 / 2 * square;
+    }
+
+    /// <summary>False where a row overflows, which would spoil the sum of all.</summary>
+    private bool TryAddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        ThreadModule replica = Network.Borrow(Device, x);
+        using DisposeScope scope = torch.NewDisposeScope();
+        torch.Tensor index = Index(rows), losses, lengths;
+        using (RowNorms norms = replica.Listen())
+            lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(_rows.index_select(0, index)), _targets.index_select(0, index), reduction: torch.nn.Reduction.None));
+        bool isFinite = lengths.isfinite().all().item<bool>();
+        if (isFinite) (losses * (lengths.reciprocal() * clip).clamp_max(1)).sum().backward();
+        replica.AddGradient(1, sum);
+        Network.Return(replica);
+        return isFinite;
+    }
+
+    private torch.Tensor Index(ReadOnlySpan<int> rows)
+    {
+        torch.Tensor index = torch.zeros([rows.Length], torch.ScalarType.Int64);
+        Span<long> to = MemoryMarshal.Cast<byte, long>(index.bytes);
+        for (int k = 0; k < to.Length; k++) to[k] = rows[k];
+        return To(index);
     }
 
     private torch.Tensor To(torch.Tensor tensor) => Device.type == DeviceType.CPU ? tensor : tensor.to(Device);

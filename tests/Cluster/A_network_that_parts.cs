@@ -70,14 +70,14 @@ public sealed class A_network_that_parts : IDisposable
 
     /// <summary>Two parabolas of a million numbers, with curvatures 2 and 3 and centres 3c and −2c: the optimum is 0.</summary>
     [LongFact]
-    public async Task Or_is_slow_takes_a_fraction_of_the_time_with_four_bits()
+    public async Task Or_is_slow_takes_a_fraction_of_the_time_with_few_bits()
     {
         if (Spaces.Missing() is { } why) Assert.Skip(why);
         using Spaces spaces = new();
         spaces.Limit("100mbit");
         _lab.Write("wide.csv", string.Join('\n', new[] { (Curvature: 2, Times: 3), (Curvature: 3, Times: -2) }.Select(node => $"{node.Curvature}," + string.Join(',', Enumerable.Range(0, 1_000_000).Select(k => node.Times * (k % 19 - 9))))));
-        double coded = await Seconds("4"), whole = await Seconds("null");
-        (whole / coded).ShouldBeGreaterThan(4);
+        double two = await Seconds("2"), four = await Seconds("4"), whole = await Seconds("null");
+        (whole / Math.Max(two, four)).ShouldBeGreaterThan(4);
 
         async Task<double> Seconds(string bits)
         {

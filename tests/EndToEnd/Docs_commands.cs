@@ -112,7 +112,7 @@ public sealed partial class Docs_commands : IDisposable
         if (words[0] == "run") return [.. words, .. brief];
         foreach (string option in (string[])["--processes", "--time"])
             if (words.IndexOf(option) is > 0 and var at) words.RemoveRange(at, 2);
-        return page.EndsWith("/cluster.md", StringComparison.Ordinal) ? [.. words, .. brief, "--processes", "1"] : ["run", .. words[1..], .. brief, "--set", "runtime=sequential"];
+        return page.EndsWith("/cluster.md", StringComparison.Ordinal) || words.Contains("exchange.secure=true") ? [.. words, .. brief, "--processes", "1"] : ["run", .. words[1..], .. brief, "--set", "runtime=sequential"];
     }
 
     /// <summary>The first python3 on the path may have no numpy.</summary>

@@ -7,7 +7,7 @@ public sealed class Every_example_runs : IDisposable
 {
     private readonly Shell _shell = new();
 
-    public static TheoryData<string> Examples => [.. All(path => !IsNetwork(path) && !IsOnline(path) && !IsLive(path) && !IsSweep(path)).Where(name => name != "quickstart.yaml").Some()];
+    public static TheoryData<string> Examples => [.. All(path => !IsNetwork(path) && !IsOnline(path) && !IsLive(path) && !IsSweep(path)).Where(name => name is not ("quickstart.yaml" or "private.yaml")).Some()];
 
     public static TheoryData<string> Networks => [.. All(IsNetwork).Reverse().Some()];
 
@@ -65,6 +65,16 @@ public sealed class Every_example_runs : IDisposable
         finished.Code.ShouldBe(0);
         finished.Out.ShouldStartWith("quickstart: reached error 9.");
         finished.Out.TrimEnd().ShouldEndWith("report: " + Path.Combine("runs", "quickstart", "report.html"));
+    }
+
+    [Fact]
+    public void The_private_one_tells_its_price_and_fails_its_audit_only_with_a_fault()
+    {
+        string example = Path.Combine(Repository.Root, "examples/private.yaml");
+        _shell.Inside("run", example).Out.ShouldMatch(@"price +test accuracy 0\.9\d+ instead of 0\.96491");
+        JsonNode.Parse(_shell.Inside("forecast", example, "--json").Out)!["privacy"]!["epsilon"]!.GetValue<double>().ShouldBe(3, 1e-4);
+        _shell.Inside("audit", "runs/private").Code.ShouldBe(0);
+        _shell.Inside("audit", example, "--fault", "seeded-noise").Code.ShouldBe(1);
     }
 
     private static IEnumerable<string> All(Func<string, bool> which) =>

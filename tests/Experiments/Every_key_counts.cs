@@ -47,6 +47,10 @@ public sealed class Every_key_counts : IDisposable
         ["clients.count"] = "5", ["clients.round-times"] = "F80", ["clients.distribution"] = "exponential", ["clients.sigma"] = "1", ["clients.lost-updates"] = "0.5", ["clients.weights"] = "[0.4, 0.2, 0.2, 0.2]",
         ["messages.name"] = "dither", ["messages.levels"] = "7", ["start.kind"] = "gradient", ["start.from"] = "x0.csv", ["replay-events.file"] = "events.csv",
         ["nodes.speed"] = "{ 0: 0.5 }", ["nodes.gradient-times"] = "exponential", ["nodes.sigma"] = "1", ["nodes.downtime.fraction"] = "0.5", ["nodes.downtime.mean-duration"] = "3", ["links.latency"] = "0.3", ["links.latencies"] = "edges.txt", ["links.gradient-ms"] = "3",
+        ["privacy.epsilon"] = "2", ["privacy.noise"] = "3", ["privacy.delta"] = "1e-3", ["privacy.protects"] = "clients|rows", ["privacy.clip"] = "0.3", ["privacy.adaptive-clip"] = "true", ["privacy.generator"] = "system",
+        ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
+        ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
+        ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
         ["stop.error"] = "10", ["stop.time"] = "2", ["stop.rounds"] = "2",
         ["record.every"] = "0.7", ["record.at"] = "[0.3]", ["record.events"] = "true", ["record.state"] = "true|false", ["record.formats"] = "[parquet]", ["record.pictures"] = "[png]", ["record.optimum"] = "never",
         ["record.average-from"] = "0.9", ["record.predictions"] = "true", ["record.comparators"] = "3", ["record.measures"] = "[gradient-norm]",
@@ -54,7 +58,7 @@ public sealed class Every_key_counts : IDisposable
 
     /// <summary>The same with goals that every run has reached at its start, or soon.</summary>
     private static readonly Dictionary<string, string> s_all = s_values.Concat(Column.All.Where(column => column.IsGoal)
-        .Select(column => KeyValuePair.Create($"stop.{column.Key}", column.IsCount ? "1" : column.Reaches(-1e9, 0) ? "1e9" : "-1e9"))).ToDictionary();
+        .Select(column => KeyValuePair.Create($"stop.{column.Key}", column.IsCount || column.Name == "epsilon" ? "1" : column.Reaches(-1e9, 0) ? "1e9" : "-1e9"))).ToDictionary();
 
     private const string Rows = "problem: { data: rows.csv, loss: ";
     private const string Short = "\nstop: { time: 4 }\n";
@@ -98,6 +102,8 @@ public sealed class Every_key_counts : IDisposable
         ["learners on clocks"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: ogd, schedule: asynchronous }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
         ["groups"] = Rows + "least-squares, regulariser: { group: 0.01 } }\nmethod: nids\ngraph: ring:4" + Short,
         ["dispatch"] = "problem: { data: grid.csv, loss: dispatch }\nmethod: nids\ngraph: ring:4" + Short,
+        ["private"] = Rows + "least-squares }\nmethod: { name: fedavg, local: { steps: 2 } }\nclients: { count: 4 }\nprivacy: { noise: 1, protects: clients }" + Short,
+        ["lies"] = Rows + "least-squares }\nmethod: dgd\ngraph: ring:4\nnodes: { attack: { kind: sign, nodes: [1] } }" + Short,
     };
 
     private readonly TempFolder _temp = new();

@@ -62,4 +62,15 @@ public class SpectrumTests
         double exact = size / (4.0 * size);
         f.L.ShouldBeInRange(exact, 1.01 * exact);
     }
+
+    /// <summary>Rows of ones, plus a diagonal: AᵀA has the eigenvalue (n·common + 1)². Without the ones, the diagonal 1/n, …, 1 has none that stands out.</summary>
+    [Theory]
+    [InlineData(1, 103_041)]
+    [InlineData(0, 1)]
+    public void The_smoothness_of_a_wide_softmax_is_exact_whether_or_not_a_direction_stands_out(int common, double greatest)
+    {
+        const int n = 320;
+        double[] features = [.. Enumerable.Range(0, n * n).Select(k => common + (k / n != k % n ? 0 : common == 1 ? 1 : (k / n + 1.0) / n))];
+        new Softmax(new("wide", new NumberedNames(n), features, new double[n]), 2).L.ShouldBe(greatest / (2 * n), 1e-13 * greatest);
+    }
 }

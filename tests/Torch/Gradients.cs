@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Torch.Tests;
 
@@ -28,6 +29,26 @@ public class Gradients : NeedsLibtorch
         foreach (long draw in (long[])[0, 1, 17])
             Made.Distance(Made.Gradient(network, x, draw), Made.Padded(ToNetwork(Made.Gradient(managed, ToManaged(x), draw)))).ShouldBeLessThan(1e-10);
         Made.Distance(Made.Gradient(network, x, 0), Made.Gradient(network, x, 1)).ShouldBeGreaterThan(1e-3);
+    }
+
+    [Theory]
+    [InlineData("mlp")]
+    [InlineData("cnn")]
+    [InlineData("transformer")]
+    [LongData("resnet18")]
+    public void Clipped_in_one_pass_are_those_clipped_row_by_row(string model)
+    {
+        Network network = new(new() { Model = model, IsSingle = false }, 64, Classes);
+        IFiniteSum f = network.Objective(Made.Table(6, 64, Classes), 0.1, 0);
+        double[] x = Made.Padded(network.Start), together = new double[x.Length], alone = new double[x.Length];
+        foreach (double clip in (double[])[0.01, 1000])
+        {
+            ((IClippedRows)f).AddClipped(x, [0, 2, 5], clip, together);
+            new RowByRow(f).AddClipped(x, [0, 2, 5], clip, alone);
+            Made.Distance(together, alone).ShouldBeLessThan(1e-11 * clip);
+        }
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
     }
 
     [Theory]

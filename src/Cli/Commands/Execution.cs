@@ -73,7 +73,7 @@ internal static class Execution
         {
             StopReason.Diverged or StopReason.LostQuorum => ExitCode.Failed,
             StopReason.Interrupted => ExitCode.Interrupted,
-            _ => ExitCode.Done,
+            _ => result.Summary.Privacy?.Audit is { Holds: false } ? ExitCode.Failed : ExitCode.Done,
         };
     }
 
@@ -103,14 +103,20 @@ internal static class Execution
         if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
-        foreach (string name in (summary.Measures ?? []).Keys) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
-        if (experiment.Problem.Network is not null || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
+        foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon"])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        Print(summary.Privacy?.Entries());
+        if (experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
         if (summary.SimulatedTime is { } simulated && experiment.Links != new Experiments.Settings.LinkSettings()) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");
         Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
         Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
+    }
+
+    private static void Print(IEnumerable<ReportEntry>? facts)
+    {
+        foreach (ReportEntry fact in facts ?? []) Console.Out.WriteLine($"  {fact.Label,-15} {fact.Value}; {fact.Note}");
     }
 
     private static void PrintGossip(Summary summary, string ofLoss)
@@ -120,7 +126,7 @@ internal static class Execution
         if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{ofLoss}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}, consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
         PrintAccuracy(summary);
         if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
-        foreach (ReportEntry fact in summary.Dispatch?.Facts() ?? []) Console.Out.WriteLine($"  {fact.Label,-15} {fact.Value}; {fact.Note}");
+        Print(summary.Dispatch?.Facts());
         if (double.IsFinite(summary.Error))
         {
             string expected = summary.ForecastRate is { } rate ? $", {NumberFormat.Number(rate)} predicted" : "";

@@ -24,6 +24,7 @@ internal static class ForecastCommand
         string file = parsed.GetValue(File)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         Experiment experiment = Experiment.Read(file, parsed.GetValue(Execution.Set) ?? []);
+        if (experiment.Privacy is not null) return RunPrivate(experiment, parsed.GetValue(Options.Json));
         if (experiment.Method is not GossipOptions)
             throw InputException.At(experiment.Place("method", "name"), $"'{experiment.Method.Name}'", "a gossip method on a graph: federated and online methods have no predictions");
         ForecastFacts facts = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
@@ -35,6 +36,19 @@ internal static class ForecastCommand
         using ProgressView view = new();
         foreach (string note in facts.Notes) view.Note(note);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
+        return ExitCode.Done;
+    }
+
+    private static int RunPrivate(Experiment experiment, bool asJson)
+    {
+        PrivateForecast facts = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
+        {
+            using Setup setup = Setup.Of(experiment, new() { OnlyPredicts = true, Told = told, Stop = stop });
+            told("predicting");
+            return PrivateForecast.Of(setup);
+        });
+        Options.Tell(facts.Notes);
+        Console.Out.WriteLine(asJson ? facts.ToJson() : facts.ToText());
         return ExitCode.Done;
     }
 }

@@ -11,7 +11,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>What <c>gossip forecast</c> prints. Rates are of −d ln(error)/dt; null is what there is none of.</summary>
 internal sealed record ForecastFacts
 {
-    private static readonly JsonSerializerOptions Options = new()
+    public static readonly JsonSerializerOptions Options = new()
     {
         WriteIndented = true,
         NewLine = "\n",

@@ -1,15 +1,16 @@
 using System.CommandLine;
 using Gossip.Core;
+using Gossip.Dashboard;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
-using Gossip.Dashboard;
+using Gossip.Experiments;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments;
+using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Live;
@@ -70,6 +71,7 @@ internal static class NodeCommand
         using FolderLock? recorded = events is null ? null : FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events));
         using EventRecorder? recorder = events is not null && !isFederated ? new(events) : null;
         using UpdateLog? updates = events is not null && isFederated ? new(events) : null;
+        Ledger? ledger = checkpoints is null || experiment.Runtime.IsVirtualCluster ? null : new(checkpoints);
         HostOptions options = new()
         {
             Name = name,
@@ -85,6 +87,7 @@ internal static class NodeCommand
             Insecure = parsed.GetValue(NodeOptions.Insecure),
             Float32 = !experiment.Runtime.IsVirtualCluster && (experiment.Cluster.Float32 || experiment.Messages is SinglePrecision),
             Speeds = NodeSetup.Speeds(experiment),
+            Screening = experiment.Cluster.Screening ?? new(),
             CheckpointFolder = checkpoints,
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
@@ -107,6 +110,8 @@ internal static class NodeCommand
                     Folder = experiment.Runtime.IsVirtualCluster ? new(Path.GetDirectoryName(Path.GetFullPath(file))!) : null,
                     Told = told,
                     Log = Tell,
+                    Ledger = ledger,
+                    Secret = security.Secret,
                     Stop = signals.Token,
                 };
                 return of is null ? NodeSetup.Of(experiment, NodeOptions.Nodes.Of(parsed)!, NodeOptions.Nodes.Place(parsed), reading) : NodeSetup.Of(experiment, of, NodeOptions.Replicas.Place(parsed), reading);
@@ -115,6 +120,7 @@ internal static class NodeCommand
             Options = options,
             Updates = updates?.Recording,
             Health = health,
+            Ledger = ledger,
             Watch = hosted.IsOpen ? (setup, of, lane) => Watch(board, telemetry!, experiment, setup, of, lane, meter) : null,
             Signals = signals,
             WithParent = parsed.GetValue(WithParent),

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Trust;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Virtual;
@@ -30,6 +31,9 @@ internal sealed class NodeHostLoop
     public required FederatedRecording? Updates { get; init; }
 
     public required Health Health { get; init; }
+
+    /// <summary>Counts the privacy that its nodes spend, or null.</summary>
+    public required Ledger? Ledger { get; init; }
 
     /// <summary>Shows a process that has begun on its page; null where there is none.</summary>
     public required Func<NodeSetup, HostOptions, PeerAddress, IAsyncDisposable>? Watch { get; init; }
@@ -62,9 +66,10 @@ internal sealed class NodeHostLoop
             NodeSetup setup = await reading.ConfigureAwait(false);
             if (isFirst)
                 foreach (string warning in setup.Warnings) Tell($"note: {warning}");
-            ClusterHost host = await Begin(setup, options with { Nodes = setup.OwnNodes }).ConfigureAwait(false);
+            ClusterHost host = await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf }).ConfigureAwait(false);
             if (host is ProcessHost live) Health.Watch(live);
             else Health.Trust();
+            Ledger?.Exhausted = () => ((ProcessHost)host).Hold(Ledger.Spent);
             if (isFirst) Console.Out.WriteLine(new NodeReady(options.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
             await Console.Out.FlushAsync().ConfigureAwait(false);
             await using IAsyncDisposable? watching = Watch?.Invoke(setup, options, host.Lane);

@@ -35,7 +35,7 @@ internal static class Clients
         IReadOnlyList<double> nominal = settings.Times is { } times
             ? Fitting(experiment, "clients.round-times", times, clients)
             : ClientDurations.Spread(clients, settings.Spread!.Value).Nominal;
-        return new(nominal, settings.Law ?? new FixedTime(), settings.LostUpdates ?? 0);
+        return new([.. nominal.Select((time, client) => time * Trust.Liars.Slowness(experiment, client))], settings.Law ?? new FixedTime(), settings.LostUpdates ?? 0);
     }
 
     /// <summary>A list with one number a client, or a message where it is of another length.</summary>

@@ -21,6 +21,7 @@ internal sealed class FederatedMeter : ClusterMeter
     private readonly int? _gradientsEach;
     private Recorder _last;
     private ulong _term;
+    private double _releases;
     private (ulong Term, long Version) _end;
 
     public FederatedMeter(FederatedSetup setup)
@@ -47,6 +48,7 @@ internal sealed class FederatedMeter : ClusterMeter
         if (holder.Nodes.FirstOrDefault(n => n.Node == clients) is not { } node) return null;
         int[] members = [.. Enumerable.Range(0, clients).Except(server.Absent)];
         if (members.Length == 0) return null;
+        _releases = Math.Max(_releases, server.Releases);
         _last = Of(server.Absent, members);
         Row point = MeasureBy(_last);
         double ofAll = _last == _all ? point["relative_squared_distance"] : MeasureBy(_all)["relative_squared_distance"];
@@ -66,6 +68,9 @@ internal sealed class FederatedMeter : ClusterMeter
         _end = (holder.Server!.Term, holder.Server.Version);
         return reading;
     }
+
+    /// <summary>Until its whole state has come at the end, the server tells only of its worst client.</summary>
+    public override double Releases(int node, RunCounters counters) => _setup.Federation.Method.Privacy is null ? counters.GradientsOf(node) : _end.Term == 0 ? _releases : _state.Releases(node);
 
     public override void Merge(TextWriter text, IEnumerable<string> recordings) => UpdateLog.Merge(text, recordings, _end.Term, _end.Version);
 
@@ -92,7 +97,7 @@ internal sealed class FederatedMeter : ClusterMeter
     {
         string key = NodeList.Text(absent);
         if (_recorders.TryGetValue(key, out Recorder? known)) return known;
-        IReadOnlyList<double> importance = _setup.Federation.Importance;
+        IReadOnlyList<double> importance = [.. Enumerable.Range(0, _setup.Nodes).Select(_setup.Problem.Weight)];
         double sum = members.Sum(i => importance[i]);
         double[] weights = new double[importance.Count];
         foreach (int i in members) weights[i] = importance[i] / sum;

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Federated.Secure;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Federated;
@@ -16,7 +17,7 @@ internal static class FederatedMethods
         ServerOptions options = ((ServerOptions)experiment.Method).For(clients);
         foreach (Mistake mistake in options.Mistakes(clients, graph is not null)) throw Wrong(mistake.Key, mistake.Expected);
         if (options.Weights is GivenWeights given) Clients.Fitting(experiment, "method.aggregation-weights", given.Shares, clients);
-        if (graph is null) return options.Build(options.Trigger);
+        if (graph is null) return Checked(experiment, options.Build(options.Trigger), clients);
         if (options.Weights is GivenWeights) throw Wrong("aggregation-weights", "unbiased, estimated or identical: on a graph, Metropolis weights apply");
         if (options.Server is not PlainServer) throw Wrong("server", "plain: servers on a graph average their models, but not an optimizer's state");
         return options.Build(options.OnGraph(times) ?? throw Wrong("name", times.IsRandom && options is FedAvg
@@ -24,5 +25,13 @@ internal static class FederatedMethods
             : "fedfix or fedavg, with synchronised rounds, or ad-psgd or a2cid2, without rounds"));
 
         InputException Wrong(string key, string expected) => InputException.At(experiment.Place("method", key), experiment.Source.Found($"method.{key}"), expected);
+    }
+
+    private static FederatedMethod Checked(Experiment experiment, FederatedMethod method, int clients)
+    {
+        int n = method.MostUpdates(clients);
+        if (method.Aggregator?.Quorum > n) throw experiment.Refusal("method.aggregator.liars", $"fewer: this rule then needs {method.Aggregator.Quorum} updates in a round, which has {n}");
+        return experiment.Exchange.Secure != true || n is >= SecureAggregation.LeastClients and <= SecureAggregation.MostClients ? method
+            : throw experiment.Refusal("exchange.secure", $"false, or {SecureAggregation.LeastClients} to {SecureAggregation.MostClients} clients in a round instead of {n}");
     }
 }

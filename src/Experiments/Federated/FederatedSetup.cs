@@ -5,12 +5,14 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
-using Gossip.Objectives.Measures;
+using Gossip.Nodes.Federated.Secure;
 using Gossip.Objectives;
+using Gossip.Objectives.Measures;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Federated;
@@ -30,7 +32,7 @@ public sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf()];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment), .. Liars.Notes(experiment, federation.Graph)];
         _fingerprint = new(FingerprintOf);
     }
 
@@ -114,9 +116,12 @@ public sealed class FederatedSetup : Setup
             ? federation with { AverageFrom = Math.Max(1, (long)(left * rounds + 1e-9)) }
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
-        federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point) } };
+        federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point), Distrust = experiment.Distrust } };
+        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes);
+        if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
+        problem = Liars.Without(experiment, problem);
         if (own is null) options.Begin("computing the optimum");
-        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []);
+        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account };
         if (own is not null) return setup;
         if (setup.KnowsOptimum) _ = problem.Optimum;
         options.Begin("hashing the data");
@@ -127,6 +132,7 @@ public sealed class FederatedSetup : Setup
     /// <inheritdoc/>
     internal override Runnable Begin(IProcesses? processes = null)
     {
+        if (Experiment.Exchange.Secure == true) throw Experiment.Refusal("exchange.secure", "false, or 'gossip cluster': one process sees all updates anyway");
         FederationState state = FederationState.Start(Federation, Point);
         return new FederatedRun(this, Experiment.Runtime.Kind == RuntimeSettings.Actors
             ? new ActorFederation(Federation, state, new(Experiment.Runtime.Threads ?? 0, Experiment.Actors.NodesPerActor ?? 0))
@@ -218,6 +224,7 @@ public sealed class FederatedSetup : Setup
     {
         Federation = Federation,
         Start = Point,
+        Secure = Experiment.Exchange.SecureAggregation,
         IsMeasured = Experiment.Clients.IsMeasured,
         Digest = ClusterDigest.OfFederated(Experiment, Federation),
     };
@@ -225,7 +232,7 @@ public sealed class FederatedSetup : Setup
     /// <summary>|x̃* − x*| for the optimum x̃* of Σ q̃ᵢ fᵢ; NaN where it is not known.</summary>
     public double SurrogateDistance(IReadOnlyList<double> weights)
     {
-        if (!KnowsOptimum || !weights.Any(q => q > 0)) return double.NaN;
+        if (!KnowsOptimum || Federation.Method.Aggregator is not null || Experiment.Nodes.Attack is not null || !weights.Any(q => q > 0)) return double.NaN;
         // the same function but for rounding has the same optimum
         if (Surrogate.Bias(weights, Federation.Importance) < 1e-14) return 0;
         double[] there = Problem.Weighted(weights).Optimum.Point;
@@ -267,11 +274,13 @@ public sealed class FederatedSetup : Setup
         if (Experiment.HasSimulatedMachines && (Federation.Times.IsRandom || Federation.Method.Trigger is not CohortTrigger { Sampling.Kind: SamplingKind.All }))
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
+        if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
+            yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";
         double[] expected = Federation.ExpectedSurrogate();
         double bias = Surrogate.Bias(expected, Federation.Importance);
         if (bias < 1e-6) yield break;
         int worst = Enumerable.Range(0, expected.Length).MaxBy(i => Math.Abs(expected[i] - Federation.Importance[i]));
-        string far = KnowsOptimum ? $", whose optimum is {NumberFormat.Number(SurrogateDistance(expected))} from the true one" : "";
+        string far = SurrogateDistance(expected) is >= 0 and var distance ? $", whose optimum is {NumberFormat.Number(distance)} from the true one" : "";
         yield return $"these weights minimise another function{far}: client {worst} has weight {NumberFormat.Number(expected[worst])} instead of {NumberFormat.Number(Federation.Importance[worst])}";
     }
 

@@ -76,13 +76,13 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     internal static bool IsKnown(string name) => Known.ContainsKey(Renamed.Now(name));
 
     /// <summary>What a run can be asked to reach.</summary>
-    internal KeyAttribute Goal => new($"{Title} to reach")
+    internal KeyAttribute Goal => new(Kind == MeasureKind.Budget ? $"the most {Title} to spend" : $"{Title} to reach")
     {
         Also = Also,
-        Above = IsCount || IsLog ? 0 : double.NegativeInfinity,
+        Above = IsCount || IsLog || Kind == MeasureKind.Budget ? 0 : double.NegativeInfinity,
         Most = Kind == MeasureKind.Quality ? 1 : double.PositiveInfinity,
     };
 
     /// <summary>Whether a value is as good as a goal: a count that has come so far, a quality that is as high, or anything else that is as low.</summary>
-    public bool Reaches(double value, double goal) => Kind is MeasureKind.Count or MeasureKind.Quality ? value >= goal : value <= goal;
+    public bool Reaches(double value, double goal) => Kind is MeasureKind.Count or MeasureKind.Quality ? value >= goal : Kind != MeasureKind.Budget && value <= goal;
 }

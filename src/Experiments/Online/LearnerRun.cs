@@ -65,7 +65,9 @@ internal sealed class LearnerRun : Runnable
     private bool IsRegretKnown => _regret?.Rounds == _run.Rounds;
 
     /// <summary>Whether steps and hints are those that the theorems speak of.</summary>
-    private bool IsOfTheory => _setup.Options is { Rate: null, Optimism: Expectation.LastGradient, Map: Distance.Euclidean };
+    private bool IsOfTheory => _setup.Account is null && _setup.Options is { Rate: null, Optimism: Expectation.LastGradient, Map: Distance.Euclidean };
+
+    public override double Releases(int node) => _setup.Uses(node, _run.Rounds);
 
     public override void Advance(double until)
     {

@@ -25,6 +25,8 @@ internal sealed class NetworkRun(OnlineSetup setup, LearnerNetwork network) : Ru
 
     public override string Digest => network.Digest();
 
+    public override double Releases(int node) => setup.Uses(node, network.RoundsOf(node));
+
     public override void Advance(double until)
     {
         network.Advance(until);

@@ -43,8 +43,11 @@ internal sealed class OnlineFacts : ILearnerFacts
     public double FiniteDiameter => double.IsFinite(Diameter) ? Diameter
         : throw Missing("diameter", "a number: the domain is unbounded");
 
+    /// <summary>The usual length of a clipped gradient with its noise; null without privacy.</summary>
+    public double? PrivateGradientBound { get; init; }
+
     /// <summary>G.</summary>
-    public double GradientBound => _method.GradientBound ?? _stream.Loss switch
+    public double GradientBound => _method.GradientBound ?? PrivateGradientBound ?? _stream.Loss switch
     {
         "quadratic" => Finite(_reach + Largest, "gradient-bound"),
         "linear" => Largest,

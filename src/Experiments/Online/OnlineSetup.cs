@@ -5,6 +5,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
 using Gossip.Methods.Online;
 using Gossip.Nodes;
 using Gossip.Nodes.Online;
@@ -32,15 +33,17 @@ internal sealed class OnlineSetup : Setup
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
 
-    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing) : base(experiment, graph is null ? OfOne : OfMany)
+    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account) : base(experiment, graph is null ? OfOne : OfMany)
     {
         (Stream, Graph, _table, _program) = (stream, graph, table, program);
         Rounds = stream.Length ?? experiment.Stop.Rounds;
-        Facts = new(experiment, stream, table, program?.Objectives[0], Rounds);
+        Account = account;
+        double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * Enumerable.Range(0, Nodes).Max(node => account?[node].Sigma) / experiment.Problem.Stream!.Batches.Min());
+        Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy };
         Method = OnlineMethods.Of(experiment, Facts);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? []];
+        Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment)];
         Fingerprint = FingerprintOf();
     }
 
@@ -124,7 +127,9 @@ internal sealed class OnlineSetup : Setup
         LossStream stream = StreamOf(experiment, s, table, program, graph, options);
         try
         {
-            return new(experiment, stream, table, program, graph, compares ? options : null);
+            PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1);
+            for (int node = 0; node < account?.Nodes; node++) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, (table?.Table.Rows ?? 0) / account.Nodes);
+            return new(experiment, stream, table, program, graph, compares ? options : null, account);
         }
         catch
         {
@@ -211,6 +216,11 @@ internal sealed class OnlineSetup : Setup
         Stream.Dispose();
         base.Dispose();
     }
+
+    /// <summary>How often a node has used its most used row after so many rounds.</summary>
+    public double Uses(int node, long rounds) => RowsOf(Stream, node).Uses(rounds);
+
+    private static RowStream RowsOf(LossStream stream, int node) => (RowStream)((stream as JointStream)?.Parts[node] ?? stream);
 
     private static LossStream StreamOf(Experiment experiment, StreamSettings s, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions options)
     {

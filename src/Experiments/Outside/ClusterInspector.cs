@@ -59,8 +59,7 @@ public sealed class ClusterInspector : IAsyncDisposable
     public async Task<IReadOnlyList<string>> Stop(CancellationToken stop = default)
     {
         if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false)) Waits?.Invoke(ClusterRun.WithoutMean);
-        bool isTold = false;
-        foreach (PeerAddress lane in _lanes) isTold = isTold || await _client.Tell(lane, OperatorCommand.Stop, OrderPatience, stop).ConfigureAwait(false);
+        bool isTold = await Tell(OperatorCommand.Stop, stop).ConfigureAwait(false);
         for (long began = Stopwatch.GetTimestamp(), heard = began; ; await Task.Delay(Pause, stop).ConfigureAwait(false))
         {
             (PeerAddress Lane, ProcessReport? Report)[] all = await Task.WhenAll(_lanes.Select(async lane => (lane, await _client.Ask(lane, false, AskPatience, stop).ConfigureAwait(false)))).ConfigureAwait(false);
@@ -68,6 +67,16 @@ public sealed class ClusterInspector : IAsyncDisposable
             string[] left = [.. all.Where(one => one.Report is not null || !_client.HasEnded(one.Lane)).Select(one => _names.GetValueOrDefault(one.Lane, $"{one.Lane}")).Order(StringComparer.Ordinal)];
             if (left.Length == 0 || !isTold || Stopwatch.GetElapsedTime(heard) > SilencePatience || Stopwatch.GetElapsedTime(began) > EndPatience) return left;
         }
+    }
+
+    /// <summary>Gives an order to the cluster; false where no process answers.</summary>
+    /// <exception cref="Core.InputException">They refuse it.</exception>
+    public async Task<bool> Tell(OperatorCommand order, CancellationToken stop = default)
+    {
+        bool isTold = false;
+        // a process that is to be excluded may not pass that on
+        foreach (PeerAddress lane in _lanes.TakeWhile(_ => !isTold || order.Nodes is not null)) isTold |= await _client.Tell(lane, order, OrderPatience, stop).ConfigureAwait(false);
+        return isTold;
     }
 
     /// <inheritdoc/>

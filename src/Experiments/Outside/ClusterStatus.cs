@@ -86,6 +86,9 @@ public sealed record ClusterStatus
     /// <summary>The lanes of processes that did not answer: nothing is known of them.</summary>
     public required ImmutableArray<string> Silent { get; init; }
 
+    /// <summary>The nodes that were taken out on purpose.</summary>
+    public ImmutableArray<int> Excluded { get; init; } = [];
+
     /// <summary>From what processes said at two moments, the rates between them, and the lanes of all that were asked.</summary>
     public static ClusterStatus Of(IReadOnlyList<ProcessReport> first, IReadOnlyList<ProcessReport> second, EdgeRates rates, IEnumerable<PeerAddress> asked)
     {
@@ -96,6 +99,7 @@ public sealed record ClusterStatus
         double time = inIt.Select(r => r.Time).DefaultIfEmpty().Max(), before = first.Where(r => r.Epoch == epoch && epoch != 0).Select(r => r.Time).DefaultIfEmpty(time).Max();
         ClusterStatus status = new()
         {
+            Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
             Problems = [],
             Notes = [],
             Epoch = epoch.ToString("x16", CultureInfo.InvariantCulture),
@@ -115,15 +119,16 @@ public sealed record ClusterStatus
             Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
+        string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
         bool isHeld = second.Any(r => r.IsHeld);
-        return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? ["its clocks are paused on request"] : [] };
+        return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. excluded] : [.. excluded] };
     }
 
     /// <summary>As one JSON object.</summary>
     public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);
 
     /// <summary>The nodes that no process spoke of, as 0-3,7.</summary>
-    public string Unseen => Gossip.Experiments.Processes.NodeList.Text(Enumerable.Range(0, Nodes).Except(NodeList.Select(n => n.Node)));
+    public string Unseen => Gossip.Experiments.Processes.NodeList.Text(Enumerable.Range(0, Nodes).Except(Excluded).Except(NodeList.Select(n => n.Node)));
 
     private IEnumerable<string> Faults(IReadOnlyList<ProcessReport> reports, bool moves)
     {
@@ -136,7 +141,7 @@ public sealed record ClusterStatus
             else if (report.Epoch.ToString("x16", CultureInfo.InvariantCulture) != Epoch) yield return $"{report.Name}: has another membership than most";
             if (report.Trouble.Length > 0) yield return $"{report.Name}: {report.Trouble}";
         }
-        if (Members < Nodes) yield return $"{Members} of {Nodes} nodes take part";
+        if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
         if (Unseen is { Length: > 0 } unseen) yield return $"the state of nodes {unseen} is unknown";
         if (Members > 0 && !moves) yield return "no progress: time has stopped";
         if (Margin < SafeMargin) yield return $"outside the safe region: a margin of {NumberFormat.Number(Margin)}";

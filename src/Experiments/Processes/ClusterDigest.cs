@@ -15,7 +15,7 @@ namespace Gossip.Experiments.Processes;
 /// </summary>
 public static class ClusterDigest
 {
-    private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "clients.", "start.kind", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];
+    private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "privacy.", "stop.epsilon", "clients.", "start.kind", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];
     private static readonly string[] OfServers = ["stop.time", "stop.rounds", "record.average-from"];
     private static readonly string[] Own = ["problem.data", "problem.domain.equality", "problem.stream.file", "problem.mu", "problem.l", "problem.module", "problem.device", "problem.command", "problem.devices", "problem.stream.command", "problem.stream.devices"];
 
@@ -31,7 +31,7 @@ public static class ClusterDigest
     /// <summary>32 bytes.</summary>
     internal static byte[] Of(Experiment experiment, RatedGraph graph, double mu, double l, int dimension)
     {
-        StringBuilder text = Common(experiment, experiment.StepSchedule is null ? Agreed : [.. Agreed, "stop.time"], dimension, graph.Graph.Nodes);
+        StringBuilder text = Common(experiment, experiment is { StepSchedule: null, Privacy: null } ? Agreed : [.. Agreed, "stop.time"], dimension, graph.Graph.Nodes);
         // rounded: the last bits may depend on the machine that computed them
         text.Append(CultureInfo.InvariantCulture, $"mu={mu:E8}\nl={l:E8}\n");
         return OfGraph(experiment, graph, text);

@@ -29,6 +29,9 @@ internal abstract class ClusterMeter : IWitness, IDisposable
     /// <summary>Measures; null while nothing has begun.</summary>
     public abstract Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters);
 
+    /// <summary>How many releases a node has asked of its privacy account, as far as has been heard.</summary>
+    public abstract double Releases(int node, RunCounters counters);
+
     /// <summary>Whether it ends here for a reason of its own kind.</summary>
     public virtual StopReason? Judge(Measurement reading, Func<bool, bool> lasts) => null;
 

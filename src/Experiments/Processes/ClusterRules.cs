@@ -17,6 +17,7 @@ internal static class ClusterRules
     public static void Check(Experiment experiment)
     {
         Yaml.Section root = experiment.Source.Root;
+        Trust.TrustRules.RefuseInRealTime(experiment);
         if (experiment.Messages is { } messages && !(messages is SinglePrecision && experiment.Method is GossipOptions))
             throw InputException.At(root.Has("messages") ? root.Place("messages") : experiment.Place("cluster", "float32"), $"'{Catalogue.NameOf(messages)}'", experiment.Method is GossipOptions
                 ? $"float32, or runtime.time: {RuntimeSettings.Virtual}: in real time, there is no other compression"

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -18,6 +19,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
+    private readonly HashSet<int> _excluded = [];
     private readonly RunCounters _counters = new();
     private long _movedAt = Stopwatch.GetTimestamp(), _nearAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
     private double _movedTo;
@@ -44,8 +46,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 metrics.Flush();
             };
             using ClusterFile states = new(folder[RunFolder.Cluster]);
-            _experiment.RequireMeasures(meter.Start);
-            Add(meter.Start);
+            _experiment.RequireMeasures(Accounted(meter.Start));
+            Add(Accounted(meter.Start));
             launch.Seen?.Invoke(Sight(watch, []) with { Point = meter.Start });
             StopReason? reason = null;
             while (reason is null)
@@ -66,8 +68,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         (double seconds, double speed, int alive) = (Seconds, EventsPerSecond, supervisor.Alive);
         int[] living = [.. supervisor.Expected];
         IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
-        Measurement? end = meter.End(reports, _counters);
-        if (reason is StopReason.Time or StopReason.Error or StopReason.Goal && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
+        Measurement? end = Accounted(meter.End(reports, _counters));
+        if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
             && !await client.ShareMean(watch.Latest(Fresh), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
         {
@@ -82,7 +84,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Witness = meter,
             Runtime = "cluster",
             Reason = reason,
-            Last = end?.Point ?? (reason is StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum ? _reading?.Point : null) ?? _points[^1],
+            Last = end?.Point ?? (reason is StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum or StopReason.Budget ? _reading?.Point : null) ?? _points[^1],
             Points = _points,
             Seconds = seconds,
             EventsPerSecond = speed,
@@ -123,8 +125,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             return false;
         }
         if (_reachedAt == 0) _reachedAt = Stopwatch.GetTimestamp();
-        return supervisor.Expected.All(reading.Members.Contains) || Stopwatch.GetElapsedTime(_reachedAt) > ReturnPatience;
+        return supervisor.Expected.Except(_excluded).All(reading.Members.Contains) || Stopwatch.GetElapsedTime(_reachedAt) > ReturnPatience;
     }
+
+    private Row Accounted(Row point) => setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
+
+    private Measurement? Accounted(Measurement? reading) => reading is null ? null : reading with { Point = Accounted(reading.Point) };
 
     private void Add(Row point)
     {
@@ -149,6 +155,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         yield return $"the run was in real time: {meter.Cautions.RealTime}";
         if (supervisor.FirstEnd is not null) yield return $"{supervisor.Deaths} {(supervisor.Deaths == 1 ? "process" : "processes")} died, {supervisor.Left} left and {supervisor.Restarts} {(supervisor.Restarts == 1 ? "was" : "were")} restarted{meter.Cautions.Deaths}";
         if (absent.Length > 0) yield return $"at the end {setup.Words.Node}s {NodeList.Text(absent)} were missing: {meter.Cautions.Absence}";
+        if (_excluded.Count > 0) yield return $"excluded during the run: {NodeList.Text(_excluded)}";
         foreach (string doubt in meter.Doubts) yield return doubt;
     }
 
@@ -172,7 +179,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IReadOnlyList<ProcessReport> reports = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
         _counters.Take(reports);
         bool isDue = _counters.Time >= _agenda.After(_points[^1].Time);
-        Measurement? now = meter.Measure(reports, _counters);
+        Measurement? now = Accounted(meter.Measure(reports, _counters));
+        _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
         Show(watch, reports, now, isDue);
         if (now is not null)
         {
@@ -188,6 +196,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 if (Judge(now) is { } reason) return reason;
             }
         }
+        if (reports.Any(r => r.Paused == Ledger.Spent) || setup.Account is { Settings.IsOfRows: false, IsOverdrawn: true }) return StopReason.Budget;
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
         return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;

@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
+using Gossip.Methods.Online;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -70,6 +72,8 @@ internal static class ClusterRunner
             folder.Write(RunFolder.Events, text => meter.Merge(text, Directory.EnumerateFiles(recordings).Order(StringComparer.Ordinal)));
             Directory.Delete(recordings, recursive: true);
         }
+        // nodes have gone on since they were last measured
+        if (experiment is { ProtectsRows: true, Method: not LearnerOptions }) outcome = outcome with { Last = setup.Account!.Count(node => new Ledger(checkpoints).Of(node)).AddTo(outcome.Last) };
         if (kept is null && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator)) Remove(checkpoints);
         return new(Runner.Conclude(setup, outcome, folder, options), outcome.Points);
     }

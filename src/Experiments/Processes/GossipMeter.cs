@@ -30,7 +30,7 @@ internal sealed class GossipMeter : ClusterMeter
         using StateVectors start = setup.StartState();
         Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0));
         _nodeErrors = _all.NodeDistances(start.Nodes, start.Estimate);
-        _recorders[NodeList.Text(Enumerable.Range(0, setup.Nodes))] = _all;
+        _recorders[NodeList.Text(setup.Honest)] = _all;
     }
 
     public override Row Start { get; }
@@ -51,11 +51,12 @@ internal sealed class GossipMeter : ClusterMeter
     public override Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters)
     {
         if (_census.Of(reports) is not { } count) return null;
-        (NodeReport[] nodes, IReadOnlyList<int> members) = (count.Nodes, count.Members);
+        (NodeReport[] nodes, IReadOnlyList<int> members) = ([.. count.Nodes.Where(node => _setup.Experiment.Nodes.Attack?.Has(node.Node) != true)], count.Members);
+        if (nodes.Length == 0) return null;
         // the bound is that of the experiment's own rates
         _hasOtherRates |= reports.Any(r => r.Rates.Length > 0);
 
-        Recorder recorder = _last = Of(members);
+        Recorder recorder = _last = Of([.. members.Intersect(_setup.Honest)]);
         ModelOf estimate = (k, x) => nodes[k].Rows.CopyTo(x);
         Row point = recorder.Measure(nodes.Length, estimate, counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
         if (members.Count < _setup.Nodes || _hasOtherRates) point = point.With("bound", double.NaN);
@@ -64,6 +65,8 @@ internal sealed class GossipMeter : ClusterMeter
         double ofAll = recorder == _all ? point["relative_squared_distance"] : _all.NodeDistances(nodes.Length, estimate).Average() / _all.Origin;
         return new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole) { Events = counters.Gradients + counters.Communications };
     }
+
+    public override double Releases(int node, RunCounters counters) => Trust.Protection.OfEvents(_setup.Experiment, counters.GradientsOf(node));
 
     public override Measurement? End(IReadOnlyList<ProcessReport> reports, RunCounters counters)
     {

@@ -3,17 +3,18 @@ using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
+using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
-using Gossip.Methods;
+using Gossip.Nodes;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
 using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Virtual;
-using Gossip.Nodes;
 using Gossip.Objectives;
 using Gossip.Topology;
 
@@ -55,9 +56,12 @@ public sealed class NodeSetup
         foreach (IDisposable served in Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []).OfType<IDisposable>()) served.Dispose();
     }
 
+    /// <summary>What people call a node or a client, with its name if the graph has one.</summary>
+    public string NameOf(int node) => Federated is not null ? $"client {node}" : Live?.Graph.Names is { IsEmpty: false } names ? $"node {node} ({names[node]})" : $"node {node}";
+
     /// <summary>The speeds of nodes by number; nothing where all have the speed of their machine.</summary>
     public static Dictionary<int, double> Speeds(Experiment experiment) =>
-        experiment.Nodes.Speed is null ? new() : SimulatedMachines.Speeds(experiment, Networks.Graphs(experiment)[0].Graph).Index().ToDictionary();
+        experiment.Method is ServerOptions || experiment.Nodes is { Speed: null, Attack: null } ? new() : SimulatedMachines.Speeds(experiment, Networks.Graphs(experiment)[0].Graph).Index().ToDictionary();
 
     /// <summary>Reads and checks what the nodes need, given as text such as <c>0-3,7</c>. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -83,6 +87,13 @@ public sealed class NodeSetup
     {
         // what the defaults take from the data of all nodes has to be the same in every process
         if (experiment.Defaults.Count > 0) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
+        if (experiment is { Privacy: not null, Runtime.IsVirtualCluster: false })
+        {
+            // a process runs in real time whatever its file says, so its noise must be secret
+            experiment = experiment with { Runtime = new(RuntimeSettings.Cluster) };
+            TrustRules.Refuse(experiment);
+            if (options?.Ledger is null) throw InputException.At("--checkpoint", "nothing", "a folder: a restart must know how much privacy is spent");
+        }
         if (experiment.Method is ServerOptions) return OfFederated(experiment, ownOf, options);
         if (experiment.Method is LearnerOptions) return OfLearners(experiment, ownOf, options);
         GraphFile[] graphs = Networks.Graphs(experiment);
@@ -92,6 +103,7 @@ public sealed class NodeSetup
         int n = graphs[0].Graph.Nodes;
         IReadOnlyList<int> own = ownOf(n, null);
         LocalProblem problem = Problems.BuildFor(experiment, n, own, setup: options);
+        if (PrivacyAccount.Of(experiment, n) is { } account) problem = problem with { Objectives = [.. problem.Objectives.Zip(own, new Protection(experiment, account, options ?? new()).OnGraph)] };
         problem = problem with { Objectives = [.. problem.Objectives.Zip(Constraints.Terms.Of(experiment, graphs[0].Graph, own, problem.Features, problem.Dimension), Composite.Of)] };
         double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new());
@@ -126,7 +138,7 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = ClusterDigest.Of(experiment, rated, problem.Mu, problem.L, problem.Dimension),
         };
-        return new(definition, null, nodesHere, [.. notes, .. ClusterRules.Warnings(experiment)]);
+        return new(definition, null, nodesHere, [.. notes, .. ClusterRules.Warnings(experiment), .. Disclosure.Notes(experiment)]);
     }
 
     private static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions? options)

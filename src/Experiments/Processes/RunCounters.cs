@@ -10,6 +10,7 @@ internal sealed class RunCounters
 {
     private readonly Dictionary<(string, int), long> _bytes = [];
     private readonly Dictionary<int, (int Process, long Gradients, long Exchanges, long Resends)> _nodes = [];
+    private readonly Dictionary<int, long> _gradients = [];
     private long _exchanges;
 
     /// <summary>The latest time of any process: they hear each other's.</summary>
@@ -27,6 +28,9 @@ internal sealed class RunCounters
     /// <summary>Offers sent again.</summary>
     public long Resends { get; private set; }
 
+    /// <summary>The gradients of one node, in all its lives.</summary>
+    public long GradientsOf(int node) => _gradients.GetValueOrDefault(node);
+
     /// <summary>Takes in what processes say now.</summary>
     public void Take(IReadOnlyList<ProcessReport> reports)
     {
@@ -43,7 +47,9 @@ internal sealed class RunCounters
     {
         bool isSame = _nodes.TryGetValue(node.Node, out (int Process, long Gradients, long Exchanges, long Resends) before) && before.Process == process;
         // a new life starts its counts of exchanges anew, and that of gradients at its checkpoint
-        Gradients += Math.Max(0, node.Gradients - (isSame ? before.Gradients : node.EarlierGradients));
+        long more = Math.Max(0, node.Gradients - (isSame ? before.Gradients : node.EarlierGradients));
+        Gradients += more;
+        _gradients[node.Node] = Math.Max(node.Gradients, GradientsOf(node.Node) + more);
         _exchanges += Math.Max(0, node.Exchanges - (isSame ? before.Exchanges : 0));
         Resends += Math.Max(0, node.Resends - (isSame ? before.Resends : 0));
         _nodes[node.Node] = (process, node.Gradients, node.Exchanges, node.Resends);

@@ -23,11 +23,13 @@ public static class ReportPage
         Header(page, run, figures);
         page.Add($"<main>");
         Warnings(page, run.Warnings);
+        Facts(page, "privacy", "Privacy", [.. run.Privacy?.Entries() ?? []]);
         if (figures is not null) Convergence(page, figures);
         run.Dispatch?.Write(page);
         run.Confusion?.Write(page);
         if (run.Graph is not null) Network(page, run);
-        Facts(page, run.Facts);
+        Facts(page, "facts", "Results", run.Facts);
+        Facts(page, "disclosure", "Who sees what", run.Disclosure);
         Sources(page, run);
         page.Add($"</main>");
         PageFrame.End(page);
@@ -78,14 +80,14 @@ public static class ReportPage
         page.Add($"</section>");
     }
 
-    private static void Facts(Markup page, IReadOnlyList<ReportEntry> facts)
+    private static void Facts(Markup page, string id, string heading, IReadOnlyList<ReportEntry> facts)
     {
         if (facts.Count == 0) return;
-        page.Add($"<section aria-labelledby=\"facts\"><h2 id=\"facts\">Results</h2><table class=\"facts\"><tbody>");
+        page.Add($"<section aria-labelledby=\"{id}\"><h2 id=\"{id}\">{heading}</h2><table class=\"facts\"><tbody>");
         foreach (ReportEntry fact in facts)
         {
             Markup note = fact.Note.Length > 0 ? new Markup().Add($" <small>{fact.Note}</small>") : new Markup();
-            page.Add($"<tr><th scope=\"row\">{fact.Label}</th><td><span class=\"value{(fact.Value.Length > 40 ? " long" : "")}\">{fact.Value}</span>{note}</td></tr>");
+            page.Add($"<tr><th scope=\"row\">{fact.Label}</th><td><span class=\"value{(fact.Value.Length > 40 && !fact.Value.Contains(' ', StringComparison.Ordinal) ? " long" : "")}\">{fact.Value}</span>{note}</td></tr>");
         }
         page.Add($"</tbody></table></section>");
     }

@@ -19,7 +19,7 @@ public sealed record RunReport
     public StopReason Reason { get; init; } = StopReason.Time;
 
     /// <summary>Whether the run failed.</summary>
-    public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum;
+    public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum || Privacy?.Audit?.Holds == false;
 
     /// <summary>Whether somebody ended it before it was done.</summary>
     public bool IsUnfinished => Reason is StopReason.Interrupted or StopReason.StoppedByOperator;
@@ -35,6 +35,12 @@ public sealed record RunReport
 
     /// <summary>Prices and outputs; null for other problems.</summary>
     internal Constraints.Dispatch? Dispatch { get; init; }
+
+    /// <summary>What a private run has spent; null for others.</summary>
+    internal Trust.PrivacyFacts? Privacy { get; init; }
+
+    /// <summary>Who sees what.</summary>
+    internal IReadOnlyList<ReportEntry> Disclosure { get; init; } = [];
 
     /// <summary>The command that reproduces the run in the folder of the report; may be empty.</summary>
     public string Command { get; init; } = "";

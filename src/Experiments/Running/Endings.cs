@@ -16,6 +16,7 @@ internal static class Endings
         {
             StopReason.Error => $"reached error {NumberFormat.Number(last["relative_squared_distance"])} {at}",
             StopReason.Goal when stop.Reached(last) is { } goal => $"reached {(goal.IsCount ? $"{Display.Count(last.Count(goal.Name))} {goal.Title}" : $"{goal.Title} {NumberFormat.Number(last[goal.Name])}")} {at}",
+            StopReason.Budget => $"spent its privacy budget {at}, with {with}",
             StopReason.EventsExhausted => $"replayed all recorded events, to {with}",
             StopReason.Interrupted => $"interrupted {at} with {with}; {(run.Cluster is null ? "the state is saved" : "its processes have ended")}",
             StopReason.StoppedByOperator => $"stopped on request {at} with {with}",

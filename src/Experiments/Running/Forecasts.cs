@@ -1,10 +1,11 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
+using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 using Gossip.Methods.Rounds;
-using Gossip.Methods;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 using Gossip.Sdp;
 using Gossip.Topology;
 using MathNet.Numerics.LinearAlgebra;
@@ -39,9 +40,18 @@ public static class Forecasts
     /// <summary>The prediction where there can be one that costs little beside the run itself; else null.</summary>
     internal static Forecast? Beside(GossipSetup setup)
     {
-        if (WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is not null || !setup.KnowsOptimum || IsStochastic(setup)) return null;
+        if (WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is not null || !setup.KnowsOptimum || Theories.IsStochastic(setup)) return null;
         double n = setup.Schedule.Nodes, d = setup.Problem.Dimension, rows = setup.Rounds?.Method.Rows.Length ?? setup.Definition.Method.Rows.Length;
         return n * n * Math.Pow(rows, 6) <= SmallPairs && n * d * d <= SmallHessians && n * d <= SmallSystem ? Compute(setup) : null;
+    }
+
+    /// <summary>Where the noise of private rows makes a method with clocks level off, without the effect of clipping and sampling. Or why that is not known.</summary>
+    public static (NoiseFloor? Floor, string? WhyNot) Floor(Setup any)
+    {
+        if (any is not GossipSetup { Rounds: null, Account: not null } setup) return (null, "that needs a method with clocks, such as ad-psgd");
+        if (WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is { } no) return (null, $"predictions do not cover {no.Found}");
+        double[] deviations = [.. setup.Definition.Objectives.Select(f => ((PrivateGradient)f).Deviation)];
+        return Aside.Try<(NoiseFloor?, string?)>(() => (NoiseFloor.Of(setup.Definition.Method, setup.Schedule.Graphs[0], HessiansOf(setup), deviations), null), cause => (null, cause.Message));
     }
 
     /// <summary>The least factor on all edges' rates with which the method still converges, its constants staying as they are; see <see cref="LinearPrediction.Threshold"/>. NaN for methods in rounds.</summary>
@@ -78,6 +88,7 @@ public static class Forecasts
         if (experiment.Messages is not null) return (experiment.Source.Root.Place("messages"), experiment.Source.Found("messages"), "no messages: predictions assume uncompressed messages");
         if (experiment.Method is GossipOptions method && method.Is(Traits.SendsDifferences)) return (experiment.Source.Root.Place("method"), $"'{method.Name}'", "another method: predictions do not cover compression");
         if (experiment.Exchange.Bits is { } bits) return (experiment.Place("exchange", "bits"), $"{bits}", "no bits: predictions assume uncompressed exchanges");
+        if (experiment.Distrust is not null) return (experiment.Source.Root.Place(experiment.Nodes.Attack is null ? "exchange" : "nodes"), "an attack or a clip", "neither: predictions assume linear exchanges");
         if (experiment.StepSchedule is not null) return (experiment.Source.Root.Place("method"), "decay or warm-up", "a constant step size, which predictions assume");
         if (experiment.Method is GossipSgd { Outer: not null }) return (experiment.Place("method", "outer"), "an outer step", "no outer: predictions do not cover it");
         if (problem.Dimension > LargestDimension) return (experiment.Source.Root.Place("problem"), $"dimension {problem.Dimension}", $"at most {LargestDimension}: predictions require the nodes' Hessians as matrices");
@@ -128,12 +139,10 @@ public static class Forecasts
         if (setup.Machines.ChangesEvents) yield return "the prediction assumes nodes of speed 1 without downtime";
         if (batches?.IsBelow(setup.Options) == true)
             yield return $"method.step-size is above the largest stable one{(setup.Problem.Nodes > 1 ? " for a single node" : "")}, {batches}: the error may diverge";
-        else if (IsStochastic(setup)) yield return "the prediction is for exact gradients; with stochastic gradients the error levels off above zero";
+        else if (Theories.IsStochastic(setup)) yield return "the prediction is for exact gradients; with stochastic gradients the error levels off above zero";
         if (setup.Options.Is(Traits.Biased)) yield return $"{setup.Options.Name} has a bias if the nodes' objectives differ; the predicted rate holds until the error levels off";
         if (!rates.Converges) yield return "the run diverges: the expected error grows";
     }
-
-    private static bool IsStochastic(GossipSetup setup) => setup.Problem.Objectives.Any(f => f is Minibatch);
 
     /// <summary>At the optimum.</summary>
     private static Hessians HessiansOf(GossipSetup setup)

@@ -34,9 +34,9 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     /// <summary>What methods for strongly convex and smooth objectives cannot do without.</summary>
     private (double Mu, double L) Constants()
     {
-        (double mu, double l) = (curvature.Mu, curvature.L);
+        (double mu, double l) = (experiment.ProtectsRows && experiment.Problem.Program is null ? experiment.Problem.Mu ?? experiment.Problem.L2 ?? 0 : curvature.Mu, curvature.L);
         string place = experiment.Source.Root.Place("problem");
-        if (!(mu > 0)) throw InputException.At(place, "mu = 0: this loss is not strongly convex on these data",
+        if (!(mu > 0)) throw InputException.At(place, $"mu = 0: this loss is not strongly convex {(experiment.ProtectsRows ? "with clipped rows" : "on these data")}",
             experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{Dispatch.Exact}, which need no mu"
             : experiment.Problem.Program is not null ? "mu, the strong convexity, in your program or as problem.mu"
             : experiment.Problem.Network is null ? "l2 above zero, such as problem.l2 = 0.01" : "a method for any loss, such as a2cid2 or ad-psgd: no l2 makes a network convex");

@@ -39,7 +39,9 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override string Digest => State.Digest();
 
-    public override double[] Model => State.Mean();
+    public override double[] Model => setup.MeanOf(State);
+
+    public override double Releases(int node) => Trust.Protection.OfEvents(setup.Experiment, State.GradientsOf(node));
 
     /// <summary>The rows of all nodes at this moment, to start another run from. Sums that a method keeps hold only at a common time.</summary>
     public double[][] Rows()

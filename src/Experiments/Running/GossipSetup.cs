@@ -3,6 +3,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
@@ -37,8 +38,9 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. Liars.Notes(experiment, schedule.Union)];
         Fingerprint = Fingerprint.Of(this, start);
+        if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
 
     /// <summary>What the file says of the method.</summary>
@@ -138,8 +140,9 @@ public sealed class GossipSetup : Setup
         double[][]? points = BaselineProblems.Points(experiment, problem);
         problem = BaselineProblems.Of(experiment, problem, points);
         IProximal?[] terms = Terms.Of(experiment, graphs[0].Graph, Enumerable.Range(0, problem.Nodes), problem.Features, problem.Dimension);
-        problem = problem.With(Intersection.Of(terms));
-        IObjective[] objectives = [.. BaselineProblems.Objectives(experiment, problem).Zip(terms, Composite.Of)];
+        problem = Liars.Without(experiment, problem.With(Intersection.Of(terms)));
+        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes);
+        IObjective[] objectives = [.. (account is null ? BaselineProblems.Objectives(experiment, problem) : problem.Objectives.Select(new Protection(experiment, account, options).OnGraph)).Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
         double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options);
@@ -147,10 +150,10 @@ public sealed class GossipSetup : Setup
         double chi1 = Chi1Of(experiment, schedule);
         bool predicts = options.Predicts;
         string[] notes = [.. graphs.SelectMany(graph => graph.Notes).Distinct()];
-        if (options.OnlyPredicts) Forecasts.Require(experiment, problem, schedule);
+        if (options.OnlyPredicts && account is null) Forecasts.Require(experiment, problem, schedule);
         if (Problems.KnowsOptimum(experiment, problem)) options.Begin("computing the optimum");
         if (experiment.Method is RoundOptions)
-            return new(experiment, problem, schedule, null, RoundMethods.Of(experiment, problem.Curvature, objectives, schedule), points, chi1, optimal, notes) { Predicts = predicts };
+            return new(experiment, problem, schedule, null, RoundMethods.Of(experiment, problem.Curvature, objectives, schedule), points, chi1, optimal, notes) { Predicts = predicts, Account = account };
         RunDefinition definition = new()
         {
             Method = Method(experiment, problem.Curvature, chi1, () => schedule.Chi2),
@@ -160,7 +163,7 @@ public sealed class GossipSetup : Setup
             Outbox = experiment.Outbox,
             Recorded = experiment.Clocks is { } file ? EventFile.ReadClocks(experiment.Locate(file), schedule) : null,
         };
-        return new(experiment, problem, schedule, definition, null, points, chi1, optimal, notes) { Predicts = predicts };
+        return new(experiment, problem, schedule, definition, null, points, chi1, optimal, notes) { Predicts = predicts, Account = account };
     }
 
     /// <summary>The state at time 0.</summary>
@@ -210,11 +213,14 @@ public sealed class GossipSetup : Setup
         return x[..Dimension];
     }
 
+    /// <summary>The mean estimate of the honest ones among some nodes, or among all.</summary>
+    internal double[] MeanOf(StateVectors state, IReadOnlyList<int>? nodes = null) => state.Mean([.. Enumerable.Range(0, state.Nodes).Where(k => Experiment.Nodes.Attack?.Has(nodes?[k] ?? k) != true)]);
+
     /// <summary>Writes the files of the last state of some nodes, or of all.</summary>
     internal void Leave(RunFolder folder, StateVectors state, IReadOnlyList<int>? nodes = null)
     {
         if (Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, state, Schedule.Union, nodes));
-        WriteReported(folder, Reported(state.Mean(), nodes));
+        WriteReported(folder, Reported(MeanOf(state, nodes), nodes));
         Dispatch.Of(this, state, nodes)?.Write(folder);
     }
 
@@ -262,7 +268,7 @@ public sealed class GossipSetup : Setup
             TestLoss = Summary.Known(score.TestLoss),
             TestAccuracy = Summary.Known(score.TestAccuracy),
             NodeErrors = nodeErrors,
-            Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(this, Reported(state.Mean(), nodes))),
+            Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(this, Reported(MeanOf(state, nodes), nodes))),
             Dispatch = dispatch,
         };
     }
@@ -289,6 +295,6 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
-        return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule };
+        return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule, Distrust = experiment.Distrust };
     }
 }

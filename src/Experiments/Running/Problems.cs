@@ -95,6 +95,7 @@ internal static class Problems
             Bias = settings.Bias,
             Gates = settings.Features?.Gates,
             Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,
+            Flipped = experiment.Nodes.Attack is { FlipsLabels: true, Nodes: var liars } ? liars : null,
             Mu = settings.Mu,
             L = settings.L,
             OfRows = settings.OfRows,

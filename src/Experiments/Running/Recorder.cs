@@ -31,6 +31,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
     /// <summary>Measures <paramref name="models"/> models, which <paramref name="model"/> writes one by one, after so much time and with so many of whatever is counted.</summary>
     public Row Measure(int models, ModelOf model, double time, CancellationToken stop, params IEnumerable<(string, double)> counts)
     {
+        if (setup.Experiment.Nodes.Attack is not null && models == setup.Nodes) return Measure(setup.Honest.Length, (k, x) => model(setup.Honest[k], x), time, stop, counts);
         bool knowsOptimum = setup.KnowsOptimum;
         ReadOnlySpan<double> optimum = knowsOptimum ? problem.Optimum.Point : [];
         int d = problem.Dimension;

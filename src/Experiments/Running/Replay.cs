@@ -17,6 +17,7 @@ public static class Replay
             if (!File.Exists(folder[needed])) throw InputException.At(path, $"no {needed}", "the folder of a run");
         Summary then = ReadSummary(folder[RunFolder.Summary]);
         Experiment experiment = Experiment.Read(folder[RunFolder.Experiment]);
+        if (experiment.HasSecretNoise) throw InputException.At(path, "a run with secret noise", "one without: that noise is kept nowhere, so the run cannot be repeated");
         if (experiment.Runtime.IsReal) throw InputException.At(path, "a run in real time", "a run in virtual time: runs in real time cannot be repeated");
         using Setup setup = Setup.Of(experiment, new() { Folder = folder, ComparesLater = then.Regret is null, Told = told, Stop = stop });
         using Session session = new(setup, then.StopReason == StopReason.Interrupted ? then.Time : null) { Progressed = progress ?? (_ => { }) };

@@ -15,7 +15,7 @@ internal static class RoundMethods
         TimeVaryingGraph weights = GossipWeighting.Of(options.Weights, schedule);
         return new()
         {
-            Method = options.Build(new GossipFacts(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights)).Checked() with { Schedule = experiment.StepSchedule },
+            Method = options.Build(new GossipFacts(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights)).Checked() with { Schedule = experiment.StepSchedule, Distrust = experiment.Distrust },
             Objectives = objectives,
             Weights = weights,
             Seed = experiment.Seed,

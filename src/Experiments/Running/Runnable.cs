@@ -41,6 +41,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The mean of the nodes' models, or the server's, length d; empty for online learners.</summary>
     public virtual double[] Model => [];
 
+    /// <summary>How many releases a node has asked of its privacy account so far.</summary>
+    public virtual double Releases(int node) => 0;
+
     /// <summary>Runs to a time.</summary>
     public abstract void Advance(double until);
 

@@ -100,6 +100,11 @@ public static class Runner
     {
         // it would keep whoever interrupts waiting
         if (options.Stop.IsCancellationRequested) setup.Predicts = false;
+        if (setup.Account is { IsOverdrawn: true } && run.Reason != StopReason.Budget)
+        {
+            run = run with { Warnings = [.. run.Warnings, "the privacy budget ran out before the end: the last steps of some nodes used no data"] };
+            options.Notice?.Invoke(run.Warnings[^1]);
+        }
         run.Witness.Leave(folder);
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
         return OneProcess.After(setup, summary, options) is { } alone ? Write(setup, run, summary with { OneProcess = alone }, new(folder.Path)) : summary;

@@ -128,7 +128,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
             if (Judge() is { } reason) return reason;
             double next = _agenda.After(run.Time);
             // saved only here, where every measurement up to now has been taken
-            while (run.Time < next && !run.IsOver)
+            while (run.Time < next && !run.IsOver && !IsSpent)
             {
                 if (stop.IsCancellationRequested) return StopReason.Interrupted;
                 if (run.Time >= saveAt)
@@ -137,7 +137,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
                     saveAt = run.Time + every;
                 }
                 if (_late.CanBeCanceled && run.Numbers > 0) _kept.Keep(run.Numbers, Now, run.Save, _save);
-                Advance(Math.Min(next, saveAt));
+                Advance(Math.Min(Math.Min(next, saveAt), setup.Account is { EndsRun: true } ? Math.Floor(run.Time) + 1 : next));
                 if (_isLeft) return StopReason.Interrupted;
             }
             if (run.Time != _measuredAt && !TryMeasure(stop)) return StopReason.Interrupted;
@@ -151,7 +151,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         Runtime = run.Runtime,
         Reason = reason,
         // of a run that went on from its last moment, nobody has seen anything yet
-        Last = run.Time == _measuredAt ? Points[^1] : run.Measure(stop),
+        Last = run.Time == _measuredAt ? Points[^1] : Measured(stop),
         Points = Points,
         Seconds = Seconds,
         EventsPerSecond = EventsPerSecond,
@@ -173,6 +173,11 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         if (!_isLeft) run.Dispose();
     }
 
+    /// <summary>Asked at whole times alone, so that slices do not change where a run ends.</summary>
+    private bool IsSpent => setup.Account is { EndsRun: true } account && double.IsInteger(run.Time) && account.Count(run.Releases).IsSpent;
+
+    private Row Measured(CancellationToken stop) => setup.Account is { } account ? account.Count(run.Releases).AddTo(run.Measure(stop)) : run.Measure(stop);
+
     private Checkpoint Now() => new(_experiment.Settings(), setup.Fingerprint, Points.Count, run.Origin, Seconds);
 
     /// <summary>Whether the last measurement ends the run.</summary>
@@ -182,6 +187,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         if (!(Divergence.Of(Points[0], now) <= Divergence.Above)) return StopReason.Diverged;
         if (now["relative_squared_distance"] <= _experiment.Stop.Error) return StopReason.Error;
         if (_experiment.Stop.IsReached(now)) return StopReason.Goal;
+        if (IsSpent) return StopReason.Budget;
         return run.Time >= _agenda.End ? run.AtEnd : run.IsOver ? StopReason.Stream : null;
     }
 
@@ -232,7 +238,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
 
     private void Measure(CancellationToken stop)
     {
-        Row now = run.Measure(stop);
+        Row now = Measured(stop);
         if (Points.Count == 0) _experiment.RequireMeasures(now);
         Points.Add(now);
         _measuredAt = run.Time;

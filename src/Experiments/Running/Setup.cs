@@ -4,6 +4,7 @@ using Gossip.Experiments.Online;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Training;
+using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
@@ -22,7 +23,7 @@ public abstract class Setup : IDisposable
     private protected Setup(Experiment experiment, string columns, IReadOnlyList<Measure>? own = null)
     {
         Experiment = experiment;
-        Measures = [.. Measure.All.Where(measure => experiment.Record.Measures.Contains(measure.Name) || experiment.Stop.Asks(Column.Of(measure).Name)), .. own ?? []];
+        Measures = [.. Measure.All.Where(measure => measure is Epsilon && experiment.Privacy is not null || experiment.Record.Measures.Contains(measure.Name) || experiment.Stop.Asks(Column.Of(measure).Name)), .. own ?? []];
         Columns = new(columns.Split(',').Union(Measures.Select(measure => Column.Of(measure).Name)));
     }
 
@@ -73,6 +74,12 @@ public abstract class Setup : IDisposable
 
     /// <summary>What processes of a cluster agree on.</summary>
     internal abstract ReadOnlyMemory<byte> Digest { get; }
+
+    /// <summary>Its privacy; null for none.</summary>
+    internal PrivacyAccount? Account { get; init; }
+
+    /// <summary>The nodes that do not attack.</summary>
+    internal int[] Honest => field ??= Liars.Honest(Experiment, Nodes);
 
     /// <summary>Whether a prediction is wanted beside the run.</summary>
     internal bool Predicts { get; set; } = true;

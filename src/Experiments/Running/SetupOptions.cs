@@ -26,6 +26,12 @@ public sealed record SetupOptions
     /// <summary>Whether comparators that take longer to find than the run takes are left for <see cref="Setup.Compare"/>.</summary>
     internal bool ComparesLater { get; init; }
 
+    /// <summary>Where a process in real time counts its releases; null elsewhere.</summary>
+    public Trust.Ledger? Ledger { get; init; }
+
+    /// <summary>The secret of its cluster, from which a server derives noise; null for a random one.</summary>
+    public string? Secret { get; init; }
+
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>
     public LineSource? Lines { get; init; }
 

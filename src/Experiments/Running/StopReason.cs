@@ -32,4 +32,7 @@ public enum StopReason
 
     /// <summary>Somebody stopped it; a checkpoint is kept.</summary>
     Interrupted,
+
+    /// <summary>A node has spent its privacy.</summary>
+    Budget,
 }

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
 using Gossip.Objectives.Measures;
 using Gossip.Sdp;
 
@@ -61,7 +62,7 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop);
-        return summary with { Outcome = setup.Told(run, summary) };
+        return summary with { Outcome = setup.Told(run, summary), Privacy = PrivacyFacts.Of(setup, summary, stop) };
     }
 
     /// <summary>The page of a run.</summary>
@@ -69,7 +70,7 @@ internal static class Summaries
     {
         Title = summary.Name,
         Subtitle = setup.Subtitle(summary),
-        Outcome = summary.Outcome,
+        Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
         Facts =
         [
@@ -83,6 +84,8 @@ internal static class Summaries
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
+        Privacy = summary.Privacy,
+        Disclosure = [.. Disclosure.Table(setup.Experiment)],
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),

@@ -251,6 +251,10 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Constraints.Dispatch? Dispatch { get; init; }
 
+    /// <summary>What a private run has spent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Trust.PrivacyFacts? Privacy { get; init; }
+
     /// <summary>Of a cluster in real time; else absent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClusterFacts? Cluster { get; init; }

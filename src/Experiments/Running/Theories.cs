@@ -65,6 +65,7 @@ internal static class Theories
         setup.Options is Dadao
         && setup.KnowsOptimum
         && setup.Problem.Term is null
+        && setup.Experiment.Distrust is null
         && setup.Recorded is null
         && !setup.Machines.ChangesEvents
         && setup.Schedule.Graphs.Length == 1
@@ -78,7 +79,7 @@ internal static class Theories
 
     private static bool IsTooLarge(GossipSetup setup) => setup.Chi1 * setup.Schedule.Chi2 > DadaoTheory.LargestChiProduct * (1 + Rounding);
 
-    private static bool IsStochastic(GossipSetup setup) => setup.Problem.Objectives.Any(f => f is Minibatch);
+    public static bool IsStochastic(GossipSetup setup) => setup.Experiment.ProtectsRows || setup.Problem.Objectives.Any(f => f is Minibatch);
 
     private static double Potential(GossipSetup setup, StateVectors start, DadaoConstants k)
     {

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Settings;
 
@@ -12,4 +13,9 @@ public sealed record ClusterSettings(
     [Key("a file with the cluster's secret, such as from gossip secret")] string? SecretFile = null,
     [Key("the process's certificate: .pfx, or PEM with certificate-key")] string? Certificate = null,
     [Key("the PEM file of its key")] string? CertificateKey = null,
-    [Key("the authority's certificate, if the other files do not contain it")] string? Authority = null);
+    [Key("the authority's certificate, if the other files do not contain it")] string? Authority = null)
+{
+    /// <summary>Which vectors of others are suspect; null for the usual rules.</summary>
+    [Key("rules for suspect vectors (docs/how-to/lying-nodes.md)")]
+    public Screening? Screening { get; init; }
+}

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods.Messages;
+using Gossip.Nodes.Federated.Secure;
 
 namespace Gossip.Experiments.Settings;
 
@@ -7,6 +8,26 @@ namespace Gossip.Experiments.Settings;
 public sealed record ExchangeSettings(
     [Key("bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven")] int? Bits = null) : IChecked
 {
+    /// <summary>τ of robust gossip.</summary>
+    [Key("against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)", Above = 0)]
+    public double? Clip { get; init; }
+
+    /// <summary>Whether τ is the second longest difference of each round.</summary>
+    [Key("for dgd, instead of clip: true clips to the second largest difference of each round", Without = "clip")]
+    public bool? AdaptiveClip { get; init; }
+
+    /// <summary>Whether the server learns only sums.</summary>
+    [Key("true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates (docs/how-to/privacy.md)")]
+    public bool? Secure { get; init; }
+
+    /// <summary>c of secure aggregation.</summary>
+    [Key("with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits", Above = 0, Most = 1e12, Beside = "secure: true")]
+    public double? Range { get; init; }
+
+    internal SecureAggregation? SecureAggregation => Secure == true ? new(Range ?? SecureAggregation.UsualRange) : null;
+
+    internal double? Radius => AdaptiveClip == true ? double.NaN : Clip;
+
     /// <summary>The compressor; null for none.</summary>
     public Coder? Coder => Bits is { } bits ? new RotatedCoder(bits) : null;
 

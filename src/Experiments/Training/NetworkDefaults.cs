@@ -28,7 +28,7 @@ internal sealed class NetworkDefaults(Document file)
     {
         yield return ("graph", "complete:8");
         if (RateSettings.Words.Contains(Word(Choice("edge-rates")) ?? RateSettings.Auto) && !Has("edge-rates.total", "edge-rates.caps", "edge-rates.budgets")) yield return ("edge-rates.local-steps", BetweenExchanges);
-        if (Choice("method.outer") is null) yield return ("method.outer.kind", "nesterov");
+        if (Choice("method.outer") is null && !Has("exchange.clip")) yield return ("method.outer.kind", "nesterov");
         yield return ("problem.batch", Batch);
         foreach ((string, object) usual in Common("method", Gradients, 1)) yield return usual;
     }
@@ -46,7 +46,7 @@ internal sealed class NetworkDefaults(Document file)
     /// <summary>For a method whose step size stands in a section, and which usually takes so many rounds or gradients of a duration.</summary>
     private IEnumerable<(string Key, object Value)> Common(string section, double count, double duration)
     {
-        if (!file.Root.Has("messages") && Word(At("cluster.float32")) is null or "false") yield return ("exchange.bits", 4);
+        if (!file.Root.Has("messages") && !Has("exchange.clip", "exchange.secure", "nodes.attack") && Word(At("cluster.float32")) is null or "false") yield return ("exchange.bits", 4);
         yield return ("runtime", RuntimeSettings.Actors);
         double? end = Has("stop.time") ? Number(At("stop.time")) : !file.Root.Has("stop") ? count * duration
             : Has("clients.round-times", "clients.distribution", "clients.lost-updates") ? null : Number(At("stop.rounds"));

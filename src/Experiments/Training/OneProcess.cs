@@ -27,7 +27,7 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
     {
         Experiment experiment = setup.Experiment;
         bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment.Runtime.Kind != RuntimeSettings.Cluster);
-        if (!isWanted || experiment.Problem.Network is null || run is not { StopReason: StopReason.Time or StopReason.Goal, Gradients: > 0 }) return null;
+        if (!isWanted || experiment.Problem.Network is null || run is not { StopReason: StopReason.Time or StopReason.Goal or StopReason.Budget, Gradients: > 0 }) return null;
         try
         {
             return Aside.Try(() => NetworkModels.Pool(setup.Data!, int.MaxValue) is { } all ? Of(setup, all, run.Gradients, new() { Told = options.Planning, Stop = options.Stop }) : Without("this loss depends on which rows a node has"),

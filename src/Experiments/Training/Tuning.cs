@@ -1,7 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
@@ -28,8 +27,7 @@ internal static class Tuning
 
         double[] Trial(double step)
         {
-            RuntimeSettings here = experiment.Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : experiment.Runtime;
-            using Setup setup = make(experiment.With(key, step) with { Stop = new(Time: time), Runtime = here }, new() { Problem = any.Data, Predicts = false, Stop = options.Stop });
+            using Setup setup = make(experiment.With(key, step).InOneProcess() with { Stop = new(Time: time) }, new() { Problem = any.Data, Predicts = false, Stop = options.Stop });
             using Runnable run = setup.Begin();
             Action<double> tell = options.Shares($"trial {search.Trials + 1}, step size {Key.Text(step)}", time);
             for (; run.Time < time; tell(run.Time)) run.Advance(Math.Min(time, run.Time + time / 20));

@@ -23,6 +23,7 @@ public static class Valuation
         using FolderLock held = FolderLock.Take(path);
         Experiment experiment = Experiment.Read(folder[RunFolder.Experiment]);
         Require(experiment, path);
+        if (experiment.Privacy is not null || experiment.Distrust is not null) throw InputException.At(path, "a run with privacy, an attack or a clip", "one without: worth needs the exact optimum, and tells about single rows");
         bool trainsAgain = experiment.Problem.HeldOut is null && options.Validation is null;
         experiment = Here(trainsAgain ? experiment.With("problem.test", HeldOut) : experiment);
         SetupOptions how = new() { Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
@@ -63,9 +64,8 @@ public static class Valuation
     }
 
     /// <summary>The same in this process, until it is at least as near its optimum as was asked of the run.</summary>
-    private static Experiment Here(Experiment experiment) => experiment with
+    private static Experiment Here(Experiment experiment) => experiment.InOneProcess() with
     {
-        Runtime = experiment.Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : experiment.Runtime,
         Stop = new(Math.Clamp(experiment.Stop.Error ?? 1, 1e-20, 1e-10), 4 * (experiment.Stop.Time ?? 25_000)),
         Record = new(Every: 50, Optimum: RecordSettings.Always),
         ReplayEvents = new(),

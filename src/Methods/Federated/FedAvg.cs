@@ -7,7 +7,7 @@ namespace Gossip.Methods.Federated;
 public sealed record FedAvg : ServerOptions
 {
     /// <summary>How the clients of a round are chosen.</summary>
-    [Key("all (default) | multinomial (by client weight, with replacement) | uniform (without replacement)")]
+    [Key("all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each client by its own coin)")]
     public SamplingKind? Sampling { get; init; }
 
     /// <summary>m, how many a round has, or below 1 which share of all.</summary>
@@ -17,7 +17,7 @@ public sealed record FedAvg : ServerOptions
     /// <inheritdoc/>
     public override Trigger Trigger => new CohortTrigger(new(Sampling ?? SamplingKind.All, (int)(Sample ?? 0)));
 
-    private bool IsSampled => Sampling is SamplingKind.Multinomial or SamplingKind.Uniform;
+    private bool IsSampled => Sampling is not (null or SamplingKind.All);
 
     /// <inheritdoc/>
     public override ServerOptions For(int clients) => Sample < 1 ? this with { Sample = Math.Max(1, Math.Round(Sample.Value * clients)) } : this;
@@ -38,6 +38,6 @@ public sealed record FedAvg : ServerOptions
     public override IEnumerable<Mistake> Mistakes(int clients, bool isOnGraph)
     {
         if (isOnGraph && IsSampled) yield return new("sampling", "all: sampling needs a central server");
-        if (Sampling == SamplingKind.Uniform && Sample > clients) yield return new("sample", $"at most {clients}, the number of clients");
+        if (Sampling is SamplingKind.Uniform or SamplingKind.Poisson && Sample > clients) yield return new("sample", $"at most {clients}, the number of clients");
     }
 }

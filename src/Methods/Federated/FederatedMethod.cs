@@ -1,3 +1,6 @@
+using Gossip.Core;
+using Gossip.Methods.Trust;
+
 
 namespace Gossip.Methods.Federated;
 
@@ -29,6 +32,21 @@ public sealed record FederatedMethod
 
     /// <summary>What the server makes of what a round has gathered.</summary>
     public ServerRule Server { get; init; } = new PlainServer();
+
+    /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
+    public Aggregator? Aggregator { get; init; }
+
+    /// <summary>What hides clients in the server's models; null for nothing. Not with an aggregator.</summary>
+    public ClientPrivacy? Privacy { get; init; }
+
+    /// <summary>Lies, and on a graph their clipping; null for none.</summary>
+    public Distrust? Distrust { get; init; }
+
+    /// <summary>The most updates that a round can have.</summary>
+    public int MostUpdates(int clients) => Trigger switch { BufferTrigger buffer => buffer.Size, CohortTrigger { Sampling: { Kind: SamplingKind.Uniform, Size: var m } } => m, _ => clients };
+
+    /// <summary>How many numbers a server keeps for its privacy or its aggregator.</summary>
+    public int KeptNumbers(int clients, int dimension) => Privacy is not null ? clients + 2 : Aggregator is null ? 0 : checked((1 + MostUpdates(clients)) * Padding.Of(dimension));
 
     /// <summary>FedAvg: a round ends when all of its clients are back.</summary>
     public static FederatedMethod FedAvg(LocalUpdate local, ClientSampling sampling = default) =>

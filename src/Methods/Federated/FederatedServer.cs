@@ -22,8 +22,17 @@ public sealed class FederatedServer(
     private readonly BufferTrigger? _buffer = method.Trigger as BufferTrigger;
     private readonly bool _countsDraws = method.Trigger is CohortTrigger { Sampling.Kind: SamplingKind.Multinomial };
 
-    private readonly IServerStep _step = state.StepOf(method.Server, method.ServerRate);
+    private readonly IServerStep _step = state.For(method).StepOf(method.Server, method.ServerRate);
+    private readonly bool _tossesCoins = method.Trigger is CohortTrigger { Sampling.Kind: SamplingKind.Poisson };
     private int _next;
+
+    /// <summary>Its number among the servers of a graph.</summary>
+    public int Number { get; init; }
+
+    private Noise Noise => field ??= method.Privacy?.Secret?.For([Number]) ?? new SeededNoise(seed, ~Number);
+
+    private RoundSum Sum => field ??= method.Privacy is { } privacy ? new PrivateSum(state, privacy, Noise, weights.Max(), _cohort?.Sampling ?? default)
+        : method.Aggregator is { } rule && state.Dimension > 0 ? new RobustSum(state, rule) : new RoundSum(state);
 
     /// <summary>Where it stands.</summary>
     public ServerState State => state;
@@ -34,7 +43,7 @@ public sealed class FederatedServer(
     /// <summary>Who gets the first model.</summary>
     public ReadOnlySpan<int> Open()
     {
-        if (_cohort is not null) return Draw();
+        if (_cohort is not null) return Draw() is { IsEmpty: false } drawn ? drawn : Close();
         for (int i = 0; i < state.Clients; i++) state.Next[i] = i;
         return state.Next;
     }
@@ -43,7 +52,7 @@ public sealed class FederatedServer(
     public double Receive(int client, ReadOnlySpan<double> difference)
     {
         double ω = Weigh(client);
-        Vectors.Add(ω, difference, state.Sum);
+        Sum.Add(client, ω, difference);
         state.Updates[client]++;
         state.AllUpdates++;
         state.Pending[client] += ω;
@@ -67,7 +76,7 @@ public sealed class FederatedServer(
     /// <summary>Ends the open round, x ← x + η_g Σ ωᵢ δᵢ or what else the server's rule makes of the sum, and says who gets the new model.</summary>
     public ReadOnlySpan<int> Close()
     {
-        if (state.Gathered > 0) _step.Take(state.Sum, state.Model);
+        if (Sum.Close()) _step.Take(state.Sum, state.Model);
         state.Sum.Clear();
         ReadOnlySpan<int> gathered = state.Next.AsSpan(0, state.Gathered);
         foreach (int client in gathered)
@@ -82,7 +91,8 @@ public sealed class FederatedServer(
         }
         state.Gathered = 0;
         _next = _cohort is not null ? Draw().Length : _buffer is { RestartsAtOnce: true } ? 0 : gathered.Length;
-        return Next;
+        // coins may choose nobody: that round is over at once
+        return _tossesCoins && _next == 0 ? Close() : Next;
     }
 
     private double Weigh(int client)
@@ -96,7 +106,15 @@ public sealed class FederatedServer(
     private ReadOnlySpan<int> Draw()
     {
         Draws draws = new CounterStream(seed, RandomStreamId.ClientSampling, state.Rounds).From();
-        _cohort!.Sampling.Draw(ref draws, _probabilities, state.Times);
+        if (_tossesCoins)
+        {
+            Array.Clear(state.Times);
+            foreach (int client in Noise.For(state.Model).Choose(state.Rounds, (double)_cohort!.Sampling.Size / state.Clients, state.Next)) state.Times[client] = 1;
+        }
+        else
+        {
+            _cohort!.Sampling.Draw(ref draws, _probabilities, state.Times);
+        }
         state.Cohort = 0;
         for (int i = 0; i < state.Clients; i++)
             if (state.Times[i] > 0) state.Next[state.Cohort++] = i;

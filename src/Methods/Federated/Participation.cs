@@ -16,7 +16,7 @@ public static class Participation
                 return sampling.Kind switch
                 {
                     SamplingKind.All => Same(1),
-                    SamplingKind.Uniform => Same((double)sampling.Size / clients),
+                    SamplingKind.Uniform or SamplingKind.Poisson => Same((double)sampling.Size / clients),
                     _ => [.. probabilities.Select(p => sampling.Size * p)],
                 };
             case TimerTrigger { Interval: var interval }:

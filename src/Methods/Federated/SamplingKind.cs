@@ -14,4 +14,7 @@ public enum SamplingKind
 
     /// <summary>m different clients, all equally likely.</summary>
     Uniform,
+
+    /// <summary>Each client by its own coin, m on average. The server tosses them, as privacy needs them secret.</summary>
+    Poisson,
 }

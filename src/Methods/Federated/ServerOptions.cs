@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Trust;
 
 namespace Gossip.Methods.Federated;
 
@@ -17,6 +18,10 @@ public abstract record ServerOptions : MethodOptions, IChecked
     /// <summary>What the server does with what a round has gathered.</summary>
     [Key("how the server applies the aggregated update", Word = "kind")]
     public ServerRule Server { get; init; } = new PlainServer();
+
+    /// <summary>What replaces the weighted mean of updates; null for nothing.</summary>
+    [Key("a rule that withstands lying clients; default: the weighted mean (docs/how-to/lying-nodes.md)", Word = "kind")]
+    public Aggregator? Aggregator { get; init; }
 
     /// <summary>What a client does with the model that it receives.</summary>
     [Key("how clients train the model")]
@@ -47,6 +52,7 @@ public abstract record ServerOptions : MethodOptions, IChecked
         Trigger = trigger,
         Weights = Weights,
         Server = Server,
+        Aggregator = Aggregator,
         ServerRate = ServerRate ?? Server.UsualRate,
         Local = new() { Rate = double.NaN },
     };

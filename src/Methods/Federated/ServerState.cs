@@ -65,6 +65,19 @@ public sealed class ServerState : IDisposable
     /// <summary>ĝᵢ, the mean number of rounds between two updates of a client.</summary>
     public double[] Gap { get; }
 
+    /// <summary>What a private or robust sum keeps.</summary>
+    internal double[] Kept { get; private set; } = [];
+
+    /// <summary>The releases that each client has cost, where clients are protected.</summary>
+    public ReadOnlySpan<double> Releases => Kept.AsSpan(0, Clients);
+
+    /// <summary>Makes room for what a method's sum keeps, before the state is used or loaded.</summary>
+    public ServerState For(FederatedMethod method)
+    {
+        if (Kept.Length == 0) Kept = new double[method.KeptNumbers(Clients, Dimension)];
+        return this;
+    }
+
     internal long[] LastRound { get; }
 
     /// <summary>How often each client was drawn for the open round.</summary>
@@ -100,6 +113,7 @@ public sealed class ServerState : IDisposable
         to.Write(MemoryMarshal.AsBytes<long>(LastRound));
         to.Write(MemoryMarshal.AsBytes<int>(Times));
         to.Write(MemoryMarshal.AsBytes<int>(Next));
+        to.Write(MemoryMarshal.AsBytes<double>(Kept));
         _step?.Save(to);
     }
 
@@ -116,6 +130,7 @@ public sealed class ServerState : IDisposable
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(LastRound.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Times.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Next.AsSpan()));
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Kept.AsSpan()));
         _step?.Load(from);
     }
 

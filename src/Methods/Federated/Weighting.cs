@@ -16,7 +16,7 @@ public static class Weighting
         return method.Trigger switch
         {
             CohortTrigger { Sampling: { Kind: SamplingKind.Multinomial, Size: var m } } => [.. q.Select(_ => 1.0 / m)],
-            CohortTrigger { Sampling: { Kind: SamplingKind.Uniform, Size: var m } } => [.. q.Select(share => (double)q.Count / m * share)],
+            CohortTrigger { Sampling: { Kind: SamplingKind.Uniform or SamplingKind.Poisson, Size: var m } } => [.. q.Select(share => (double)q.Count / m * share)],
             _ when method.Weights is IdenticalWeights or EstimatedWeights => [.. q],
             // a client that is never heard has no weight that makes up for it
             _ => [.. q.Select((share, i) => updates[i] > 0 ? share / updates[i] : 0)],

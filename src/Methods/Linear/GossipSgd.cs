@@ -23,7 +23,7 @@ public sealed record GossipSgd([Key("the step size; default 1/(2L), less for sma
     public OuterRule? Outer { get; init; }
 
     /// <inheritdoc/>
-    public override Traits Traits => Traits.RunsLive | (Memory ? Traits.None : Traits.Biased) | (Outer is null ? Traits.Proximal : Traits.None);
+    public override Traits Traits => Traits.RunsLive | (Memory ? Traits.None : Traits.Biased) | (Outer is null ? Traits.Proximal : Traits.None) | (Memory || Outer is not null ? Traits.None : Traits.Clips);
 
     /// <inheritdoc/>
     public override double? StepSize => Rate;

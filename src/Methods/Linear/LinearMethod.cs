@@ -65,6 +65,9 @@ public sealed record LinearMethod
     /// <summary>How the ends of an edge agree on w in few bits; null where they send their messages whole.</summary>
     public Compression? Compression { get; init; }
 
+    /// <summary>Lies, and their clipping; null for none.</summary>
+    public Trust.Distrust? Distrust { get; init; }
+
     /// <summary>Whether there are gradient events at all.</summary>
     public bool TakesGradients => GradientGain.Any(g => g != 0);
 

@@ -11,7 +11,7 @@ namespace Gossip.Methods.Rounds;
 public sealed record Dgd([Key("the step size; default (1 + λ_min(W))/(2L)", Name = "step-size", Also = "rate", Above = 0)] double? Rate = null) : DescentOptions
 {
     /// <inheritdoc/>
-    public override Traits Traits => Traits.Biased | Traits.Proximal;
+    public override Traits Traits => Traits.Biased | Traits.Proximal | Traits.Clips;
 
     /// <inheritdoc/>
     public override double? StepSize => Rate;

@@ -42,6 +42,9 @@ public sealed record RoundMethod
     /// <summary>L₀: a node with Lᵢ above it takes only L₀/Lᵢ of every gradient, gossip and proximal step. Null where all nodes step alike.</summary>
     public double? Smoothness { get; init; }
 
+    /// <summary>Lies, and their clipping; null for none.</summary>
+    public Trust.Distrust? Distrust { get; init; }
+
     /// <summary>Gradients that a node takes in a round.</summary>
     public int Gradients => Rounds[^1].Count(step => step.Kind == StepKind.Gradient);
 

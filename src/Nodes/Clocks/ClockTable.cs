@@ -33,6 +33,7 @@ public sealed class ClockTable
     private ClockTable(ClockTable from, int[] numbers)
     {
         (Schedule, Nodes, Rate, Keys, _graphOf) = (from.Schedule, from.Nodes, from.Rate, from.Keys, from._graphOf);
+        GraphEnds = from.GraphEnds;
         Ends = [.. from.Ends.Select(ends => new ClockEnds(numbers[ends.I], ends.J < 0 ? -1 : numbers[ends.J]))];
     }
 
@@ -53,6 +54,9 @@ public sealed class ClockTable
 
     /// <summary>Whose clock it is.</summary>
     public ClockEnds[] Ends { get; }
+
+    /// <summary>The same by the numbers of the graph, where nodes have been renumbered.</summary>
+    internal ClockEnds[] GraphEnds { get => field ?? Ends; private init; }
 
     /// <summary>True where clocks stop while their graph is not the active one.</summary>
     public bool Varies => Schedule.Graphs.Length > 1;

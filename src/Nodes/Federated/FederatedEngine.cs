@@ -19,6 +19,7 @@ internal sealed class FederatedEngine
     private readonly IClientWork _work;
     private readonly ArrivalQueue _queue;
     private readonly Mixing? _mixing;
+    private readonly ToldUpdates? _told;
     private readonly double _interval;
     private readonly bool _restartsAtOnce;
     private readonly List<(int Client, long Round)> _begun = [];
@@ -28,7 +29,8 @@ internal sealed class FederatedEngine
         (_times, _seed, _servers, _state, _work) = (times, seed, servers, state, work);
         _around = state.Around;
         _queue = new(times.Clients);
-        _mixing = graph is null ? null : new(new MixingWeights(graph));
+        _told = method.Distrust is { } distrust ? new(distrust, state, work) : null;
+        _mixing = graph is null ? null : new(new MixingWeights(graph), _told?.Gossip);
         _interval = method.Trigger is TimerTrigger timer ? timer.Interval : double.PositiveInfinity;
         _restartsAtOnce = method.Trigger is BufferTrigger { RestartsAtOnce: true };
     }
@@ -82,7 +84,7 @@ internal sealed class FederatedEngine
     {
         double time = _state.Arrival[client];
         bool isLost = _state.IsLost[client];
-        if (!isLost && !_work.IsDone(client)) return false;
+        if (!isLost && (!_work.IsDone(client) || _told?.TryLook(client) == false)) return false;
         _queue.RemoveFirst();
         _state.Arrival[client] = double.NaN;
         if (isLost)
@@ -94,7 +96,7 @@ internal sealed class FederatedEngine
         foreach (ClientRouting.Ear ear in _around.Ears[client])
         {
             FederatedServer server = _servers[ear.Server];
-            double weight = server.Receive(ear.Place, _state.Slot(client));
+            double weight = server.Receive(ear.Place, _told is null ? _state.Slot(client) : _told.At(ear.Server, client));
             if (_state.Control.Length > 0) Methods.Vectors.Add(server.ImportanceOf(ear.Place), _state.ControlMessage(client), _state.Control);
             _state.Batches?.Receive(client, weight);
             Received?.Invoke(ear.Server, new(time, client, server.State.Rounds, _state.Base[client], weight));

@@ -72,7 +72,7 @@ public abstract class FederatedRuntime : IDisposable
     private protected FederatedEngine EngineWith(IClientWork work)
     {
         FederatedServer[] servers = [.. State.Servers.Select((state, s) =>
-            new FederatedServer(Federation.Method, Federation.ImportanceAt(s), Federation.Weights[s], Federation.Seed, Federation.IsAveraged, state))];
+            new FederatedServer(Federation.Method, Federation.ImportanceAt(s), Federation.Weights[s], Federation.Seed, Federation.IsAveraged, state) { Number = s })];
         return new(Federation.Method, Federation.Times, Federation.Seed, Federation.Graph, servers, State, work)
         {
             Received = (server, update) => Received?.Invoke(server, update),

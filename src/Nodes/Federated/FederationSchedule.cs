@@ -36,6 +36,14 @@ public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyLis
         return updates;
     }
 
+    /// <summary>Plays a federation without models, from one of the times to the next until it has so many rounds, and looks at its state.</summary>
+    public static T At<T>(Federation federation, IEnumerable<double> times, double rounds, Func<FederationState, T> look)
+    {
+        using Play play = new(federation.Method, federation.Times, federation.Graph, federation.ImportanceAt, federation.Seed, federation.Weights);
+        foreach (double time in times.TakeWhile(_ => play.State.Server.Rounds < rounds)) play.Run(time);
+        return look(play.State);
+    }
+
     /// <summary>φ, the updates of each client per round, by server.</summary>
     public double[][] UpdatesPerRound() => [.. Counts.Select((counts, s) => counts.Select(count => Rounds[s] > 0 ? (double)count / Rounds[s] : 0).ToArray())];
 
@@ -54,6 +62,8 @@ public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyLis
             FederatedServer[] servers = [.. _state.Servers.Select((each, s) => new FederatedServer(method, importance(s), weights?[s] ?? new double[around.Clients[s].Length], seed, _ => false, each))];
             _engine = new(method, times, seed, graph, servers, _state, new NoWork()) { Received = received, Closed = closed };
         }
+
+        public FederationState State => _state;
 
         /// <summary>Rounds that have ended, by server.</summary>
         public IReadOnlyList<long> Rounds => [.. _state.Servers.Select(s => s.Rounds)];

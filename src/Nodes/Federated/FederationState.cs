@@ -36,8 +36,13 @@ public sealed class FederationState : IDisposable
     }
 
     /// <summary>The start of a federation, from the model <paramref name="start"/> of length d; zero where it is empty.</summary>
-    public static FederationState Start(Federation federation, ReadOnlySpan<double> start = default) =>
-        new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, federation.Method.Local, start, federation.Compression is not null);
+    public static FederationState Start(Federation federation, ReadOnlySpan<double> start = default)
+    {
+        FederatedMethod method = federation.Method;
+        FederationState state = new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, method.Local, start, federation.Compression is not null) { Attack = method.Distrust?.Attack };
+        foreach (ServerState server in state.Servers) server.For(method);
+        return state;
+    }
 
     /// <summary>The one server's, or that of node 0.</summary>
     public ServerState Server => Servers[0];
@@ -100,12 +105,23 @@ public sealed class FederationState : IDisposable
     /// <summary>Where c goes to client i, and the change of cᵢ comes back.</summary>
     internal Span<double> ControlMessage(int client) => new ControlVariates(Memory(client), Control.Length).Message;
 
+    /// <summary>The local rounds that a client has finished, lost ones included.</summary>
+    public long FinishedRounds(int client) => LocalRounds[client] - (double.IsNaN(Arrival[client]) ? 0 : 1);
+
+    /// <summary>What a protected client has cost at all servers that hear it.</summary>
+    public double Releases(int client) => Around.Ears[client].Sum(ear => Servers[ear.Server].Releases[ear.Place]);
+
+    private Methods.Trust.Attack? Attack { get; init; }
+
+    /// <summary>The servers whose models count.</summary>
+    private ServerState[] Honest => field ??= Servers.Length == 1 ? Servers : [.. Servers.Where((_, node) => Attack?.Has(node) != true)];
+
     /// <summary>The mean of the servers' models, length d.</summary>
     public double[] MeanModel()
     {
         double[] mean = new double[Server.Dimension];
-        foreach (ServerState server in Servers)
-            for (int k = 0; k < mean.Length; k++) mean[k] += server.Model[k] / Servers.Length;
+        foreach (ServerState server in Honest)
+            for (int k = 0; k < mean.Length; k++) mean[k] += server.Model[k] / Honest.Length;
         return mean;
     }
 
@@ -113,10 +129,10 @@ public sealed class FederationState : IDisposable
     public double[]? MeanOverRounds()
     {
         double[] mean = new double[Server.Dimension];
-        foreach (ServerState server in Servers)
+        foreach (ServerState server in Honest)
         {
             if (server.MeanModel() is not { } own) return null;
-            for (int k = 0; k < mean.Length; k++) mean[k] += own[k] / Servers.Length;
+            for (int k = 0; k < mean.Length; k++) mean[k] += own[k] / Honest.Length;
         }
         return mean;
     }
@@ -149,7 +165,7 @@ public sealed class FederationState : IDisposable
         to.Write(MemoryMarshal.AsBytes<bool>(IsLost));
         for (int i = 0; i < Clients; i++)
         {
-            if (IsAtWork(i)) to.Write(MemoryMarshal.AsBytes(Slot(i)));
+            if (NeedsSlot(i)) to.Write(MemoryMarshal.AsBytes(Slot(i)));
             to.Write(MemoryMarshal.AsBytes(Memory(i)));
             to.Write(MemoryMarshal.AsBytes(References(i)));
         }
@@ -168,7 +184,7 @@ public sealed class FederationState : IDisposable
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(IsLost.AsSpan()));
         for (int i = 0; i < Clients; i++)
         {
-            if (IsAtWork(i)) from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Slot(i)));
+            if (NeedsSlot(i)) from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Slot(i)));
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Memory(i)));
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(References(i)));
         }
@@ -184,5 +200,6 @@ public sealed class FederationState : IDisposable
         _references?.Dispose();
     }
 
-    private bool IsAtWork(int client) => !double.IsNaN(Arrival[client]) && !IsLost[client];
+    /// <summary>Liars also look at the updates that have been delivered.</summary>
+    private bool NeedsSlot(int client) => Attack is not null || !double.IsNaN(Arrival[client]) && !IsLost[client];
 }

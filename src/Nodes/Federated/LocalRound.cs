@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Nodes.Federated;
 
@@ -83,7 +84,7 @@ internal sealed class LocalRound : IDisposable
             {
                 x.CopyTo(above);
                 Vectors.Add(c.Ascent, g, above);
-                objective.Gradient(above, draw, second);
+                objective.Gradient(above, PrivateGradient.Again(objective, draw), second);
                 Vectors.Mix(c.Mix, second, g);
             }
             if (c.HasControls)

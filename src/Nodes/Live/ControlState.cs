@@ -17,6 +17,16 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
 
     private const string Word = "orders", Run = "run", Paused = "pause", Stopping = "stop";
 
+    // as text, so that equal orders are equal values
+    private readonly string _excluded = "";
+
+    /// <summary>The excluded nodes, ascending. All that any process has heard of stay so.</summary>
+    public IReadOnlyList<int> Excluded
+    {
+        get => [.. _excluded.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(node => int.Parse(node, CultureInfo.InvariantCulture))];
+        private init => _excluded = string.Concat(value.Distinct().Order().Select(node => $",{node}"));
+    }
+
     /// <summary>Whether clocks are to stand still.</summary>
     public bool IsPaused => State == Paused;
 
@@ -29,6 +39,7 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
         "pause" => this with { State = Paused, StateVersion = Math.Max(now, StateVersion + 1) },
         "resume" => this with { State = Run, StateVersion = Math.Max(now, StateVersion + 1) },
         "stop" => this with { State = Stopping, StateVersion = Math.Max(now, StateVersion + 1) },
+        "exclude" => this with { Excluded = order.Nodes! },
         _ => this with { Rates = order.Rates, RatesVersion = Math.Max(now, RatesVersion + 1) },
     });
 
@@ -37,20 +48,21 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
     {
         ControlState state = IsStopping != other.IsStopping ? (IsStopping ? this : other) : IsLater((other.StateVersion, other.State), (StateVersion, State)) ? other : this;
         ControlState rates = IsLater((other.RatesVersion, other.Rates), (RatesVersion, Rates)) ? other : this;
-        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates);
+        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded] };
     }
 
     /// <summary>As a line for other processes.</summary>
-    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word} {StateVersion} {State} {RatesVersion} {Rates}");
+    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded} {StateVersion} {State} {RatesVersion} {Rates}");
 
     /// <summary>A line of <see cref="ToLine"/>; null if it is something else.</summary>
     public static ControlState? Parse(string line)
     {
-        string[] words = line.Split(' ', 5);
-        return words is [Word, var first, Run or Paused or Stopping, var second, var rates]
+        string[] words = line.Split(' ', 5), head = words[0].Split(',');
+        int[] excluded = [.. head.Skip(1).Select(text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int node) ? node : -1)];
+        return head[0] == Word && !excluded.Contains(-1) && words is [_, var first, Run or Paused or Stopping, var second, var rates]
             && long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out long stateVersion)
             && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out long ratesVersion)
-            ? new(stateVersion, words[2], ratesVersion, rates) : null;
+            ? new(stateVersion, words[2], ratesVersion, rates) { Excluded = excluded } : null;
     }
 
     private static bool IsLater((long Version, string Text) one, (long Version, string Text) other) =>

@@ -52,6 +52,12 @@ public sealed record HostOptions
     /// <summary>Lets a process without certificate and secret listen beyond loopback.</summary>
     public bool Insecure { get; init; }
 
+    /// <summary>Which vectors of others are suspect.</summary>
+    public Screening Screening { get; init; } = new();
+
+    /// <summary>What people call a node.</summary>
+    public Func<int, string> NameOf { get; init; } = node => $"node {node}";
+
     /// <summary>Sends vectors as 32-bit floats.</summary>
     public bool Float32 { get; init; }
 

@@ -30,7 +30,7 @@ public sealed class LiveHost : ProcessHost
         (_definition, _own) = (definition, own);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options) })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -46,7 +46,7 @@ public sealed class LiveHost : ProcessHost
         {
             if (header.Kind == EdgeMessageKind.Model && vector.Length == definition.Dimension)
             {
-                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), vector.ToArray());
+                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), alone.Kernel.Method.Distrust is null ? vector.ToArray() : null); // a liar could move a plain mean anywhere
                 Wire.TrySendControl(from, ReportWire.Header, new ReportWire { Query = header.Sequence, Refusal = "" }.ToBytes());
                 return;
             }
@@ -88,7 +88,7 @@ public sealed class LiveHost : ProcessHost
             actor.Tell(new Look(answer, detail), ActorRefs.NoSender);
             return answer.Task.WaitAsync(TimeSpan.FromSeconds(5));
         })).ConfigureAwait(false);
-        return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes) with
+        return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,
@@ -183,6 +183,7 @@ public sealed class LiveHost : ProcessHost
         for (int k = 0; k < _nodes.Length; k++)
         {
             int node = _nodes[k].Id;
+            if (!epoch.Has(node)) continue;
             yield return new(new CounterStream(seed, RandomStreamId.Clock, node), 0, 1, _actors[k], GradientTick.Now);
             foreach (Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(node).ToArray())
                 if (neighbour.Node > node && epoch.Rated.Rates[neighbour.Edge] > 0)

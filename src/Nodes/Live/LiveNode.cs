@@ -77,6 +77,9 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>The term whose proximal step follows each gradient; null for none.</summary>
     public IProximal? Term { get; init; }
 
+    /// <summary>What judges the vectors of neighbours; null for nothing.</summary>
+    public Screen? Screen { get; init; }
+
     /// <summary>The seconds per unit of time that this node asks for, sent along with every message.</summary>
     public double Unit { get; set; }
 
@@ -85,6 +88,8 @@ internal sealed unsafe class LiveNode : IDisposable
 
     /// <summary>Length d of a row.</summary>
     public int Dimension => Kernel.Dimension;
+
+    private Wariness Wary => field ??= new(Id, Kernel.Method.Distrust, Screen, Dimension);
 
     private LinearKernel Kernel => Epoch.Kernel;
 
@@ -258,6 +263,7 @@ internal sealed unsafe class LiveNode : IDisposable
     private void Offer(Link link, double time, double now)
     {
         Message(time, _message);
+        if (Wary.Lies) Wary.Offer(link, Padded(_message));
         if (link.Resends == 0) link.Coded?.Offer(link.Sequence, Padded(_message));
         link.ResendAt = now + link.RoundTrip.Deadline;
         _post.Send(Header(EdgeMessageKind.Offer, link, Epoch.Id), link.Coded?.Sent ?? Vector(_message));
@@ -286,7 +292,9 @@ internal sealed unsafe class LiveNode : IDisposable
             for (int c = 0; c < theirs.Length; c++) link.W[c] = theirs[c] - _message[c];
             _post.Round(new Span<double>(link.W, theirs.Length));
         }
+        Examine(link);
         Jump(link.W, -1, Kernel.Method.ExchangeGain);
+        if (Wary.Lies) Wary.Answer(link, Padded(link.W));
         (link.Sequence, link.EpochOfW) = (offer.Sequence, Epoch.Id);
         Applied?.Invoke(this, link);
         _post.Send(Header(EdgeMessageKind.Answer, link, Epoch.Id), link.Coded?.Sent ?? Vector(link.W));
@@ -299,6 +307,7 @@ internal sealed unsafe class LiveNode : IDisposable
         Advance(time);
         if (link.Coded is { } coded) coded.Conclude(link.Sequence, w, Padded(link.W));
         else w.CopyTo(Padded(link.W));
+        Examine(link);
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
         Applied?.Invoke(this, link);
@@ -307,6 +316,17 @@ internal sealed unsafe class LiveNode : IDisposable
         if (link.Backlog == 0) return;
         link.Backlog--;
         Begin(link, time, now);
+    }
+
+    /// <summary>Leaves of a link's w what this node is willing to apply.</summary>
+    private void Examine(Link link)
+    {
+        if (Wary.Suspects(link, Padded(link.W)))
+        {
+            Message(Time, _message);
+            Wary.Blame(link, Padded(_message), Padded(link.W));
+        }
+        Wary.Clip(Padded(link.W));
     }
 
     /// <summary>rows ← F·rows and m = cᵀ·rows.</summary>

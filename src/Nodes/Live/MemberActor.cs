@@ -52,7 +52,8 @@ internal sealed class MemberActor : MembershipListener
 
     protected override void Consider(Member?[] owners)
     {
-        ImmutableArray<uint> incarnations = [.. owners.Select(m => m is null ? 0 : MemberRoles.Of(m)!.Incarnation)];
+        IReadOnlyList<int> excluded = _host.Orders.Excluded;
+        ImmutableArray<uint> incarnations = [.. owners.Select((m, node) => m is null || excluded.Contains(node) ? 0 : MemberRoles.Of(m)!.Incarnation)];
         CostTable table = _costs?.Table ?? CostTable.None;
         string rates = _host.Orders.Rates;
         if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs)) return;

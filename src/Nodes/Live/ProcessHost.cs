@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Gossip.Core;
@@ -11,6 +12,7 @@ public abstract class ProcessHost : ClusterHost
 {
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2);
     private readonly Lock _ordering = new();
+    private readonly ConcurrentDictionary<int, string> _suspects = new();
     private volatile string? _heldBecause;
 
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
@@ -72,6 +74,7 @@ public abstract class ProcessHost : ClusterHost
     {
         if (!OperatorCommand.Words.Contains(order.Word)) throw InputException.At("order", $"'{order.Word}'", string.Join(", ", OperatorCommand.Words));
         if (order.Word == "rates") Try(RateOrder.Parse(order.Rates));
+        if (order.Word == "exclude" && !MayExclude(order.Nodes)) throw InputException.At("exclude", $"nodes {string.Join(',', order.Nodes ?? [])}", $"fewer than half of the nodes 0 to {AllNodes - 1}, with those excluded before");
         lock (_ordering) Adopt(Orders.After(order, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
     }
 
@@ -83,12 +86,26 @@ public abstract class ProcessHost : ClusterHost
             ControlState before = Orders;
             Orders = orders = before.Merge(orders);
             if (orders.Rates != before.Rates) Notice(orders.Rates.Length == 0 ? "returned to the experiment's own rates, on request" : $"switched to other rates, on request: {RateOrder.Parse(orders.Rates).Label}");
+            foreach (int node in orders.Excluded.Except(before.Excluded).Where(node => node < AllNodes)) Notice($"{Options.NameOf(node)} is excluded");
             if (orders.State == before.State) return;
             if (orders.IsStopping) _ = Quit();
             else if (orders.IsPaused) Hold("paused on request");
             else Release();
         }
     }
+
+    /// <summary>A screen that reports to people, and excludes where the rules say so.</summary>
+    private protected Screen NewScreen() => new(Options.Screening, (node, what) =>
+    {
+        lock (_ordering)
+        {
+            bool excludes = Options.Screening.Exclude && MayExclude([node]);
+            if (_suspects.TryAdd(node, $"{Options.NameOf(node)} sent {what}")) Notice(excludes ? _suspects[node] : $"{_suspects[node]}; 'gossip exclude {node}' removes it");
+            if (excludes) Obey(OperatorCommand.Exclude([node]));
+        }
+    });
+
+    private bool MayExclude(IReadOnlyList<int>? nodes) => nodes is not null && nodes.All(node => (uint)node < AllNodes) && 2 * nodes.Union(Orders.Excluded).Count() < AllNodes;
 
     /// <summary>Throws <see cref="InputException"/> where rates cannot be taken.</summary>
     private protected virtual void Try(RateOrder rates) => throw InputException.At("order", "rates", "none: this run has no edges with rates");
@@ -125,6 +142,7 @@ public abstract class ProcessHost : ClusterHost
     /// </summary>
     private protected static double GradientSeconds(IObjective objective, int nodes)
     {
+        if (objective is Objectives.Privacy.PrivateGradient { Plain: var plain }) return 3 * GradientSeconds(plain, nodes);
         if (objective is not (Minibatch or IFiniteSum)) return 0;
         double[] x = new double[Padding.Of(objective.Dimension)], gradient = new double[x.Length];
         double seconds = 0;
@@ -180,6 +198,7 @@ public abstract class ProcessHost : ClusterHost
             Standing = epoch == 0 ? Standing : "",
             AllNodes = AllNodes,
             IsHeld = IsHeld,
+            Excluded = Orders.Excluded,
             IsStopping = Orders.IsStopping,
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
@@ -191,6 +210,7 @@ public abstract class ProcessHost : ClusterHost
 
     private IEnumerable<string> Troubles()
     {
+        foreach (int node in _suspects.Keys.Except(Orders.Excluded).Order().Take(10)) yield return _suspects[node];
         if (Checkpoints?.Trouble is { Length: > 0 } trouble) yield return trouble;
         if (Options.Certificate?.TimeLeft is { } left && left < CertificateWarning)
             yield return left < TimeSpan.Zero ? "its certificate has expired: it cannot rejoin" : $"its certificate expires in {left.TotalHours:0} h";

@@ -52,6 +52,9 @@ public sealed record ProcessReport(
     /// <summary>Whether it was ordered to pause.</summary>
     public bool IsHeld { get; init; }
 
+    /// <summary>The nodes that the cluster has excluded.</summary>
+    public IReadOnlyList<int> Excluded { get; init; } = [];
+
     /// <summary>Whether it was ordered to stop, and will be gone in a moment.</summary>
     public bool IsStopping { get; init; }
 

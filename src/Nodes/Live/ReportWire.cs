@@ -21,7 +21,7 @@ internal sealed record ReportWire
             }
             part.Add(node);
         }
-        if (part.Count > 0) yield return [.. part];
+        yield return [.. part];
     }
 
     /// <summary>report, leave or order, of a question.</summary>

@@ -12,6 +12,9 @@ namespace Gossip.Nodes.Live;
 /// <param name="Absent">Clients whose processes are not there.</param>
 public sealed record ServerReport(ulong Term, long Version, long Rounds, long Updates, ImmutableArray<int> Absent)
 {
+    /// <summary>The most releases that a protected client has cost; 0 without privacy.</summary>
+    public double Releases { get; init; }
+
     /// <summary>The term's number.</summary>
     [JsonIgnore]
     public ulong TermNumber => Terms.Number(Term);

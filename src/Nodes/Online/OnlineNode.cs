@@ -65,10 +65,10 @@ internal sealed class OnlineNode : IDisposable
     /// <summary>Plays the stream's present round: measures it, finds the gradient, and lets the twin learn.</summary>
     public void Meet()
     {
-        this[Sums.Loss] += Stream.Gradient(Learner.Point, _gradient);
+        this[Sums.Loss] += Stream.Observe(Learner.Point, _gradient);
         this[Sums.Paid] += Expected(Learner.Point);
         this[Sums.AlonePaid] += Expected(Alone.Point);
-        Stream.Gradient(Alone.Point, _scratch);
+        Stream.Observe(Alone.Point, _scratch);
         Alone.Learn(_scratch);
     }
 

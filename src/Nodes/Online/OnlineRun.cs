@@ -57,7 +57,7 @@ public sealed class OnlineRun : IDisposable
                 return;
             }
             if (!Stream.Hint.IsEmpty && Learner is Learner told) told.Hint(Stream.Hint);
-            double loss = Stream.Gradient(Learner.Point, _gradient);
+            double loss = Stream.Observe(Learner.Point, _gradient);
             Played?.Invoke(loss);
             Meter.Observe(Stream, Learner.Point, loss, _gradient, _before);
             IsFinite = double.IsFinite(loss);

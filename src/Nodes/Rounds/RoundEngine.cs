@@ -37,6 +37,8 @@ internal sealed unsafe class RoundEngine : IDisposable
 
     public IReadOnlyList<IObjective> Objectives => _definition.Objectives;
 
+    public Methods.Trust.Distrust? Distrust => _definition.Method.Distrust;
+
     /// <summary>Doubles of a vector.</summary>
     public int Padded { get; }
 

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Rounds;
+using Gossip.Methods.Trust;
 using Gossip.Objectives;
 using Gossip.Topology;
 
@@ -11,6 +12,7 @@ namespace Gossip.Nodes.Rounds;
 internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDisposable
 {
     private readonly AlignedBuffer _memory = new(3L * Math.Max(engine.MessageSize, engine.Padded));
+    private readonly ClippedGossip? _clipped = engine.Distrust is { } distrust ? new(distrust, engine.State.Dimension) : null;
 
     private double* Taken => _memory.Pointer;
 
@@ -66,6 +68,15 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
         double share = engine.ShareOf(node);
         double* own = engine.Incoming(node), v = Vectors;
         new Span<double>(v, length).Clear();
+        if (_clipped is not null)
+        {
+            for (int at = 0, each = engine.Padded; at < length; at += each)
+            {
+                for (int n = 0; n < neighbours.Length; n++) _clipped.Hear(neighbours[n], -share * rates[n], new(engine.Incoming(neighbours[n]) + at, each), new(own + at, each));
+                _clipped.AddTo(node, new(v + at, each));
+            }
+            return;
+        }
         for (int n = 0; n < neighbours.Length; n++)
         {
             double* other = engine.Incoming(neighbours[n]);

@@ -5,13 +5,12 @@ using Gossip.Nodes.Clocks;
 namespace Gossip.Nodes.Virtual;
 
 /// <summary>Compressed exchanges of one shard. Both messages are at hand there, so it plays offer and answer by itself.</summary>
-internal sealed unsafe class CodedJumps(Compression compression, NodeStates state, ClockEnds[] ends) : IDisposable
+internal sealed unsafe class CodedJumps(Compression compression, NodeStates state, ClockEnds[] ends) : IJumps
 {
     private readonly int _padded = Padding.Of(state.Dimension);
     private readonly AlignedBuffer _w = new(Padding.Of(state.Dimension)), _zero = new(Padding.Of(state.Dimension));
     private readonly byte[] _code = new byte[compression.Coder.Bytes(state.Dimension)];
 
-    /// <summary>An exchange at one of its nodes.</summary>
     public void AtOne(in Event e, int node, double* own, double* peers)
     {
         bool offers = node == ends[e.Clock].I;
@@ -22,7 +21,6 @@ internal sealed unsafe class CodedJumps(Compression compression, NodeStates stat
         Jump(node, offers);
     }
 
-    /// <summary>An exchange at both of them.</summary>
     public void AtBoth(in Event e, double* ofI, double* ofJ)
     {
         (int i, int j) = ends[e.Clock];

@@ -31,7 +31,7 @@ internal sealed unsafe class Shard : IDisposable
     private readonly IEventSource _source;
     private readonly EdgeEnds? _ends;
     private readonly Outbox? _outbox;
-    private readonly CodedJumps? _coded;
+    private readonly IJumps? _jumps;
     private readonly ClockEnds[] _clockEnds;
     private readonly int[] _shardOf, _localOf;
 
@@ -76,8 +76,9 @@ internal sealed unsafe class Shard : IDisposable
         _v = _x + _padded;
         _w = _v + _padded;
         _isDual = _kernel.Method.IsDual;
-        _coded = _kernel.Method.Compression is { } compression ? new(compression, state, _clockEnds) : null;
-        _makesMessages = _isDual || outbox is not null || _coded is not null;
+        _jumps = _kernel.Method.Compression is { } compression ? new CodedJumps(compression, state, _clockEnds)
+            : _kernel.Method.Distrust is { } distrust ? new ClippedJumps(distrust, state, clocks) : null;
+        _makesMessages = _isDual || outbox is not null || _jumps is not null;
         ReadState();
         _prefetches = Sse.IsSupported && nodes.Length * (long)_nodeSize * sizeof(double) > SecondLevelCache && _nodeSize <= 512;
         int taken = _prefetches ? BatchesAhead * _batch : _batch;
@@ -130,7 +131,7 @@ internal sealed unsafe class Shard : IDisposable
     public void Dispose()
     {
         _memory.Dispose();
-        _coded?.Dispose();
+        _jumps?.Dispose();
     }
 
     /// <summary>
@@ -323,9 +324,9 @@ internal sealed unsafe class Shard : IDisposable
         _kernel.Message(rowsJ, second, _w);
         Finish(e, i, _x);
         Finish(e, j, _w);
-        if (_coded is not null)
+        if (_jumps is not null)
         {
-            _coded.AtBoth(e, _x, _w);
+            _jumps.AtBoth(e, _x, _w);
             return;
         }
         _kernel.Jump(rowsI, _x, _w);
@@ -370,8 +371,8 @@ internal sealed unsafe class Shard : IDisposable
     /// <summary>Both messages of an exchange are there. A plain jump is left for the node's next event, which goes over the rows anyway.</summary>
     private void Complete(EdgeEnd end)
     {
-        _coded?.AtOne(end.Event, end.Node, end.Last, end.PeersMessage);
-        Slot(end.Node)->OwesJump = _coded is null;
+        _jumps?.AtOne(end.Event, end.Node, end.Last, end.PeersMessage);
+        Slot(end.Node)->OwesJump = _jumps is null;
         _owed[_localOf[end.Node]] = end;
     }
 

@@ -47,4 +47,10 @@ public enum EdgeMessageKind : byte
 
     /// <summary>A term is too low.</summary>
     Deny = 15,
+
+    /// <summary>A server's question in secure aggregation; the era is four times the number of the sum, plus the step.</summary>
+    SecureQuestion = 16,
+
+    /// <summary>A client's answer to it.</summary>
+    SecureAnswer = 17,
 }

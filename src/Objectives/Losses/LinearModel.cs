@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;
@@ -9,12 +10,13 @@ namespace Gossip.Objectives;
 /// f(x) = (1/m) Σᵣ φ(aᵣᵀx; bᵣ) + (l2/2)|x|², one loss φ of a linear prediction. With λ the eigenvalues of AᵀA,
 /// μ = min φ″·λmin/m + l2 and L = max φ″·λmax/m + l2.
 /// </summary>
-public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable
+public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, IClippedRows
     where TLink : struct, IPointwiseLoss
 {
     private readonly TLink _link;
     private readonly AlignedMatrix _targets;
     private readonly FeatureBlocks? _blocks;
+    private double[]? _lengths;
 
     private protected LinearModel(Table data, double l2, bool byFeatures, TLink link = default)
     {
@@ -103,6 +105,21 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable
             }
         }
         GC.KeepAlive(this);
+    }
+
+    /// <summary>A row's gradient is its slope times its features, so the slope alone is clipped.</summary>
+    void IClippedRows.AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        double[] lengths = _lengths ??= [.. Enumerable.Range(0, Rows).Select(r => Clipping.Length(A[r]))];
+        Span<double> t = stackalloc double[8], b = stackalloc double[8];
+        for (int first = 0; first < rows.Length; first += 8)
+        {
+            ReadOnlySpan<int> some = rows.Slice(first, Math.Min(8, rows.Length - first));
+            for (int i = 0; i < some.Length; i++) (t[i], b[i]) = (Predict(some[i], x), Target(some[i]));
+            _link.Slope(Vector512.Create<double>(t), Vector512.Create<double>(b)).CopyTo(t);
+            for (int i = 0; i < some.Length; i++)
+                if (clip / lengths[some[i]] is var most && double.IsFinite(t[i])) Streams.RowLoss.Add(Math.Clamp(t[i], -most, most), A[some[i]], sum);
+        }
     }
 
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ public sealed unsafe class Minibatch : IObjective
     private readonly CounterStream _stream;
 
     /// <summary>The objective itself, or the whole sum behind a minibatch.</summary>
-    public static IObjective WholeOf(IObjective objective) => (objective as Minibatch)?.Full ?? objective;
+    public static IObjective WholeOf(IObjective objective) => objective is Privacy.PrivateGradient { Plain: var plain } ? WholeOf(plain) : (objective as Minibatch)?.Full ?? objective;
 
     /// <summary>Estimates of <paramref name="full"/>'s gradient from <paramref name="batch"/> rows each.</summary>
     public Minibatch(IFiniteSum full, int batch, CounterStream stream)

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;
@@ -10,7 +11,7 @@ namespace Gossip.Objectives;
 /// of class c at x[c·p], …, x[c·p + p − 1] for p features, d = C·p. μ = l2 and L = λmax(AᵀA)/(2m) + l2, since the Hessian
 /// of log-sum-exp, diag(q) − qqᵀ, is at most 1/2 (Böhning, 1992).
 /// </summary>
-public sealed unsafe class Softmax : IRowHessians, IClassifier
+public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows
 {
     [ThreadStatic]
     private static AlignedMatrix? _scratch;
@@ -204,6 +205,19 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier
             }
         }
         return sum / Rows + L2 / 2 * square;
+    }
+
+    /// <summary>A row's gradient is (q − e_b) ⊗ a, whose length is the product of theirs.</summary>
+    void IClippedRows.AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        Span<double> slopes = Classes <= 1024 ? stackalloc double[Classes] : new double[Classes];
+        foreach (int row in rows)
+        {
+            Probabilities(row, x, slopes);
+            slopes[_labels[row]]--;
+            Clipping.Shorten(slopes, clip / Clipping.Length(_a[row]));
+            for (int c = 0; c < Classes; c++) Streams.RowLoss.Add(slopes[c], _a[row], sum[(c * _features)..]);
+        }
     }
 
     /// <summary>diag(q) − qqᵀ = FFᵀ with F = (I − q1ᵀ)diag(√q).</summary>

@@ -14,4 +14,7 @@ public enum MeasureKind
 
     /// <summary>Those of which more is better.</summary>
     Quality,
+
+    /// <summary>Those that are spent. A run ends before they pass their limit.</summary>
+    Budget,
 }

@@ -26,4 +26,7 @@ internal enum Operation
 
     /// <summary>The same as <see cref="Train"/> for several nodes at once, which the text names with their draws.</summary>
     TrainAll,
+
+    /// <summary>y ← the sum of the clipped gradients of some rows; the text has the clip and the rows.</summary>
+    ClippedSum,
 }

@@ -33,6 +33,15 @@ internal sealed record ProgramDescription
     /// <summary>The names and shapes of the arrays that x is made of, in their order; one array where there are none.</summary>
     public Dictionary<string, long[]>? Parameters { get; init; }
 
+    /// <summary>The number of its rows, where it can clip their gradients; else 0.</summary>
+    public int Rows { get; init; }
+
+    /// <summary>How many of them a private gradient takes on average; null for all.</summary>
+    public int? Batch { get; init; }
+
+    /// <summary>The weight of a term (l2/2)|x|² that the gradients of rows leave out.</summary>
+    public double L2 { get; init; }
+
     /// <summary>Whether it has an optimizer of its own.</summary>
     public bool Trains { get; init; }
 
@@ -50,7 +59,7 @@ internal sealed record ProgramDescription
     {
         try
         {
-            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, Dtype: "float64" or "float32" } said
+            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, Batch: null or > 0, Dtype: "float64" or "float32" } said
                 && said.Parameters?.Values.Any(shape => shape is null || shape.Any(size => size < 0)) != true && said.Arrays.Sum(array => array.Size) == said.Dimension ? said : null;
         }
         catch (Exception error) when (error is JsonException or OverflowException)

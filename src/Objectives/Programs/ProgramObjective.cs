@@ -1,10 +1,12 @@
+using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Programs;
 
 /// <summary>The objective of a node, as a program serves it.</summary>
-internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IMeasured, ITrainer, ISaver, INamedParameters, IContentHashed, IDisposable
+internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IMeasured, ITrainer, ISaver, INamedParameters, IContentHashed, IClippedRows, IDisposable
 {
     /// <summary>A method whose x is as large diverges, and a gradient that overflows there is no fault of the program.</summary>
     private const double FarOut = 1e50;
@@ -20,6 +22,12 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public IReadOnlyList<NamedArray> Parameters { get; } = said.Arrays;
 
     public bool IsSingle => said.IsSingle;
+
+    public int Rows => said.Rows;
+
+    public int? Batch => said.Batch;
+
+    public double L2 => said.L2;
 
     public bool CanTrain => said.Trains;
 
@@ -51,6 +59,14 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) => Answer(new(Operation.Gradient, node, draw), x, gradient);
 
+    public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        double[] y = ArrayPool<double>.Shared.Rent(sum.Length);
+        Answer(new(Operation.ClippedSum, node), x, y.AsSpan(0, sum.Length), FormattableString.Invariant($"[{clip},[{string.Join(',', rows.ToArray())}]]"));
+        for (int k = 0; k < Dimension; k++) sum[k] += y[k];
+        ArrayPool<double>.Shared.Return(y);
+    }
+
     public void Train(ReadOnlySpan<double> x, long draw, int steps, Span<double> trained) => Answer(new(Operation.Train, node, draw, steps), x, trained);
 
     public void TrainAll(IReadOnlyList<(ITrainer Objective, long Draw)> group, int steps, Func<int, Span<double>> x, Func<int, Span<double>> trained)
@@ -81,7 +97,7 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public void Dispose() => program.Dispose();
 
     /// <summary>What the program makes of x. Where x is no point any more that is NaN, and the run ends as diverged.</summary>
-    private void Answer(Request request, ReadOnlySpan<double> x, Span<double> y)
+    private void Answer(Request request, ReadOnlySpan<double> x, Span<double> y, string text = "")
     {
         using ProgramLoan loan = program.Borrow();
         if (!loan.Copy.Vectors.TryPut(x))
@@ -90,7 +106,7 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
             y[..Dimension].Fill(double.NaN);
             return;
         }
-        loan.Copy.Ask(request);
+        loan.Copy.Ask(request, text);
         if (loan.Copy.Vectors.TryTake(y)) return;
         int wrong = y.IndexOfAnyExceptInRange(double.MinValue, double.MaxValue);
         double largest = 0;

@@ -27,6 +27,9 @@ public abstract class LossStream : IDisposable
     /// <summary>Writes ∇f_t(x), padding zero, and returns f_t(x).</summary>
     public abstract double Gradient(ReadOnlySpan<double> x, Span<double> gradient);
 
+    /// <summary>The same as a learner gets to see it: with privacy, the gradient is clipped and noisy.</summary>
+    public virtual double Observe(ReadOnlySpan<double> x, Span<double> gradient) => Gradient(x, gradient);
+
     /// <summary>h ← h + factor·∇²f_t(x), d × d; false, and nothing is added, where nobody knows it.</summary>
     public virtual bool TryAddHessian(ReadOnlySpan<double> x, double factor, Span<double> h) => false;
 

@@ -27,10 +27,10 @@ internal sealed class LiveSimulation : IDisposable
     private long _order;
     private uint _incarnation;
 
-    public LiveSimulation(FederatedMethod method, ClientDurations times, int processes, ulong seed, double trouble = 0.1, bool isMeasured = false, int? bits = null)
+    public LiveSimulation(FederatedMethod method, ClientDurations times, int processes, ulong seed, double trouble = 0.1, bool isMeasured = false, int? bits = null, bool isSecure = false)
     {
         Federation = Toy.Different.Federation(method, times, 1000, seed) with { Compression = bits is null ? null : new(new Methods.Messages.RotatedCoder(bits.Value), seed) };
-        _all = new() { Federation = Federation, Digest = new byte[32], IsMeasured = isMeasured };
+        _all = new() { Federation = Federation, Digest = new byte[32], IsMeasured = isMeasured, Secure = isSecure ? new() : null };
         _trouble = trouble;
         _draws = new CounterStream(seed, RandomStreamId.Solver, 78).From();
         for (int p = 0; p < processes; p++) Start([.. Enumerable.Range(0, Federation.Clients).Where(i => i * processes / Federation.Clients == p)], 0);
@@ -226,6 +226,7 @@ internal sealed class LiveSimulation : IDisposable
     private void Carry(Life from, EdgeHeader header, double[] vector)
     {
         if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[vector.Length]++;
+        if (header.Kind == EdgeMessageKind.Update && _all.Secure is not null) vector.ShouldBeEmpty();
         if (_draws.Uniform() < _trouble) return;
         int copies = _draws.Uniform() < _trouble ? 2 : 1;
         for (int k = 0; k < copies; k++)

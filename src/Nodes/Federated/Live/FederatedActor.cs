@@ -86,7 +86,7 @@ internal sealed class FederatedActor : UntypedActor
         foreach (LiveClient client in _process.Clients)
         {
             double time = _host.All.IsMeasured ? 1 : Math.Min(interval, _federation.Times.Nominal[client.Id]);
-            longest = Math.Max(longest, (_seconds.GetValueOrDefault(client.Id) + client.SettleSeconds) / time);
+            longest = Math.Max(longest, (_seconds.GetValueOrDefault(client.Id) + (_host.All.Secure is null ? client.SettleSeconds : _process.Server.Held?.SecureSeconds ?? 0)) / time);
         }
         return _host.All.IsMeasured ? longest : Room * longest;
     }
@@ -104,6 +104,6 @@ internal sealed class FederatedActor : UntypedActor
             Detail.Estimates => [.. ReplicatedServerState.Model(book, _federation.Dimension)],
             _ => [],
         }));
-        return new(_process.Term, [.. nodes], new(_process.Server.Term, server.SettledVersion, rounds, updates, absent));
+        return new(_process.Term, [.. nodes], new(_process.Server.Term, server.SettledVersion, rounds, updates, absent) { Releases = _federation.Method.Privacy is null ? 0 : server.State.Releases.ToArray().Max() });
     }
 }

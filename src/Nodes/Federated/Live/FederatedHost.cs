@@ -3,6 +3,7 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Federated.Secure;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Inbox = Gossip.Nodes.Live.Inbox;
@@ -20,7 +21,7 @@ public sealed class FederatedHost : ProcessHost
     private volatile bool _hasServer;
 
     private FederatedHost(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording)
-        : base(options, clients, all.Digest, ReplicatedServerState.Size(all.Federation), IncarnationAfter(0), CheckSeconds)
+        : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0), CheckSeconds)
     {
         All = all;
         Rounds = [.. Enumerable.Range(0, Math.Min(clients.Count, Environment.ProcessorCount)).Select(_ => new LocalRound(all.Federation))];
@@ -28,6 +29,7 @@ public sealed class FederatedHost : ProcessHost
         LeaderCallbacks calls = new()
         {
             Notice = Notice,
+            Screen = NewScreen(),
             Began = recording?.Began ?? (_ => { }),
             Counted = recording is null ? null : (in UpdateRecord record, ReadOnlySpan<double> _) => recording.Counted(record),
         };
@@ -73,7 +75,7 @@ public sealed class FederatedHost : ProcessHost
     {
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
         Federation f = all.Federation;
-        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]);
+        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
         FederatedHost host = new(all, clients, options with { Unit = Math.Max(options.Unit, seconds) }, recording);
         host.Units.Learn(seconds, 0, 0);
         return await Started(host).ConfigureAwait(false);
@@ -98,7 +100,7 @@ public sealed class FederatedHost : ProcessHost
         Post.Know([.. lanes]);
         _actor.Tell(roll, ActorRefs.NoSender);
         int staying = roll.Members.Count(m => !m.IsLeaving);
-        string line = string.Create(CultureInfo.InvariantCulture, $"{roll.Members.Where(m => !m.IsLeaving).Sum(m => m.Clients.Length)} of {AllNodes} clients take part, in {staying} {(staying == 1 ? "process" : "processes")}");
+        string line = string.Create(CultureInfo.InvariantCulture, $"{roll.Members.Where(m => !m.IsLeaving).Sum(m => m.Clients.Except(roll.Excluded).Count())} of {AllNodes} clients take part, in {staying} {(staying == 1 ? "process" : "processes")}");
         if (line != _members) Notice(_members = line);
     }
 

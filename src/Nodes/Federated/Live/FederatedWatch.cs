@@ -29,8 +29,8 @@ internal sealed class FederatedWatch(FederatedHost host) : MembershipListener(ho
             .Order(MemberRoles.ByAge)];
         MemberList roll = new([.. members.Select(m => MemberRoles.Of(m)! is var roles
             ? new MemberEntry(roles.Nodes[0], roles.Incarnation, roles.Nodes, !Cluster.State.Unreachable.Contains(m), m.Status != MemberStatus.Up)
-            : null!)]);
-        string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}"));
+            : null!)]) { Excluded = _host.Orders.Excluded };
+        string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}").Append($"{roll.Excluded.Count}"));
         if (text == _told) return;
         _told = text;
         _host.Enter(roll, members);

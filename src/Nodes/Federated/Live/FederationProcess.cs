@@ -28,7 +28,7 @@ internal sealed class FederationProcess : IDisposable
         _mail = new(Seat, _coded ?? post);
         Kept = new(ReplicatedServerState.Size(all.Federation), _mail) { Incarnation = incarnation };
         Server = new(all, Kept, _mail, calls);
-        _clients = clients.ToDictionary(i => i, i => new LiveClient(i, all, _mail, compute) { Settled = settled });
+        _clients = clients.ToDictionary(i => i, i => new LiveClient(i, all, _mail, compute) { Settled = settled, Secure = all.Secure is null ? null : new(i, all.Federation, all.Secure, _mail, calls.Notice) });
     }
 
     /// <summary>What the process is addressed by.</summary>
@@ -90,7 +90,7 @@ internal sealed class FederationProcess : IDisposable
                 Server.Receive(header, vector, now);
                 foreach (LiveClient client in _clients.Values) client.Meet(header.Epoch, header.From, now);
                 break;
-            case EdgeMessageKind.Model or EdgeMessageKind.Done:
+            case EdgeMessageKind.Model or EdgeMessageKind.Done or EdgeMessageKind.SecureQuestion:
                 if (_clients.TryGetValue(header.To, out LiveClient? addressed)) addressed.Receive(header, vector, now);
                 break;
             default:
@@ -115,5 +115,9 @@ internal sealed class FederationProcess : IDisposable
     }
 
     /// <inheritdoc/>
-    public void Dispose() => Server.Dispose();
+    public void Dispose()
+    {
+        Server.Dispose();
+        foreach (LiveClient client in Clients) client.Secure?.Dispose();
+    }
 }

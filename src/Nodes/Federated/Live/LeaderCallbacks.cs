@@ -11,4 +11,7 @@ internal sealed record LeaderCallbacks
 
     /// <summary>Told every update that the server has taken in, before anybody else learns of it.</summary>
     public UpdateRecorder? Counted { get; init; }
+
+    /// <summary>What judges updates; null for nothing.</summary>
+    public Nodes.Live.Screen? Screen { get; init; }
 }

@@ -25,11 +25,13 @@ internal sealed class LeadingServer : IDisposable
     private readonly LeaderCallbacks _calls;
     private readonly ReplicatedServerState _book;
     private readonly Replication _replication;
+    private readonly SecureRounds? _secure;
     private readonly double _interval;
     private readonly bool _isCohort, _restartsAtOnce;
     private readonly bool[] _isPresent, _isGathered;
     private readonly double[] _freeAt, _due, _difference;
     private readonly Dictionary<int, (EdgeHeader Header, double[] Vector)> _early = [];
+    private IReadOnlyList<int> _excluded = [];
     private double[] _sent, _settled;
     private List<int> _changed = [], _telling = [];
     private long _sentRounds, _settledRounds;
@@ -43,6 +45,7 @@ internal sealed class LeadingServer : IDisposable
         (_all, _term, _own, _mail, _calls) = (all, from.Term, own, mail, calls);
         _book = new(all);
         _replication = new(_term, mail);
+        _secure = all.Secure is null ? null : new(all.Federation, _term, mail);
         int clients = all.Federation.Clients, numbers = ReplicatedServerState.Size(all.Federation);
         (_sent, _settled) = (new double[numbers], new double[numbers]);
         (_isPresent, _isGathered) = (new bool[clients], new bool[clients]);
@@ -75,6 +78,9 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>How long it takes until a version is kept, in seconds.</summary>
     public double KeepSeconds => _replication.Seconds;
 
+    /// <summary>How long a secure sum takes, in seconds; 0 without them.</summary>
+    public double SecureSeconds => _secure?.Seconds ?? 0;
+
     /// <summary>States that were sent again.</summary>
     public long Resends => _replication.Resends;
 
@@ -94,10 +100,12 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>The members have changed.</summary>
     public void See(MemberList roll, double now)
     {
+        _excluded = roll.Excluded;
+        foreach (int client in _excluded) _early.Remove(client);
         Array.Clear(_isPresent);
         foreach (MemberEntry member in roll.Members)
             if (!member.IsLeaving)
-                foreach (int client in member.Clients) _isPresent[client] = true;
+                foreach (int client in member.Clients.Except(_excluded)) _isPresent[client] = true;
         for (int i = 0; i < Lines.Length; i++)
         {
             if (_isPresent[i] || Lines[i].Phase != ClientPhase.Out) continue;
@@ -115,10 +123,11 @@ internal sealed class LeadingServer : IDisposable
         {
             if (header.Epoch == _term) _replication.Stored(header);
         }
-        else if (header.From >= 0 && header.From < Lines.Length)
+        else if (header.From >= 0 && header.From < Lines.Length && !_excluded.Contains(header.From))
         {
             if (header.Kind == EdgeMessageKind.Ready) Ready(header);
-            else if (vector.Length == _all.Federation.Dimension) Update(header, vector);
+            else if (header.Kind == EdgeMessageKind.SecureAnswer) _secure?.Receive(header, vector);
+            else if (vector.Length == (_secure is null ? _all.Federation.Dimension : 0)) Update(header, vector);
         }
         Step(now);
     }
@@ -161,10 +170,15 @@ internal sealed class LeadingServer : IDisposable
         {
             _early[i] = (header, vector.ToArray());
         }
+        else if (_secure is not null && line.Phase == ClientPhase.Out && Server.IsDrawn(i))
+        {
+            _secure.Offer(header);
+        }
         else
         {
             _freeAt[i] = at;
             Put(i, line with { Phase = ClientPhase.Idle });
+            if (_secure is not null) return;
             if (Server.IsDrawn(i)) Count(header, vector, at);
             else _calls.Notice($"discarded a late update of client {i}: its round is over, and each round samples its clients");
         }
@@ -174,10 +188,25 @@ internal sealed class LeadingServer : IDisposable
     {
         int i = header.From;
         vector.CopyTo(_difference);
+        if (_calls.Screen is { } screen && Methods.Vectors.Norm(_difference) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
         double weight = Server.Receive(i, _difference);
         _isGathered[i] = true;
         _calls.Counted?.Invoke(new(_term, Version + 1, header.Sequence, new(at, i, State.Rounds, (long)header.Era, weight)), vector);
         if (Server.IsFull) Close(at);
+    }
+
+    /// <summary>Ends the round with a secure sum, or without one. Each update counts as zeros, and the sum stands for them all.</summary>
+    private void CountSecure(EdgeHeader[] offers, uint[]? sum)
+    {
+        (double at, long round, double ω) = (offers.Max(offer => Math.Min(_due[offer.From], _mail.Time)), State.Rounds, _all.Federation.Weights[0].Max());
+        if (sum is null) _calls.Notice($"round {round + 1} is skipped: too few clients stayed for secure aggregation");
+        for (int k = 0; k < sum?.Length; k++) State.Sum[k] = ω * _all.Secure!.Decode(sum[k], offers.Length);
+        foreach (EdgeHeader offer in offers)
+        {
+            if (Lines[offer.From].Assigned == offer.Sequence) Put(offer.From, Lines[offer.From] with { Phase = ClientPhase.Idle });
+            if (sum is not null) Count(offer, [], at);
+        }
+        if (State.Rounds == round) Close(at);
     }
 
     /// <summary>A client has nothing in hand.</summary>
@@ -259,6 +288,7 @@ internal sealed class LeadingServer : IDisposable
     {
         if (_replication.IsDone) Settle(now);
         if (_replication.IsUnderWay) return;
+        if (_secure?.Advance(Lines, _out, now) is var (offers, sum)) CountSecure(offers, sum);
         // nobody is at work and nobody will be: whoever the round waited for has gone
         if (double.IsInfinity(_interval) && _out == 0 && (_isCohort || State.Gathered > 0) && _isPresent.Contains(true) && !Enumerable.Range(0, Lines.Length).Any(IsFree)) Close(_mail.Time);
         Publish(now);

@@ -54,6 +54,9 @@ internal sealed class LiveClient
     /// <summary>Told every update that is settled.</summary>
     public Action<int, long>? Settled { get; init; }
 
+    /// <summary>Its part in secure sums; null where updates are sent as they are.</summary>
+    public SecureUpdate? Secure { get; init; }
+
     /// <summary>Somebody holds the server.</summary>
     public void Meet(ulong term, int server, double now)
     {
@@ -74,7 +77,11 @@ internal sealed class LiveClient
         if (header.Epoch < _term) return;
         Meet(header.Epoch, header.From, now);
         if (header.Sequence < _round || _stage == Stage.Computing) return;
-        if (header.Kind == EdgeMessageKind.Done)
+        if (header.Kind == EdgeMessageKind.SecureQuestion)
+        {
+            if (_stage == Stage.Delivering && header.Sequence == _round) Secure?.Answer(header, vector, _slot);
+        }
+        else if (header.Kind == EdgeMessageKind.Done)
         {
             Answered(now);
             (_round, _stage) = (header.Sequence, Stage.Waiting);
@@ -116,7 +123,7 @@ internal sealed class LiveClient
                     Resends++;
                 }
                 _isRepeated |= double.IsFinite(_sentAt);
-                Send(EdgeMessageKind.Update, _slot.AsSpan(0, _all.Federation.Dimension), now);
+                Send(EdgeMessageKind.Update, _slot.AsSpan(0, Secure is null ? _all.Federation.Dimension : 0), now);
                 break;
             case Stage.Lost when now >= _due && now >= _sentAt + _trip.Deadline:
                 Send(EdgeMessageKind.Ready, [], now);

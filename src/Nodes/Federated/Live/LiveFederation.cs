@@ -15,6 +15,9 @@ public sealed record LiveFederation
     /// </summary>
     public bool IsMeasured { get; init; }
 
+    /// <summary>Hides single updates from the server; null for not. Only for cohorts with fixed weights.</summary>
+    public Secure.SecureAggregation? Secure { get; init; }
+
     /// <summary>SHA-256 of what must be equal at all processes.</summary>
     public required ReadOnlyMemory<byte> Digest { get; init; }
 

@@ -51,7 +51,7 @@ internal sealed class LiveServer(LiveFederation all, Replica own, ServerMessageW
                 if (_candidacy?.Term == header.Epoch) _candidacy = null;
                 if (Held is not null && Term == header.Epoch) Rest(now);
                 break;
-            case EdgeMessageKind.Update or EdgeMessageKind.Ready or EdgeMessageKind.Stored:
+            case EdgeMessageKind.Update or EdgeMessageKind.Ready or EdgeMessageKind.Stored or EdgeMessageKind.SecureAnswer:
                 Held?.Receive(header, vector, now);
                 break;
         }

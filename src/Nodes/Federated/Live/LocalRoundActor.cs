@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Akka.Actor;
+using Gossip.Methods.Trust;
 
 namespace Gossip.Nodes.Federated.Live;
 
@@ -16,6 +17,9 @@ internal sealed class LocalRoundActor(Federation federation, LocalRound local) :
         try
         {
             local.Run(task.Client, task.Round, task.Time, task.Slot, Kept(task));
+            // in real time, a liar sees no other update than its own
+            if (federation.Method.Distrust?.Attack is { } attack && attack.Has(task.Client))
+                attack.Tell(task.Slot.AsSpan(0, federation.Dimension), new HonestDifferences(federation.Dimension).Add(task.Slot), 0);
         }
 #pragma warning disable CA1031 // whatever an objective throws is the process's to tell
         catch (Exception cause)

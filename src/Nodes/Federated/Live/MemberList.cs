@@ -9,8 +9,11 @@ internal sealed record MemberList(ImmutableArray<MemberEntry> Members)
     /// <summary>Nobody.</summary>
     public static MemberList Empty { get; } = new([]);
 
-    /// <summary>Who ought to hold the server: the oldest member that lives and stays; null where there is none.</summary>
-    public MemberEntry? Holder => Members.FirstOrDefault(m => m is { IsReachable: true, IsLeaving: false });
+    /// <summary>Clients that count as absent although they are there.</summary>
+    public IReadOnlyList<int> Excluded { get; init; } = [];
+
+    /// <summary>Who ought to hold the server: the oldest member that lives and stays, without an excluded client if possible; null where there is none.</summary>
+    public MemberEntry? Holder => Members.OrderBy(m => m.Clients.Any(Excluded.Contains)).FirstOrDefault(m => m is { IsReachable: true, IsLeaving: false });
 
     /// <summary>Whether most members can be reached from here, and with them more than half of so many clients; without them nobody may hold the server.</summary>
     public bool HasMajority(int clients) =>

@@ -1,11 +1,12 @@
 using Gossip.Core;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Streams;
 
 /// <summary>A stream whose losses are means over a few rows of features and targets.</summary>
-public abstract class RowStream(RowLoss loss, int features) : LossStream
+public abstract class RowStream(RowLoss loss, int features) : LossStream, IClippedRows
 {
-    private double[]? _curvature;
+    private double[]? _curvature, _one;
 
     /// <summary>The loss of a row.</summary>
     public RowLoss Loss => loss;
@@ -18,6 +19,11 @@ public abstract class RowStream(RowLoss loss, int features) : LossStream
 
     /// <summary>m_t, rows of the present round.</summary>
     public abstract int Batch { get; }
+
+    /// <summary>What protects the rows from the learner, with q = 1; null for nothing.</summary>
+    public GaussianMechanism? Privacy { get; set; }
+
+    int IClippedRows.Rows => Batch;
 
     /// <summary>What the present round's loss is multiplied by.</summary>
     public virtual double Weight => 1;
@@ -43,6 +49,29 @@ public abstract class RowStream(RowLoss loss, int features) : LossStream
         double sum = 0;
         for (int k = 0; k < Batch; k++) sum += loss.AddGradient(x, Row(k), Target(k), Weight / Batch, gradient);
         return Weight * sum / Batch;
+    }
+
+    /// <summary>How often the most used row has come in so many rounds; k times in one round count k².</summary>
+    public virtual double Uses(long rounds) => Math.Min(1, rounds);
+
+    /// <inheritdoc/>
+    public override double Observe(ReadOnlySpan<double> x, Span<double> gradient)
+    {
+        if (Privacy is null) return Gradient(x, gradient);
+        Privacy.Release(this, x, Round - 1, Dimension, gradient);
+        foreach (ref double each in gradient) each /= Batch;
+        return Value(x);
+    }
+
+    /// <inheritdoc/>
+    public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        foreach (int k in rows)
+        {
+            Array.Clear(_one ??= new double[Dimension]);
+            loss.AddGradient(x, Row(k), Target(k), Weight, _one);
+            Clipping.Add(_one, clip, sum);
+        }
     }
 
     /// <inheritdoc/>

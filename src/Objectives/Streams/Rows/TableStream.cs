@@ -13,6 +13,7 @@ public sealed class TableStream : RowStream
     private readonly TableOptions _options;
     private readonly int[] _rows, _starts;
     private readonly double[] _turned;
+    private double[]? _uses;
 
     /// <summary>A stream of the table's rows before its first round.</summary>
     public TableStream(Table table, RowLoss loss, TableOptions options) : base(loss, table.Width)
@@ -66,6 +67,17 @@ public sealed class TableStream : RowStream
 
     /// <inheritdoc/>
     public override TableStream Reader() => new(this);
+
+    /// <inheritdoc/>
+    public override double Uses(long rounds) => (_uses ??= CountUses())[Math.Min(rounds, Rounds)];
+
+    private double[] CountUses()
+    {
+        double[] each = new double[_table.Rows], most = new double[Rounds + 1];
+        for (int t = 0; t < Rounds; t++)
+            most[t + 1] = Math.Max(most[t], _rows[_starts[t].._starts[t + 1]].CountBy(row => row).Max(row => each[row.Key] += (double)row.Value * row.Value));
+        return most;
+    }
 
     private int Index(int k) => _rows[_starts[Round - 1] + k];
 

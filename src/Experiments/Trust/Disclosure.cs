@@ -1,0 +1,43 @@
+using Gossip.Experiments.Report;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
+using Gossip.Methods.Online;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Trust;
+
+/// <summary>Who sees what of a node's data in a run, and what its privacy does not cover (docs/how-to/privacy.md has all modes).</summary>
+internal static class Disclosure
+{
+    private const string Covered = "Covered by epsilon.", Open = "Not protected: these can reveal rows.";
+
+    public static IEnumerable<ReportEntry> Table(Experiment e)
+    {
+        bool hasGraph = e.Graph.Specs.Count > 0, hasServer = e.Method is ServerOptions && !hasGraph, isSecure = e.Exchange.Secure == true;
+        string covered = e.HasSecretNoise ? Covered : "Covered by epsilon, but only in simulation: the seed gives the noise away.", ofNode = e.ProtectsRows ? covered : Open, ofModel = e.Privacy is null ? Open : covered;
+        if (hasGraph) yield return new("neighbours", "the vectors that a node sends", ofNode);
+        if (hasServer) yield return new("the server", isSecure ? "the sum of each round's updates" : "each client's update", isSecure && !e.ProtectsRows ? "Single updates are hidden, but a sum can reveal rows." : ofNode);
+        if (hasServer) yield return new("other clients", "the model of each round", e.Runtime.IsReal && !e.ProtectsRows ? "Any of their processes may host the server, or ask for its state." : ofModel);
+        yield return new("the operator", "all rows", "This run read all data on one machine, to measure.");
+        yield return new("readers of the model", "its numbers", ofModel + (e.Privacy is not null && Statistics(e) is [_, ..] keys ? $" The statistics of {string.Join(" and ", keys)} are not." : ""));
+        yield return new("readers of this report", "losses, accuracies and counts", "Not protected: they come from the rows without noise.");
+    }
+
+    public static IEnumerable<string> Notes(Experiment e)
+    {
+        if (e.Privacy is null) yield break;
+        if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
+        if (TrustRules.StepKeyFromData(e) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
+        if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}";
+        if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
+        if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
+    }
+
+    private static string[] Statistics(Experiment e) => [.. new[]
+    {
+        ("problem.standardise", e.Problem.Standardise),
+        ("problem.scale", e.Choices.Any(choice => choice.StartsWith("problem.scale", StringComparison.Ordinal))),
+        ("problem.missing", e.Problem.Table.Missing is not (MissingValues.Refuse or MissingValues.Drop)),
+        ("clients.weights", e.Clients.CountsRows),
+    }.Where(key => key.Item2).Select(key => key.Item1)];
+}

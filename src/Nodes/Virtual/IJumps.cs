@@ -1,0 +1,13 @@
+using Gossip.Nodes.Clocks;
+
+namespace Gossip.Nodes.Virtual;
+
+/// <summary>Exchanges in which a node does not simply take the difference of the two messages.</summary>
+internal unsafe interface IJumps : IDisposable
+{
+    /// <summary>An exchange at one of its nodes.</summary>
+    void AtOne(in Event e, int node, double* own, double* peers);
+
+    /// <summary>An exchange at both of them.</summary>
+    void AtBoth(in Event e, double* ofI, double* ofJ);
+}

@@ -1,0 +1,174 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
+using Gossip.Methods.Linear;
+using Gossip.Methods.Predictions;
+using Gossip.Objectives.Privacy;
+using Gossip.Topology;
+using MathNet.Numerics.LinearAlgebra;
+
+namespace Gossip.Experiments.Tests;
+
+public sealed class Private_runs : IDisposable
+{
+    private const string Server = "graph=null;clients=8;", Clients = Server + "privacy.protects=clients;";
+    private const string Online = "problem={ stream: { file: rows.csv, loss: logistic, passes: 2 } };stop=null;";
+    private readonly Bench _bench = new("problem: { loss: logistic, l2: 0.1, data: rows.csv }\ngraph: ring:8\nprivacy: { epsilon: 2 }\nstop: { time: 20 }");
+
+    public Private_runs() => _bench.Write("rows.csv", Cancer.Split(1)[0]);
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData("start=gradient")]
+    [InlineData("method=a2cid2;problem.batch=20")]
+    [InlineData("method=dgd")]
+    [InlineData("method=gradient-tracking")]
+    [InlineData(Server + "method={ name: fedbuff, buffer: 3, local: { correction: fedspeed, mix: 0.5, steps: 2 } };clients.round-times=F80")]
+    [InlineData(Server + "method={ name: fedavg, local: { epochs: 1, batch: 30 } };problem.split=dirichlet")]
+    [InlineData(Clients + "method={ name: fedavg, sampling: poisson, sample: 1 }")]
+    [InlineData(Clients + "method={ name: fedfix, interval: 0.5 };clients.round-times=F80;graph=ring:8")]
+    [InlineData(Online + "method={ name: ogd, schedule: asynchronous }")]
+    public void Spend_most_of_their_epsilon_and_no_more_with_the_same_bits_on_actors(string changes)
+    {
+        Summary run = _bench.Run(changes.Split(';'));
+        run.Privacy!.Epsilon.ShouldBeInRange(1.5, 2);
+        _bench.Column("metrics.csv", "epsilon")[^1].ShouldBe(run.Privacy.Epsilon);
+        File.ReadAllText(_bench["out/report.html"]).ShouldNotContain("ran out");
+        _bench.Run([.. changes.Split(';'), "runtime=actors", "actors.nodes-each=1"]).Digest.ShouldBe(run.Digest);
+        _bench.Run([.. changes.Split(';'), "privacy.epsilon=3"]).Digest.ShouldNotBe(run.Digest);
+    }
+
+    [Fact]
+    public void Count_the_gradients_that_have_happened_at_the_worst_node()
+    {
+        PrivacyFacts facts = _bench.Run("privacy={ noise: 5 }", "record.events=true", "start=gradient").Privacy!;
+        Dictionary<string, int> gradients = File.ReadLines(_bench["out/events.csv"]).Select(line => line.Split(',')).Where(cells => cells[1] == "gradient").CountBy(cells => cells[2]).ToDictionary();
+        gradients[facts.WorstNode].ShouldBe(gradients.Values.Max());
+        facts.Epsilon.ShouldBe(new Accountant(1, 5, 1e-5).Epsilon(gradients.Values.Max() + 1));
+    }
+
+    /// <summary>A client in every second round counts twice as much: in N rounds it costs N/2, and one in every round N/4.</summary>
+    [Fact]
+    public void Cost_the_slowest_client_most()
+    {
+        PrivacyFacts facts = _bench.Run("graph=null", "clients={ count: 2, round-times: [0.5, 1] }", "method={ name: fedfix, interval: 0.5 }", "privacy={ noise: 4, protects: clients }").Privacy!;
+        (facts.WorstNode, facts.Releases).ShouldBe(("1", 20));
+        facts.NodeEpsilons[0].ShouldBe(3.34140946924, 1e-9);
+    }
+
+    [Theory]
+    [InlineData("method=dgd")]
+    [InlineData("method=ad-psgd")]
+    [InlineData(Clients + "method=fedavg")]
+    public void End_within_a_limit(string changes)
+    {
+        Summary run = _bench.Run(["privacy={ noise: 4 }", "stop={ epsilon: 3.4 }", "record.every=100", .. changes.Split(';')]);
+        run.StopReason.ShouldBe(StopReason.Budget);
+        run.Time.ShouldBeLessThanOrEqualTo(10);
+        run.Privacy!.Epsilon.ShouldBe(3.34140946924, 1e-9);
+    }
+
+    [Fact]
+    public void With_secret_noise_differ_each_time_and_are_not_replayed()
+    {
+        _bench.Run("privacy.generator=system").Digest.ShouldNotBe(_bench.Run("privacy.generator=system").Digest);
+        Should.Throw<InputException>(() => Replay.Of(_bench["out"])).Message.ShouldContain("secret noise");
+    }
+
+    [Fact]
+    public void Do_not_get_a_new_budget_by_crashing()
+    {
+        int admitted = 0;
+        for (int life = 0; life < 9; life++) admitted += Enumerable.Repeat(0L, 20).Count(new Ledger(_bench[""]).Counting(3, 130));
+        admitted.ShouldBeInRange(120, 130);
+        new Ledger(_bench[""]).Once(4)(500).ShouldBeTrue();
+        new Ledger(_bench[""]).Once(4)(500).ShouldBeFalse();
+    }
+
+    [Fact]
+    public void Level_off_at_the_reference_floors() => Assert.All(Cancer.Rows("dp_floor"), row =>
+    {
+        (int n, double μ, double rate) = (row["graph"][^1] - '0', Reference.Number(row["mu"]), Reference.Number(row["rate"]));
+        LinearMethod method = row["method"] == "dadao" ? Dadao.Create(μ, 1, 1 / (rate * (2 - 2 * Math.Cos(2 * Math.PI / n)))) : GossipSgd.Create(row["method"] == "ad-psgd" ? 0.5 : 0.05);
+        RatedGraph ring = RatedGraph.Uniform(new(n, Enumerable.Range(0, n).Select(i => Edge.Between(i, (i + 1) % n)), "ring"), n * rate);
+        NoiseFloor floor = NoiseFloor.Of(method, ring, new(Enumerable.Range(0, n).Select(i => Matrix<double>.Build.Dense(1, 1, i % 2 == 0 ? 1 : μ))), [.. Enumerable.Repeat(1.0, n)]);
+        floor.OfMean.ShouldBe(Reference.Number(row["mean_model"]), 1e-9);
+        floor.OfNode.ShouldBe(Reference.Number(row["node"]), 1e-9);
+    });
+
+    [Fact]
+    public void Level_off_where_the_forecast_says()
+    {
+        string[] changes = ["privacy={ noise: 0.5, clip: 20 }", "stop.time=2500", "record.every=5"];
+        _bench.Run(changes);
+        using Setup setup = Setup.Of(_bench.Read(changes));
+        (_bench.Column("metrics.csv", "mean_squared_distance")[50..].Average() / Forecasts.Floor(setup).Floor!.Value.OfNode).ShouldBe(1, 0.2);
+    }
+
+    [Theory]
+    [InlineData("method=dadao", AuditFault.ClipOfMean)]
+    [InlineData("problem.batch=20", AuditFault.SeededNoise)]
+    [InlineData(Clients + "method={ name: fedavg, sampling: poisson, sample: 4 }", AuditFault.SeededNoise)]
+    [InlineData(Online + "graph=null;method=sea-omd", AuditFault.ClipOfMean)]
+    public void Pass_their_audit_unless_they_have_a_fault(string changes, AuditFault fault)
+    {
+        AuditResult Audit(AuditFault planted) => Runner.Run(new AuditOptions(Fault: planted).Of(_bench.Read(changes.Split(';'))), new() { Folder = _bench["out"] }).Summary.Privacy!.Audit!;
+        Audit(AuditFault.None).Holds.ShouldBeTrue();
+        Audit(fault).LowerBound.ShouldBeGreaterThan(2.5);
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("BROKEN");
+    }
+
+    /// <summary>Without δ, r right guesses have the probability (1 + e^−ε)^−r.</summary>
+    [Fact]
+    public void Are_audited_by_a_binomial_test() => AuditResult.Bound(100, 100, 100, 0, 0.05).ShouldBe(-Math.Log(Math.Pow(0.05, -0.01) - 1), 1e-3);
+
+    [Theory]
+    [InlineData("numpy")]
+    [InlineData("torch")]
+    public void Of_a_program_are_those_of_the_same_loss_built_in(string library)
+    {
+        _bench.Write("model.py", """
+            import sys, numpy as np, gossip
+            data = np.loadtxt("rows.csv", delimiter=",")
+            a = data[:, :-1] * data[:, -1:]
+            class Model:
+                rows, batch, l2 = len(a), 50, 0.1
+                def __init__(self, node): pass
+                def start(self): return np.zeros(6)
+                def row_gradients(self, x, rows): return -a[rows] / (1 + np.exp(a[rows] @ x))[:, None]
+                def gradient(self, x, draw): return np.zeros(6)
+                def measure(self, x): return np.logaddexp(0, -a @ x).mean() + 0.05 * x @ x
+            if sys.argv[1] == "torch":
+                import torch
+                module = torch.nn.Linear(6, 1, bias=False).double()
+                torch.nn.init.zeros_(module.weight)
+                loader = torch.utils.data.DataLoader(torch.utils.data.TensorDataset(torch.tensor(a), torch.ones(len(a), 1)), 50)
+                Model = gossip.from_torch(module, lambda t, b: torch.log1p(torch.exp(-b * t)).mean(), [loader] * 2)
+                Model.l2 = 0.1
+            gossip.serve(Model)
+            """);
+        foreach (int node in (int[])[0, 1]) _bench.Write($"shards/{node}.csv", Cancer.Split(1)[0]);
+        string[] both = ["graph=path:2", "method={ name: ad-psgd, step-size: 0.1 }"];
+        _bench.Run([.. both, $"problem={{ loss: process, command: [{Python.With(library)}, model.py, {library}] }}"]).ConsensusDistance.ShouldBe(_bench.Run([.. both, "problem.data=shards", "problem.batch=50"]).ConsensusDistance, 1e-12);
+    }
+
+    [Theory]
+    [InlineData("method=msda", "without noise")]
+    [InlineData("privacy.delta=0.02", "could publish one")]
+    [InlineData("privacy.protects=clients", "only a server")]
+    [InlineData("stop={ error: 0.1 }", "length of the run")]
+    [InlineData("problem={ loss: least-squares, data: rows.csv }", "with clipped rows")]
+    [InlineData("exchange.secure=true", "knows the other")]
+    [InlineData(Server + "method=fedavg;exchange.secure=true", "gossip cluster")]
+    [InlineData(Server + "method=async-fedavg;exchange.secure=true", "cohort")]
+    [InlineData(Clients + "method={ name: fedavg, sampling: multinomial, sample: 2 }", "twice")]
+    [InlineData(Clients + "method=fedavg;privacy.adaptive-clip=true", "drown")]
+    public void Are_refused_with_the_reason(string changes, string reason) => Should.Throw<InputException>(() => _bench.Run(changes.Split(';'))).Message.ShouldContain(reason);
+
+    [Theory]
+    [InlineData("method=dadao", "private rows")]
+    [InlineData("privacy.generator=seed", "subtract the noise")]
+    public void Are_refused_by_a_process_whatever_their_runtime_says(string change, string reason) =>
+        Should.Throw<InputException>(() => Processes.NodeSetup.Of(_bench.Read(change), "0", "--nodes", new() { Ledger = new(_bench[""]) })).Message.ShouldContain(reason);
+}
