@@ -96,6 +96,15 @@ public class DerivativeTests
         f.Divergence(x, y).ShouldBe(form, 1e-7 * form);
     }
 
+    [Fact]
+    public void The_series_of_the_logistic_divergence_is_the_integral_of_its_curvature()
+    {
+        LogisticPointwise φ = default;
+        foreach (double t in (double[])[-40, -3, -0.7, 0, 0.2, 1.5, 9])
+            foreach (double δ in (double[])[-0.05, -0.01, 1e-7, 0.03, 0.05])
+                (φ.Divergence(t, δ, 1) / (δ * δ * Segment.Remainder(s => φ.Curvature(t + s * δ, 1)))).ShouldBe(1, 2e-14);
+    }
+
     [Theory, MemberData(nameof(Names))]
     public void A_gradient_allocates_nothing(string name)
     {

@@ -14,6 +14,7 @@ internal sealed class ComplexFactor
         (_real, _imaginary) = (real, imaginary);
         int n = real.Length;
         _order = [.. Enumerable.Range(0, n)];
+        bool isReal = imaginary.All(row => row.All(value => value == 0));
         for (int k = 0; k < n; k++)
         {
             int pivot = k;
@@ -26,7 +27,8 @@ internal sealed class ComplexFactor
             {
                 Complex factor = this[r, k] * inverse;
                 (real[r][k], imaginary[r][k]) = (factor.Real, factor.Imaginary);
-                Spans.Add(-factor, real[k].AsSpan(k + 1), imaginary[k].AsSpan(k + 1), real[r].AsSpan(k + 1), imaginary[r].AsSpan(k + 1));
+                if (isReal) Spans.Add(-factor.Real, real[k].AsSpan(k + 1), real[r].AsSpan(k + 1));
+                else Spans.Add(-factor, real[k].AsSpan(k + 1), imaginary[k].AsSpan(k + 1), real[r].AsSpan(k + 1), imaginary[r].AsSpan(k + 1));
             }
         }
     }

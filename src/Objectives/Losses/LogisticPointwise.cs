@@ -7,6 +7,9 @@ namespace Gossip.Objectives;
 /// <summary>φ(t; b) = log(1 + exp(−b t)), b = ±1.</summary>
 public readonly struct LogisticPointwise : IPointwiseLoss
 {
+    /// <summary>Up to this step, nine orders of the series give 15 digits.</summary>
+    private const double Short = 0.05;
+
     /// <inheritdoc/>
     public double MinCurvature => 0;
 
@@ -35,8 +38,15 @@ public readonly struct LogisticPointwise : IPointwiseLoss
     {
         if (Math.Abs(delta) > 1)
             return Value(t + delta, b) - Value(t, b) + b / (1 + Math.Exp(b * t)) * delta;
-        return delta * delta * Segment.Remainder(Math.Abs(delta), s => Curvature(t + s * delta));
+        if (Math.Abs(delta) > Short) return Remainder(t, delta);
+        // Taylor's series, whose derivatives are the cumulants of a coin with variance v and mean (1 + h)/2
+        double small = Math.Exp(-Math.Abs(t)), v = small / ((1 + small) * (1 + small)), h = Math.CopySign((1 - small) / (1 + small), t);
+        double even = 1 / 2.0 + delta * delta * ((1 - 6 * v) / 24 + delta * delta * ((1 - v * (30 - 120 * v)) / 720 + delta * delta * (1 - v * (126 - v * (1680 - 5040 * v))) / 40320));
+        double odd = 1 / 6.0 + delta * delta * ((1 - 12 * v) / 120 + delta * delta * ((1 - v * (60 - 360 * v)) / 5040 + delta * delta * (1 - v * (252 - v * (5040 - 20160 * v))) / 362880));
+        return v * delta * delta * (even - h * delta * odd);
     }
+
+    private static double Remainder(double t, double delta) => delta * delta * Segment.Remainder(Math.Abs(delta), s => Curvature(t + s * delta));
 
     private static double Curvature(double t)
     {
