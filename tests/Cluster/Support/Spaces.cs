@@ -8,13 +8,16 @@ namespace Gossip.Cluster.Tests;
 /// </summary>
 internal sealed class Spaces : IDisposable
 {
-    public const string AddressOfA = "10.213.7.1", AddressOfB = "10.213.7.2";
     private const string Nowhere = "02:00:00:00:00:01";
+
+    /// <summary>Addresses follow from the process, so that two suites on one machine have different routes.</summary>
+    private static readonly string s_network = $"10.{208 + Environment.ProcessId / 256 % 32}.{Environment.ProcessId % 256}";
+
     private readonly string _suffix = $"{Environment.ProcessId}";
 
     public Spaces()
     {
-        // a test that was killed could not take its own away, and there is one way to each address
+        // a test that was killed could not take its own away
         foreach (string left in Directory.Exists("/run/netns") ? Directory.GetFiles("/run/netns", "gossip-?*") : [])
             if (int.TryParse(Path.GetFileName(left)["gossip-a".Length..], out int owner) && !Directory.Exists($"/proc/{owner}")) Ip($"netns delete {Path.GetFileName(left)}");
         (A, B) = ($"gossip-a{_suffix}", $"gossip-b{_suffix}");
@@ -25,8 +28,8 @@ internal sealed class Spaces : IDisposable
             Connect(A, "ga", B, "gb");
             Address(A, "ga", $"{AddressOfA}/30");
             Address(B, "gb", $"{AddressOfB}/30");
-            Watch(A, "wa", "10.213.8", AddressOfA);
-            Watch(B, "wb", "10.213.9", AddressOfB);
+            Watch(A, "wa", 5, AddressOfA);
+            Watch(B, "wb", 9, AddressOfB);
         }
         catch
         {
@@ -34,6 +37,10 @@ internal sealed class Spaces : IDisposable
             throw;
         }
     }
+
+    public static string AddressOfA => $"{s_network}.1";
+
+    public static string AddressOfB => $"{s_network}.2";
 
     public string A { get; }
 
@@ -99,14 +106,14 @@ internal sealed class Spaces : IDisposable
         Ip($"-n {space} link set lo up");
     }
 
-    private void Watch(string space, string device, string network, string address)
+    private void Watch(string space, string device, int near, string address)
     {
         string here = $"{device}{_suffix}";
         Ip($"link add {here} type veth peer name {device} netns {space}");
-        Ip($"addr add {network}.1/30 dev {here}");
+        Ip($"addr add {s_network}.{near}/30 dev {here}");
         Ip($"link set {here} up");
-        Address(space, device, $"{network}.2/30");
-        Ip($"route add {address}/32 via {network}.2");
+        Address(space, device, $"{s_network}.{near + 1}/30");
+        Ip($"route add {address}/32 via {s_network}.{near + 1}");
     }
 
     private static void Ip(string arguments)
