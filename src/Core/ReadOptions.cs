@@ -3,4 +3,8 @@ namespace Gossip.Core;
 /// <summary>Who looks on while files are read, which may take long.</summary>
 /// <param name="Told">Told in words how far it is.</param>
 /// <param name="Stop">Ends it with an <see cref="OperationCanceledException"/>.</param>
-public sealed record ReadOptions(Action<string>? Told = null, CancellationToken Stop = default);
+public sealed record ReadOptions(Action<string>? Told = null, CancellationToken Stop = default)
+{
+    /// <summary>Whether rows are examined for advice, such as a missing intercept. That takes a small fit.</summary>
+    public bool Advises { get; init; } = true;
+}

@@ -48,7 +48,7 @@ internal sealed class NodeHostLoop
     /// <summary>Lives, and answers with the exit code.</summary>
     public async Task<int> Run()
     {
-        Task parent = WithParent ? Task.Run(EndOfInput) : Task.Delay(Timeout.Infinite, Signals.Token);
+        Task parent = WithParent ? Task.Factory.StartNew(EndOfInput, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default) : Task.Delay(Timeout.Infinite, Signals.Token);
         HostOptions options = Options;
         for (bool isFirst = true; ; isFirst = false)
         {
@@ -64,7 +64,8 @@ internal sealed class NodeHostLoop
             await Task.WhenAny(reading, parent, Signals.First).ConfigureAwait(false);
             if (!reading.IsCompletedSuccessfully && (parent.IsCompleted || Signals.First.IsCompleted)) return CodeOf(null);
             NodeSetup setup = await reading.ConfigureAwait(false);
-            if (isFirst)
+            // a parent has told them all
+            if (isFirst && !WithParent)
                 foreach (string warning in setup.Warnings) Tell($"note: {warning}");
             ClusterHost host = await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf }).ConfigureAwait(false);
             if (host is ProcessHost live) Health.Watch(live);

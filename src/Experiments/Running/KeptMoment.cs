@@ -31,6 +31,8 @@ internal sealed class KeptMoment
         else
         {
             _bytes.SetLength(0);
+            // growing by steps would leave twice as much behind
+            _bytes.Capacity = Math.Max(_bytes.Capacity, (int)(1.25 * sizeof(double) * numbers));
             using (BinaryWriter to = new(_bytes, Encoding.UTF8, leaveOpen: true)) store(to);
             _checkpoint = now();
         }

@@ -29,6 +29,9 @@ public sealed record SetupOptions
     /// <summary>Where a process in real time counts its releases; null elsewhere.</summary>
     public Trust.Ledger? Ledger { get; init; }
 
+    /// <summary>See <see cref="ReadOptions.Advises"/>.</summary>
+    public bool Advises { get; init; } = true;
+
     /// <summary>The secret of its cluster, from which a server derives noise; null for a random one.</summary>
     public string? Secret { get; init; }
 
@@ -64,5 +67,5 @@ public sealed record SetupOptions
     }
 
     /// <summary>Who looks on while data are read.</summary>
-    internal ReadOptions Reading => new(Told, Stop);
+    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises };
 }
