@@ -1,16 +1,22 @@
 # yaml-language-server: $schema=../docs/reference/schema.json
 # Rule × attack × heterogeneity, with two liars among ten clients: gossip sweep examples/liars.yaml (docs/how-to/lying-nodes.md)
 experiment:
-  problem: { loss: logistic, l2: 0.1, data: data/breast_cancer.csv, standardise: true }
+  problem: { loss: softmax, l2: 0.001, data: data/digits.csv, scale: 16, test: 0.2 }
   clients: 10
-  method: { name: fedavg, local: { step-size: 0.5 } }
-  nodes: { attack: { nodes: [0, 9] } }
-  stop: { time: 200 }
-  record: { every: 10 }
-sweep:
-  problem.split: [iid, sorted]
-  nodes.attack.kind: [label-flip, sign, inner-product, little-is-enough, constant, silent]
+  method: { name: fedavg, local: { step-size: 1 } }
+  stop: { time: 100 }
+  record: { every: 10, optimum: never }
 variants:
+  clients:
+    alike: { problem.split: iid }
+    unlike: { problem.split: { kind: dirichlet, alpha: 0.3 } }
+  attack:
+    none: {}
+    label-flip: { nodes.attack: { kind: label-flip, nodes: [0, 9] } }
+    sign: { nodes.attack: { kind: sign, nodes: [0, 9] } }
+    inner-product: { nodes.attack: { kind: inner-product, nodes: [0, 9] } }
+    little-is-enough: { nodes.attack: { kind: little-is-enough, nodes: [0, 9] } }
+    silent: { nodes.attack: { kind: silent, nodes: [0, 9] } }
   rule:
     mean: {}
     median: { method.aggregator: { kind: median, liars: 2 } }
@@ -19,4 +25,5 @@ variants:
     multi-krum: { method.aggregator: { kind: multi-krum, liars: 2 } }
     geometric: { method.aggregator: { kind: geometric, liars: 2 } }
     centred: { method.aggregator: { kind: centred, liars: 2, clip: 0.1 } }
-    mixed+trimmed: { method.aggregator: { kind: trimmed, liars: 2, nearest-neighbour-mixing: true } }
+    nnm+trimmed: { method.aggregator: { kind: trimmed, liars: 2, nearest-neighbour-mixing: true } }
+measure: test-accuracy

@@ -218,6 +218,9 @@ problem:                    # the objective and its data
   features:                 # further features, made of the columns
     gates: null             # the number of random gates, each with a copy of the columns: a two-layer network with one optimum
                             #   (docs/how-to/constraints.md)
+  means: null               # instead of standardise: subtract these numbers from features, as { age: 60 } or a list from the first on. Public numbers
+                            #   keep rows private
+  deviations: null          # then divide features by these numbers, as { age: 15 }
 
 local:                      # constraints that only some nodes know (docs/how-to/constraints.md)
   domain: null              # a set as in problem.domain for each of some nodes, as { 0: nonnegative, London: { equality: budget.csv } }; the solution
@@ -376,7 +379,7 @@ record:                     # the output in addition to the summary
   comparators: null         # the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on
   one-process: null         # for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true, except on
-                            #   clusters. Sweeps never do
+                            #   clusters and with privacy. Sweeps never do
 
 checkpoint:                 # checkpoints, to resume an interrupted run
   every: null               # units of time between checkpoints; Ctrl-C and kill always save one

@@ -184,7 +184,7 @@ public sealed record Experiment
             Folder = Path.GetFullPath(read.Folder, Path.GetDirectoryName(Path.GetFullPath(path))!),
             Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
             Messages = read.Cluster.Float32 && read.Runtime.IsReal ? new SinglePrecision() : read.Messages,
-            Stop = read.Stop.Settled(root.Child("stop"), method, read.Clocks is not null),
+            Stop = read.Stop.Settled(root.Child("stop"), method, read.Clocks is not null, read.Privacy is not null),
             Record = read.Record.Settled(root.Child("record"), method),
             Source = document,
         };

@@ -55,6 +55,9 @@ public sealed class Problem
     /// <summary>What a user should know about the data, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
+    /// <summary>What the data call each node; null where they do not.</summary>
+    public IReadOnlyList<string?>? Owners { get; init; }
+
     /// <summary>The loss of rows that no node learns from, without the quadratic term; null where there are none.</summary>
     public IObjective? Test { get; init; }
 
@@ -173,7 +176,7 @@ public sealed class Problem
     }
 
     private Problem Copy(IReadOnlyList<double>? weights, IProximal? term) =>
-        new(Objectives, Mu, L, weights, Curvature) { Term = term, Start = Start, Notes = Notes, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
+        new(Objectives, Mu, L, weights, Curvature) { Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
 
     private ITwiceDifferentiable[] Twice() => IsSmooth
         ? _exact

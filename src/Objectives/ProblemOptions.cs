@@ -69,6 +69,9 @@ public sealed record ProblemOptions
     /// <summary>Whether features get mean 0 and deviation 1 over all rows of all nodes.</summary>
     public bool Standardise { get; init; }
 
+    /// <summary>Instead of that, and of a scale: moments that the user knows; null for none.</summary>
+    public GivenMoments? Given { get; init; }
+
     /// <summary>Whether a feature that is always 1 is appended (after standardising; its parameter has the l2 term too).</summary>
     public bool Bias { get; init; }
 
@@ -128,6 +131,7 @@ public sealed record ProblemOptions
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,
+            Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             Test = test,
             Features = tables?.Features,
             OfRows = loss is "quadratic" or Network ? null : OfRows ?? RowsLoss.Named(loss),
@@ -315,7 +319,7 @@ public sealed record ProblemOptions
 
     /// <summary>Whether the facts' μ and L are those of this problem.</summary>
     private bool Describes(ProblemFacts facts, string loss, double l2) =>
-        !Standardise && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
+        !Standardise && Given is null && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
         {
             "least-squares" => facts.Task is null or "linear" && l2 == 0,
             "logistic" => facts.Task is null or "logistic" && (facts.Mu is null || l2 == facts.Mu),

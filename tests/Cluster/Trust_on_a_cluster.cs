@@ -57,6 +57,21 @@ public sealed class Trust_on_a_cluster : IDisposable
     }
 
     [FullFact]
+    public void A_private_server_that_is_killed_releases_no_round_again_and_tells_what_it_has_spent()
+    {
+        string[] node = ["node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept", .. ((string[])[.. s_server, "privacy={ noise: 20, protects: clients }", "stop={ epsilon: 2 }", "cluster.checkpoint-every=1000"]).Select(change => $"--set={change}")];
+        Running first = _lab.Start(s_secret, node);
+        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
+        first.Tells("the privacy budget is spent");
+        Running status = _lab.Start(s_secret, "status", "--seeds", seed);
+        status.Prints("^privacy: epsilon 1.993");
+        status.Code();
+        first.Signal(Running.Kill);
+        first.Code();
+        _lab.Start(s_secret, node).Tells("found a checkpoint of the server after 10[01] rounds");
+    }
+
+    [FullFact]
     public void In_virtual_time_noise_and_lies_have_the_bits_of_one_process()
     {
         string[] changes = ["method=ad-psgd", "privacy.epsilon=3", "stop={ time: 30 }", "exchange.clip=0.1", "nodes.attack={ kind: sign, nodes: [3] }"];

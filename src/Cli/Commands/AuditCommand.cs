@@ -11,7 +11,7 @@ internal static class AuditCommand
 {
     private static readonly Argument<string> File = new("FILE") { Description = "An experiment with privacy, or the folder of its run." };
     private static readonly Option<int?> Canaries = new("--canaries") { Description = "The number of made-up rows or clients. Default: 1000.", HelpName = "N" };
-    private static readonly Option<string?> Fault = new("--fault") { Description = "Plant a mistake that the audit must find: clip-of-mean or seeded-noise.", HelpName = "NAME" };
+    private static readonly Option<string?> Fault = new("--fault") { Description = "Plant a mistake that the audit must find: clip-of-mean or seeded-noise. Writes to runs/<name>-NAME.", HelpName = "NAME" };
 
     public static Command Create()
     {
@@ -32,6 +32,6 @@ internal static class AuditCommand
             "seeded-noise" => AuditFault.SeededNoise,
             var other => throw InputException.At("--fault", $"'{other}'", "clip-of-mean or seeded-noise"),
         });
-        return Execution.Run(audit.Of(experiment), parsed.GetValue(Execution.Out) ?? Path.Combine("runs", $"{experiment.Name}-audit"), resume: false, parsed.GetValue(Execution.Json));
+        return Execution.Run(audit.Of(experiment), parsed.GetValue(Execution.Out) ?? Path.Combine("runs", $"{experiment.Name}-{parsed.GetValue(Fault) ?? "audit"}"), resume: false, parsed.GetValue(Execution.Json));
     }
 }

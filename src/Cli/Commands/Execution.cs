@@ -132,8 +132,13 @@ internal static class Execution
             string expected = summary.ForecastRate is { } rate ? $", {NumberFormat.Number(rate)} predicted" : "";
             Console.Out.WriteLine($"  rate            {(summary.ConvergenceRate is { } measured ? NumberFormat.Number(measured) : "-")} measured{expected}, {(summary.ProvenRate is { } proven ? NumberFormat.Number(proven) : "none")} proven");
         }
+        PrintSpeed(summary, "events");
+    }
+
+    private static void PrintSpeed(Summary summary, string events)
+    {
         foreach (string why in summary.SlowdownCauses ?? []) Console.Out.WriteLine($"  slow            {why}");
-        Console.Out.WriteLine($"  speed           {Display.Count((long)summary.EventsPerSecond)} events/s ({summary.Runtime})");
+        Console.Out.WriteLine($"  speed           {Display.Count((long)summary.EventsPerSecond)} {events}/s ({summary.Runtime})");
     }
 
     private static void PrintFederated(Summary summary, long rounds)
@@ -142,7 +147,7 @@ internal static class Execution
         Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss!.Value)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
         PrintAccuracy(summary);
         if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by {NumberFormat.Number(distance)}")}");
-        Console.Out.WriteLine($"  speed           {Display.Count((long)summary.EventsPerSecond)} updates/s ({summary.Runtime})");
+        PrintSpeed(summary, "updates");
     }
 
     private static void PrintAccuracy(Summary summary)
@@ -164,7 +169,7 @@ internal static class Execution
         {
             Console.Out.WriteLine($"  per node        {Number(summary.RegretMin)} to {Number(summary.RegretMax)}; without gossip {Number(alone)}, dynamic {Number(summary.DynamicRegretWithoutGossip)}");
             Console.Out.WriteLine($"  exchanges       {Display.Count(summary.Communications)}, {Display.Count(summary.BytesSent)} bytes; consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
-            Console.Out.WriteLine($"  speed           {Display.Count((long)summary.EventsPerSecond)} rounds/s ({summary.Runtime})");
+            PrintSpeed(summary, "rounds");
             return;
         }
         if (summary.Bound is not null || summary.PathInequality is not null) Console.Out.WriteLine($"  proven          {Number(summary.Bound)} on average{(summary.PathInequality is { } holds ? $"; path-wise inequality {(holds ? "holds" : "VIOLATED")}" : "")}");

@@ -88,6 +88,7 @@ internal static class NodeCommand
             Float32 = !experiment.Runtime.IsVirtualCluster && (experiment.Cluster.Float32 || experiment.Messages is SinglePrecision),
             Speeds = NodeSetup.Speeds(experiment),
             Screening = experiment.Cluster.Screening ?? new(),
+            Epsilon = ofServer => ledger?.Epsilon(ofServer),
             CheckpointFolder = checkpoints,
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
@@ -111,6 +112,7 @@ internal static class NodeCommand
                     Told = told,
                     Log = Tell,
                     Ledger = ledger,
+                    Advises = !parsed.GetValue(WithParent),
                     Secret = security.Secret,
                     Stop = signals.Token,
                 };

@@ -20,14 +20,14 @@ internal sealed record PrivateForecast(string Name, PrivacyFacts Privacy, NoiseF
         (NoiseFloor? floor, string? whyNot) = Forecasts.Floor(setup);
         double start = floor is not null && setup is GossipSetup { Problem.Optimum.Point: var best, Points: var points } ? (points ?? [new double[best.Length]]).Average(x => x.Zip(best, (a, b) => (a - b) * (a - b)).Sum()) : 0;
         return new(setup.Experiment.Name, privacy, floor, start > 0 ? floor?.OfNode / start : null, [.. setup.Warnings, whyNot is not null ? $"the final error is not predicted: {whyNot}"
-            : "the floor is that of the noise alone, near the optimum and after a long time; clipping and sampling add to it, and a short run stays below"]);
+            : "the floor is the mean error that the noise alone leaves after a long time; clipping and sampling add to it, and one short run may end well below"]);
     }
 
     public string ToJson() => JsonSerializer.Serialize(this, ForecastFacts.Options);
 
     public string ToText()
     {
-        FactTable table = new FactTable().Line("experiment", Name);
+        FactTable table = new FactTable().Line("experiment", $"{Name}, if it spends all that it may");
         foreach (ReportEntry fact in Privacy.Entries()) table.Line(fact.Label, $"{fact.Value}; {fact.Note}");
         if (Floor is { } floor)
             table.Line("floor", $"{(ErrorFloor is { } error ? $"error {NumberFormat.Number(error)}; " : "")}squared distance {NumberFormat.Number(floor.OfNode)} for a node, {NumberFormat.Number(floor.OfMean)} for their mean");

@@ -18,6 +18,7 @@ internal static class StatusText
         else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}, membership {status.Epoch}");
         if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}, unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");
+        if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
         Table(text, ["process", "nodes", "unit", "margin", "checkpoint", "state"], status.Processes.Select(p =>
             (string[])[p.Name, p.Nodes, $"{NumberFormat.Number(p.UnitSeconds * 1e3)} ms", NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
         Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>

@@ -117,7 +117,7 @@ public sealed class FederatedSetup : Setup
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point), Distrust = experiment.Distrust } };
-        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes);
+        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
         problem = Liars.Without(experiment, problem);
         if (own is null) options.Begin("computing the optimum");
@@ -196,6 +196,8 @@ public sealed class FederatedSetup : Setup
             SurrogateOptimumDistance = Summary.Known(SurrogateDistance(surrogate)),
             AveragedModel = Dimension <= MostNumbers ? state.MeanOverRounds() : null,
             MeanRounds = state.Server.Averaged,
+            SlowdownCauses = Federation.Method.Aggregator is { } rule && state.Server.SkippedRounds is > 0 and var skipped
+                ? [$"{skipped} of {rounds} rounds changed nothing: they had fewer than the {rule.Quorum} updates that the aggregator needs"] : null,
         };
     }
 

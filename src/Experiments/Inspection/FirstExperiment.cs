@@ -52,11 +52,13 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ("  bias: true", "adds an intercept"),
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", "almost every row has another value here")],
             .. !hasGaps ? [] : ((string, string)[])[("  missing: mean", "fills gaps; or median, indicator, drop")],
-            .. source.PerNode ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows")],
+            .. source.PerNode ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
+                ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             ("  test: 0.2", "share of rows held out to test the model"),
             .. hasServer
                 ? ((string, string)[])[($"clients: {{ count: {Network[Server.Length..]} }}", "each trains on its own rows"), ("method: fedavg", "'gossip list methods' shows the others")]
                 : [($"graph: {Quoted(Network)}", "who exchanges with whom; 'gossip graph' draws it"), ("method: dadao", "'gossip list methods' shows the others")],
+            ("# privacy: { epsilon: 3 }", "hides each row; keep the run short then (docs/how-to/privacy.md)"),
             ($"stop: {{ time: {Time.ToString(CultureInfo.InvariantCulture)} }}", hasServer ? "a round takes 1" : "every node takes about one gradient in a time of 1"),
         ];
         int width = lines.Where(line => line.Line.Length <= 40).Max(line => line.Line.Length) + 2;

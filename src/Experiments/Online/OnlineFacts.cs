@@ -46,6 +46,9 @@ internal sealed class OnlineFacts : ILearnerFacts
     /// <summary>The usual length of a clipped gradient with its noise; null without privacy.</summary>
     public double? PrivateGradientBound { get; init; }
 
+    /// <summary>The first key that was left to the rows; null while none was.</summary>
+    public string? FromRows { get; private set; }
+
     /// <summary>G.</summary>
     public double GradientBound => _method.GradientBound ?? PrivateGradientBound ?? _stream.Loss switch
     {
@@ -53,7 +56,7 @@ internal sealed class OnlineFacts : ILearnerFacts
         "linear" => Largest,
         "experts" => Math.Sqrt(Dimension) * Largest,
         "regression" => Finite(_reach + Math.Sqrt(0.39) + _stream.Sigma, "gradient-bound"),
-        _ when _table is not null => Finite(_table.GradientBound(_reach), "gradient-bound"),
+        _ when _table is not null => OfRows(_table.GradientBound(_reach), "gradient-bound"),
         _ => throw Missing("gradient-bound", $"a number: gradients of {Losses} have no known bound"),
     };
 
@@ -63,7 +66,7 @@ internal sealed class OnlineFacts : ILearnerFacts
         "quadratic" or "regression" => 1,
         "linear" or "experts" => 0,
         // the theorems ask for it of the expected losses; where rows come in a given order each is its own expectation
-        _ when _table is not null && double.IsFinite(_table.Smoothness) => _stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? _table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0) : _table.Smoothness,
+        _ when _table is not null && double.IsFinite(_table.Smoothness) => OfRows(_stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? _table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0) : _table.Smoothness, "smoothness"),
         _ when _table is not null => throw Missing("smoothness", "a number: the smoothness of this loss is unknown"),
         _ when _served is { L: < double.PositiveInfinity } => _served.L,
         _ => throw Missing("smoothness", $"a number: the smoothness of {Losses} is unknown"),
@@ -77,13 +80,19 @@ internal sealed class OnlineFacts : ILearnerFacts
     public double ExpConcavity => _method.ExpConcavity ?? _stream.Loss switch
     {
         "quadratic" or "regression" => 1 / (GradientBound * GradientBound),
-        _ when _table is not null => Finite(_table.ExpConcavity(_reach), "exp-concavity"),
+        _ when _table is not null => OfRows(_table.ExpConcavity(_reach), "exp-concavity"),
         _ => throw Missing("exp-concavity", "a number > 0: it is unknown for these losses"),
     };
 
     private string Losses => _served is null ? "a live stream" : "your program";
 
     private double Largest => (_stream.Synthetic == SyntheticLoss.Experts ? 0.5 : _stream.Drift.Largest) + _stream.Sigma + SyntheticOptions.Offset * _stream.Heterogeneity;
+
+    private double OfRows(double value, string key)
+    {
+        FromRows ??= $"method.{key}";
+        return Finite(value, key);
+    }
 
     private double Finite(double value, string key) => double.IsFinite(value) ? value : throw Missing(key, "a number > 0, as the domain is unbounded");
 

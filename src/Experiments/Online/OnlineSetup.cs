@@ -41,9 +41,10 @@ internal sealed class OnlineSetup : Setup
         double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * Enumerable.Range(0, Nodes).Max(node => account?[node].Sigma) / experiment.Problem.Stream!.Batches.Min());
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy };
         Method = OnlineMethods.Of(experiment, Facts);
+        if (experiment.Runtime.IsReal) TrustRules.RefuseInRealTime(experiment, Facts.FromRows);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment)];
+        Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];
         Fingerprint = FingerprintOf();
     }
 
@@ -127,7 +128,7 @@ internal sealed class OnlineSetup : Setup
         LossStream stream = StreamOf(experiment, s, table, program, graph, options);
         try
         {
-            PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1);
+            PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1, options);
             for (int node = 0; node < account?.Nodes; node++) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, (table?.Table.Rows ?? 0) / account.Nodes);
             return new(experiment, stream, table, program, graph, compares ? options : null, account);
         }

@@ -22,7 +22,7 @@ public static class ClusterExport
                 status = status with { Error = point["relative_squared_distance"] };
                 folder.Write(RunFolder.Metrics, text =>
                 {
-                    foreach (string line in point.Columns.Lines([point])) text.WriteLine(line);
+                    foreach (string line in point.Columns.Lines([status.Epsilon is { } ε ? point.With("epsilon", ε) : point])) text.WriteLine(line);
                 });
             }
             if (Model(estimates) is { } model) meter.WriteModel(folder, model);

@@ -71,6 +71,9 @@ public sealed record ClusterStatus
     [JsonPropertyName("relative_squared_distance")]
     public double Error { get; init; } = double.NaN;
 
+    /// <summary>The most privacy that a node of these processes has spent; null without privacy.</summary>
+    public double? Epsilon { get; init; }
+
     /// <summary>The processes.</summary>
     public required ImmutableArray<ProcessStatus> Processes { get; init; }
 
@@ -100,11 +103,12 @@ public sealed record ClusterStatus
         ClusterStatus status = new()
         {
             Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
+            Epsilon = second.Max(r => r.Epsilon),
             Problems = [],
             Notes = [],
             Epoch = epoch.ToString("x16", CultureInfo.InvariantCulture),
             // others may still count nodes whose process has just died
-            Members = Math.Min(inIt.Select(r => r.Members).DefaultIfEmpty().Max(), inIt.Sum(r => NodesOf(r).Count())),
+            Members = Math.Min(holder?.Members ?? inIt.Select(r => r.Members).DefaultIfEmpty().Max(), inIt.Sum(r => NodesOf(r).Count())),
             Nodes = second.Select(r => r.AllNodes).DefaultIfEmpty().Max(),
             Dimension = second.Select(r => r.Dimension).DefaultIfEmpty().Max(),
             Time = time,

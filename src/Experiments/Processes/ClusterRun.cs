@@ -196,7 +196,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 if (Judge(now) is { } reason) return reason;
             }
         }
-        if (reports.Any(r => r.Paused == Ledger.Spent) || setup.Account is { Settings.IsOfRows: false, IsOverdrawn: true }) return StopReason.Budget;
+        if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
         return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;

@@ -103,7 +103,7 @@ public sealed class NodeSetup
         int n = graphs[0].Graph.Nodes;
         IReadOnlyList<int> own = ownOf(n, null);
         LocalProblem problem = Problems.BuildFor(experiment, n, own, setup: options);
-        if (PrivacyAccount.Of(experiment, n) is { } account) problem = problem with { Objectives = [.. problem.Objectives.Zip(own, new Protection(experiment, account, options ?? new()).OnGraph)] };
+        if (PrivacyAccount.Of(experiment, n, options) is { } account) problem = problem with { Objectives = [.. problem.Objectives.Zip(own, new Protection(experiment, account, options ?? new()).OnGraph)] };
         problem = problem with { Objectives = [.. problem.Objectives.Zip(Constraints.Terms.Of(experiment, graphs[0].Graph, own, problem.Features, problem.Dimension), Composite.Of)] };
         double product = experiment.LargestChiProduct;
         OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new());

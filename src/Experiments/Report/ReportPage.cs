@@ -23,13 +23,17 @@ public static class ReportPage
         Header(page, run, figures);
         page.Add($"<main>");
         Warnings(page, run.Warnings);
-        Facts(page, "privacy", "Privacy", [.. run.Privacy?.Entries() ?? []]);
+        if (run.Privacy is { } privacy)
+        {
+            Facts(page, "privacy", "Privacy", [.. privacy.Entries()], privacy.Write);
+            Facts(page, "disclosure", "Who sees what", run.Disclosure);
+        }
         if (figures is not null) Convergence(page, figures);
         run.Dispatch?.Write(page);
         run.Confusion?.Write(page);
         if (run.Graph is not null) Network(page, run);
         Facts(page, "facts", "Results", run.Facts);
-        Facts(page, "disclosure", "Who sees what", run.Disclosure);
+        if (run.Privacy is null) Facts(page, "disclosure", "Who sees what", run.Disclosure);
         Sources(page, run);
         page.Add($"</main>");
         PageFrame.End(page);
@@ -80,7 +84,7 @@ public static class ReportPage
         page.Add($"</section>");
     }
 
-    private static void Facts(Markup page, string id, string heading, IReadOnlyList<ReportEntry> facts)
+    private static void Facts(Markup page, string id, string heading, IReadOnlyList<ReportEntry> facts, Action<Markup>? more = null)
     {
         if (facts.Count == 0) return;
         page.Add($"<section aria-labelledby=\"{id}\"><h2 id=\"{id}\">{heading}</h2><table class=\"facts\"><tbody>");
@@ -89,7 +93,9 @@ public static class ReportPage
             Markup note = fact.Note.Length > 0 ? new Markup().Add($" <small>{fact.Note}</small>") : new Markup();
             page.Add($"<tr><th scope=\"row\">{fact.Label}</th><td><span class=\"value{(fact.Value.Length > 40 && !fact.Value.Contains(' ', StringComparison.Ordinal) ? " long" : "")}\">{fact.Value}</span>{note}</td></tr>");
         }
-        page.Add($"</tbody></table></section>");
+        page.Add($"</tbody></table>");
+        more?.Invoke(page);
+        page.Add($"</section>");
     }
 
     private static void Sources(Markup page, RunReport run)

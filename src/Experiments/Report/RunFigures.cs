@@ -45,6 +45,6 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
     private PlotPanel Plot(Column column)
     {
         Curve curve = new(column.Title, "error", Points.Of(column.Name));
-        return new(column.Heading, Panels[0].XName, Panels[0].X, [curve], column.Kind == MeasureKind.Quality ? ValueAxis.Covering(curve.Values) : IAxis.Covering(curve.Values, []));
+        return new(column.Heading, Panels[0].XName, Panels[0].X, [curve], column.Kind is MeasureKind.Quality or MeasureKind.Budget ? ValueAxis.Covering(curve.Values) : IAxis.Covering(curve.Values, []));
     }
 }

@@ -18,8 +18,11 @@ public sealed record RunReport
     /// <summary>Why it ended; colours the outcome.</summary>
     public StopReason Reason { get; init; } = StopReason.Time;
 
+    /// <summary>Whether it came to its end with a far larger error than it began with.</summary>
+    public bool IsWorse { get; init; }
+
     /// <summary>Whether the run failed.</summary>
-    public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum || Privacy?.Audit?.Holds == false;
+    public bool Failed => Reason is StopReason.Diverged or StopReason.LostQuorum || IsWorse || Privacy?.Audit?.Holds == false;
 
     /// <summary>Whether somebody ended it before it was done.</summary>
     public bool IsUnfinished => Reason is StopReason.Interrupted or StopReason.StoppedByOperator;

@@ -17,4 +17,28 @@ internal static class Aside
             return otherwise(cause);
         }
     }
+
+    /// <summary>Compares a run that has come to its end with another; null, and a note, where that fails or is interrupted.</summary>
+    /// <param name="other">The other one, in words.</param>
+    /// <param name="run">The run.</param>
+    /// <param name="options">Who is told, and what interrupts.</param>
+    /// <param name="compare">Given the name of this phase, and who is told of it.</param>
+    public static T? Compare<T>(string other, Summary run, RunOptions options, Func<string, SetupOptions, T?> compare) where T : class
+    {
+        if (run is not { StopReason: StopReason.Time or StopReason.Goal or StopReason.Budget, Gradients: > 0 }) return null;
+        try
+        {
+            return Try(() => compare($"done; comparing with {other} (Ctrl-C skips this)", new() { Told = options.Planning, Stop = options.Stop }), failure => Without(failure.Message));
+        }
+        catch (OperationCanceledException)
+        {
+            return Without("it was interrupted");
+        }
+
+        T? Without(string why)
+        {
+            options.Notice?.Invoke($"no comparison with {other}: {why}");
+            return null;
+        }
+    }
 }

@@ -141,7 +141,7 @@ public sealed class GossipSetup : Setup
         problem = BaselineProblems.Of(experiment, problem, points);
         IProximal?[] terms = Terms.Of(experiment, graphs[0].Graph, Enumerable.Range(0, problem.Nodes), problem.Features, problem.Dimension);
         problem = Liars.Without(experiment, problem.With(Intersection.Of(terms)));
-        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes);
+        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         IObjective[] objectives = [.. (account is null ? BaselineProblems.Objectives(experiment, problem) : problem.Objectives.Select(new Protection(experiment, account, options).OnGraph)).Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
         double product = experiment.LargestChiProduct;
@@ -209,7 +209,7 @@ public sealed class GossipSetup : Setup
     internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null)
     {
         double[] x = Padding.Copy(mean[..Dimension]);
-        (nodes is null ? Problem : PartOf(nodes)).Snap(x, PlainStep);
+        Snap(nodes is null ? Problem : PartOf(nodes), x);
         return x[..Dimension];
     }
 

@@ -92,6 +92,7 @@ internal static class Problems
             Seed = experiment.Seed,
             L2 = settings.L2,
             Standardise = settings.Standardise,
+            Given = (settings.Means ?? settings.Deviations) is null ? null : new(settings.Means ?? [], settings.Deviations ?? []),
             Bias = settings.Bias,
             Gates = settings.Features?.Gates,
             Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,

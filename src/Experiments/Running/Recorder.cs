@@ -50,7 +50,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
             spread += SquaredDistance(_estimate, _mean);
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
-        if (problem.Term is not null) problem.Snap(_mean, setup.PlainStep);
+        setup.Snap(problem, _mean);
         Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean));
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);

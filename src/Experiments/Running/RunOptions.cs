@@ -15,7 +15,7 @@ public sealed record RunOptions
     /// <summary>Whether what the method's matrices predict is wanted beside the run; many small runs do without.</summary>
     public bool Predicts { get; init; } = true;
 
-    /// <summary>Whether a network is compared with one process where <c>record.one-process</c> does not say; that takes as long as the run.</summary>
+    /// <summary>Whether a network is compared with one process where <c>record.one-process</c> does not say, and a private run with a plain one; that takes as long as the run.</summary>
     public bool Compares { get; init; }
 
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>

@@ -107,7 +107,9 @@ public static class Runner
         }
         run.Witness.Leave(folder);
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
-        return OneProcess.After(setup, summary, options) is { } alone ? Write(setup, run, summary with { OneProcess = alone }, new(folder.Path)) : summary;
+        summary.Privacy?.Stamp(folder);
+        (OneProcess? alone, string? price) = (OneProcess.After(setup, summary, options), Trust.Price.Of(setup, summary, options));
+        return alone is null && price is null ? summary : Write(setup, run, summary with { OneProcess = alone, Privacy = price is null ? summary.Privacy : summary.Privacy! with { Price = price } }, new(folder.Path));
     }
 
     private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder)

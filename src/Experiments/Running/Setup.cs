@@ -94,12 +94,23 @@ public abstract class Setup : IDisposable
     public static Setup Of(Experiment experiment, SetupOptions? options = null) =>
         experiment.Problem.Network is null ? AsGiven(experiment, options) : Tuning.Of(experiment, options ?? new(), AsGiven);
 
-    private static Setup AsGiven(Experiment experiment, SetupOptions? options) => experiment.Method switch
+    /// <summary>The same of an experiment that leaves nothing open.</summary>
+    internal static Setup AsGiven(Experiment experiment, SetupOptions? options) => experiment.Method switch
     {
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),
         _ => GossipSetup.Of(experiment, options),
     };
+
+    /// <summary>See <see cref="Problem.Snap"/>. That takes a gradient without noise, so private models are only moved into their set.</summary>
+    internal void Snap(Problem problem, Span<double> x)
+    {
+        if (Experiment.Privacy is null) problem.Snap(x, PlainStep);
+        else problem.Term?.Prox(x, 0);
+    }
+
+    /// <summary>A node's name in its graph or its data, or else its number.</summary>
+    internal string NameOf(int node) => Drawn?.Graph is { Names.IsEmpty: false } graph ? graph.NameOf(node) : Data?.Owners?[node] ?? $"{node}";
 
     /// <summary>What runs, at time 0: within this process, or on others.</summary>
     internal abstract Runnable Begin(IProcesses? processes = null);

@@ -62,7 +62,7 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop);
-        return summary with { Outcome = setup.Told(run, summary), Privacy = PrivacyFacts.Of(setup, summary, stop) };
+        return summary with { Outcome = setup.Told(run, summary), Privacy = PrivacyFacts.Of(setup, stop) };
     }
 
     /// <summary>The page of a run.</summary>
@@ -72,6 +72,7 @@ internal static class Summaries
         Subtitle = setup.Subtitle(summary),
         Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
+        IsWorse = IsWorse(summary),
         Facts =
         [
             .. setup.FactsOf(run, summary),
@@ -89,7 +90,7 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. setup.Warnings, .. setup.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []],
+        Warnings = [.. IsWorse(summary) ? ["the run ended further from the optimum than it began"] : (string[])[], .. setup.Warnings, .. setup.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []],
     };
 
     /// <summary>Loss and accuracy, where they were measured.</summary>
@@ -107,6 +108,13 @@ internal static class Summaries
     public static IEnumerable<ReportEntry> Quality(Summary summary) => new[] { ("test accuracy", summary.TestAccuracy), ("accuracy", summary.Accuracy), ("R²", summary.R2), ("test loss", summary.TestLoss) }
         .Where(each => each.Item2 is { } value && double.IsFinite(value)).Select(each => new ReportEntry(each.Item1, Display.Number(each.Item2!.Value)));
 
+    /// <summary>A model's test accuracy, test loss, accuracy and loss, the most telling first; null where one was not measured.</summary>
+    public static double?[] Scores(Summary run) => [run.TestAccuracy, run.TestLoss, run.Accuracy, run.Loss];
+
+    /// <summary>Those <see cref="Scores"/> that two models both have, side by side.</summary>
+    public static IEnumerable<string> Beside(double?[] one, double?[] other) => ((string[])["test accuracy", "test loss", "accuracy", "loss"]).Zip(one, other)
+        .Where(each => each is (_, not null, not null)).Select(each => $"{each.First} {NumberFormat.Number(each.Second!.Value)} instead of {NumberFormat.Number(each.Third!.Value)}");
+
     /// <summary>How fast it ran, and on what.</summary>
     public static ReportEntry Speed(Summary summary, string events, string further = "")
     {
@@ -117,6 +125,8 @@ internal static class Summaries
     /// <summary>What optimal rates gain.</summary>
     public static ReportEntry OfPlan(Plan plan) => new("rates", $"optimal within {Display.Number(plan.Gap)}",
         $"T = {Display.Number(plan.T)}, uniform {Display.Number(plan.UniformT)}: a factor of {Display.Number(plan.UniformT / plan.T)} in exchanges");
+
+    private static bool IsWorse(Summary summary) => summary is { StopReason: StopReason.Time or StopReason.Budget or StopReason.Goal, Error: > 2 };
 
     private static Dictionary<string, JsonElement>? MeasuresOf(Setup setup, Row last)
     {

@@ -45,7 +45,7 @@ public sealed record StopSettings(
         .Select(goal => $"; {Column.Of(goal.Key).Title} is {NumberFormat.Number(now[goal.Key])} instead of {NumberFormat.Number(goal.Value)}"));
 
     /// <summary>The same with an end for runs that would have none.</summary>
-    internal StopSettings Settled(Section stop, MethodOptions method, bool replays)
+    internal StopSettings Settled(Section stop, MethodOptions method, bool replays, bool isPrivate)
     {
         if (method is LearnerOptions) return this;
         Goals? goals = Goals is { Count: 0 } ? null : Goals;
@@ -53,7 +53,7 @@ public sealed record StopSettings(
         // a count is reached some day, other numbers may never be
         bool isSure = replays || goals?.Keys.Any(name => Column.Of(name).IsCount) == true, isSilent = !isSure && Error is null && Time is null;
         return new(
-            stop.Fill("error", Error ?? (isSilent && goals is null ? Default.Error : null)),
+            stop.Fill("error", Error ?? (isSilent && goals is null && !isPrivate ? Default.Error : null)),
             stop.Fill("time", Time ?? (isSilent || (!isSure && goals is not null) ? Default.Time : null)), null, goals);
     }
 }

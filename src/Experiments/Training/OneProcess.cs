@@ -19,33 +19,18 @@ namespace Gossip.Experiments.Training;
 public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy, double? TestLoss, double? TestAccuracy)
 {
     /// <summary>The most telling of its numbers beside those of a run.</summary>
-    public string Beside(Summary run) => string.Join(", ", new[] { ("test accuracy", TestAccuracy, run.TestAccuracy), ("test loss", TestLoss, run.TestLoss), ("accuracy", Accuracy, run.Accuracy), ("loss", Loss, run.Loss) }
-        .Where(each => each is (_, not null, not null)).Select(each => $"{each.Item1} {NumberFormat.Number(each.Item2!.Value)} instead of {NumberFormat.Number(each.Item3!.Value)}").DefaultIfEmpty("diverged").Take(2));
+    public string Beside(Summary run) => string.Join(", ", Summaries.Beside([TestAccuracy, TestLoss, Accuracy, Loss], Summaries.Scores(run)).DefaultIfEmpty("diverged").Take(2));
 
-    /// <summary>Trains after a run that has come to its end; null where that is not wanted, not possible, or interrupted.</summary>
+    /// <summary>Trains after a run that has come to its end; null where that is not wanted, not possible, or interrupted. A private run has its <see cref="Trust.Price"/> instead.</summary>
     internal static OneProcess? After(Setup setup, Summary run, RunOptions options)
     {
         Experiment experiment = setup.Experiment;
-        bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment.Runtime.Kind != RuntimeSettings.Cluster);
-        if (!isWanted || experiment.Problem.Network is null || run is not { StopReason: StopReason.Time or StopReason.Goal or StopReason.Budget, Gradients: > 0 }) return null;
-        try
-        {
-            return Aside.Try(() => NetworkModels.Pool(setup.Data!, int.MaxValue) is { } all ? Of(setup, all, run.Gradients, new() { Told = options.Planning, Stop = options.Stop }) : Without("this loss depends on which rows a node has"),
-                failure => Without(failure.Message));
-        }
-        catch (OperationCanceledException)
-        {
-            return Without("it was interrupted");
-        }
-
-        OneProcess? Without(string why)
-        {
-            options.Notice?.Invoke($"no comparison with one process: {why}");
-            return null;
-        }
+        bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment is { Runtime.Kind: not RuntimeSettings.Cluster, Privacy: null });
+        return !isWanted || experiment.Problem.Network is null ? null : Aside.Compare("one process", run, options, (phase, told) =>
+            Of(setup, NetworkModels.Pool(setup.Data!, int.MaxValue) ?? throw new RunFailedException("this loss depends on which rows a node has"), run.Gradients, phase, told));
     }
 
-    private static OneProcess Of(Setup setup, IFiniteSum all, long gradients, SetupOptions options)
+    private static OneProcess Of(Setup setup, IFiniteSum all, long gradients, string comparing, SetupOptions options)
     {
         Problem problem = setup.Data!;
         int batch = (problem.Objectives[0] as Minibatch)?.Batch ?? all.Rows / problem.Nodes;
@@ -60,7 +45,7 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
         {
             double[] x = [.. search.Start], g = new double[x.Length];
             StepSchedule schedule = new(steps, NetworkDefaults.Decay, NetworkDefaults.WarmUp);
-            Action<double> tell = options.Shares($"done; comparing with one process (Ctrl-C skips this): {phase}", steps);
+            Action<double> tell = options.Shares($"{comparing}: {phase}", steps);
             for (long t = 0; t < steps; tell(++t))
             {
                 f.Gradient(x, t, g);

@@ -48,7 +48,7 @@ internal static class Tuning
     };
 
     /// <summary>A module of the user's may expect features as they are.</summary>
-    private static bool IsUnscaled(Experiment experiment) => experiment.Problem.Network!.Model is not null && !experiment.Source.IsGiven("problem.scale") && !experiment.Source.IsGiven("problem.standardise");
+    private static bool IsUnscaled(Experiment experiment) => experiment.Problem.Network!.Model is not null && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
 
     /// <summary>Images are divided by their largest value, and other tables standardised.</summary>
     private static Experiment Scaled(Experiment experiment, SetupOptions options)

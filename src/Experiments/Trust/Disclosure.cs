@@ -23,12 +23,15 @@ internal static class Disclosure
         yield return new("readers of this report", "losses, accuracies and counts", "Not protected: they come from the rows without noise.");
     }
 
-    public static IEnumerable<string> Notes(Experiment e)
+    /// <summary>What epsilon does not cover; <paramref name="fromRows"/> is a key whose default a learner took from the rows.</summary>
+    public static IEnumerable<string> Notes(Experiment e, string? fromRows = null)
     {
         if (e.Privacy is null) yield break;
         if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
-        if (TrustRules.StepKeyFromData(e) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
-        if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}";
+        if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
+        if (TrustRules.StopKeyFromData(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
+        if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
+        if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
         if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
     }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Trust;
@@ -12,8 +13,22 @@ public sealed class Ledger(string folder)
     /// <summary>Why a process pauses whose node has nothing left.</summary>
     public const string Spent = "paused: the privacy budget is spent";
 
+    private readonly ConcurrentDictionary<int, long> _written = [];
+
     /// <summary>Told when a node is denied a release.</summary>
     public Action Exhausted { get; set; } = () => { };
+
+    /// <summary>What these releases cost; null without privacy.</summary>
+    internal PrivacyAccount? Account { get; set; }
+
+    /// <summary>At least the ε of the worst node here; null without privacy.</summary>
+    /// <param name="ofServer">The releases of the worst client at a server here, where clients are protected.</param>
+    public double? Epsilon(double ofServer)
+    {
+        if (Account is not { } account) return null;
+        lock (account)
+            return !account.Settings.IsOfRows ? account.Epsilon(0, ofServer) : account.Opened.Max(node => account.Epsilon(node, _written.TryGetValue(node, out long count) ? count : account.Planned(node)));
+    }
 
     /// <summary>At least the releases that a node has made in all its lives.</summary>
     internal long Of(int node)
@@ -28,11 +43,11 @@ public sealed class Ledger(string folder)
     /// <summary>Admits a node's releases up to a limit, whatever their draws.</summary>
     internal Func<long, bool> Counting(int node, double limit)
     {
-        long count = Of(node), written = count;
+        long count = _written[node] = Of(node);
         return _ =>
         {
             if (++count > limit) Exhausted();
-            else if (count > written) written = Reserve(node, count);
+            else if (count > _written[node]) _written[node] = Reserve(node, count);
             return count <= limit;
         };
     }

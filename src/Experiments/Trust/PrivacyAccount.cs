@@ -1,4 +1,5 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives.Privacy;
 
@@ -30,7 +31,16 @@ internal sealed class PrivacyAccount(Experiment experiment, int nodes)
     /// <summary>The node with the largest ε so far.</summary>
     public int Worst => Enumerable.Range(0, nodes).MaxBy(Epsilon);
 
-    public static PrivacyAccount? Of(Experiment experiment, int nodes) => experiment.Privacy is null ? null : new(experiment, nodes);
+    /// <summary>The nodes that have their noise; in a process of a cluster, its own.</summary>
+    public IEnumerable<int> Opened => Enumerable.Range(0, nodes).Where(node => this[node] is not null);
+
+    /// <summary>The account of an experiment, which a process's ledger then reports from; null without privacy.</summary>
+    public static PrivacyAccount? Of(Experiment experiment, int nodes, SetupOptions? options)
+    {
+        PrivacyAccount? account = experiment.Privacy is null ? null : new(experiment, nodes);
+        options?.Ledger?.Account = account;
+        return account;
+    }
 
     public Accountant this[int node] => _nodes[node].Accountant;
 
@@ -59,7 +69,10 @@ internal sealed class PrivacyAccount(Experiment experiment, int nodes)
 
     public double Releases(int node) => Math.Min(_spent[node], Limit(node));
 
-    public double Epsilon(int node) => this[node].Epsilon(Releases(node));
+    public double Epsilon(int node) => Epsilon(node, _spent[node]);
+
+    /// <summary>ε of a node that has asked for so many releases.</summary>
+    public double Epsilon(int node, double releases) => this[node].Epsilon(Math.Min(releases, Limit(node)));
 
     /// <summary>Takes how many releases each node has asked for by now.</summary>
     public PrivacyAccount Count(Func<int, double> releases)

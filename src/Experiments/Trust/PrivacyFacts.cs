@@ -1,26 +1,27 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
-using Gossip.Objectives;
-using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Trust;
 
-/// <summary>What a private run has spent, or will spend, at its worst node.</summary>
+/// <summary>What a private run has spent, or will spend.</summary>
 /// <param name="Protects">rows or clients.</param>
-/// <param name="Epsilon">ε, by the exact accountant.</param>
-/// <param name="RenyiBound">The looser bound that most other tools report.</param>
+/// <param name="Worst">The node with the largest ε.</param>
+/// <param name="RenyiBound">The looser bound of that ε, which most other tools report.</param>
 /// <param name="Delta">δ.</param>
-/// <param name="WorstNode">The name or number of the node with that ε.</param>
-/// <param name="Releases">Its noisy gradients, the uses of its most used row, or its rounds.</param>
-/// <param name="SamplingRate">q there.</param>
-/// <param name="Noise">σ there.</param>
 /// <param name="Clip">C, or its first value.</param>
 /// <param name="IsSimulated">Whether the noise follows from the seed.</param>
-/// <param name="NodeEpsilons">ε of every node.</param>
-public sealed record PrivacyFacts(string Protects, double Epsilon, double RenyiBound, double Delta, string WorstNode, double Releases, double SamplingRate, double Noise, double Clip, bool IsSimulated, IReadOnlyList<double> NodeEpsilons)
+/// <param name="Nodes">All nodes, by number.</param>
+public sealed record PrivacyFacts(string Protects, NodePrivacy Worst, double RenyiBound, double Delta, double Clip, bool IsSimulated, IReadOnlyList<NodePrivacy> Nodes)
 {
-    /// <summary>The run's most telling measure, beside that of the exact optimum; null where that is not known.</summary>
+    private const int MostNodes = 100;
+
+    /// <summary>ε of the run.</summary>
+    public double Epsilon => Worst.Epsilon;
+
+    /// <summary>The run's most telling measure, beside that of the same run without privacy; null where they were not compared.</summary>
     public string? Price { get; init; }
 
     /// <summary>What an audit has measured; null without one.</summary>
@@ -34,26 +35,38 @@ public sealed record PrivacyFacts(string Protects, double Epsilon, double RenyiB
     /// <summary>The same as people read it.</summary>
     public IEnumerable<ReportEntry> Entries()
     {
-        yield return new("privacy", $"epsilon {NumberFormat.Number(Epsilon)}, delta {Delta:0.##e-0}, for {Protects}", $"worst at node {WorstNode}; Rényi bound {NumberFormat.Number(RenyiBound)}");
-        yield return new("noise", $"{NumberFormat.Number(Noise)} times the clip of {Key.Text(Clip)}", $"{Releases:0.##} releases there, with {SamplingRate:0.##%} of the {Protects} each");
-        if (Price is not null) yield return new("price", Price, "beside the optimum without privacy");
+        yield return new("privacy", $"epsilon {NumberFormat.Number(Epsilon)}, delta {Delta:0.##e-0}, for {Protects}", $"worst at node {Worst.Name}; Rényi bound {NumberFormat.Number(RenyiBound)}");
+        yield return new("noise", $"{NumberFormat.Number(Worst.Noise)} times the clip of {Key.Text(Clip)}", $"on {Worst.Releases:0.##} sums of that node, each over {Worst.SamplingRate:0.##%} of the {Protects}");
+        if (Price is not null) yield return new("price", Price, "beside one run without privacy, so a small difference may be chance");
         if (Audit is not null) yield return new("audit", Audit.Verdict(), Audit.Evidence());
     }
 
-    internal static PrivacyFacts? Of(Setup setup, Summary run, CancellationToken stop) =>
-        setup.Account is { } account ? Of(setup, account) with { Price = setup.KnowsOptimum ? PriceOf(setup.Data!, run) : null, Audit = account.Audit?.Result(stop) } : null;
+    internal static PrivacyFacts? Of(Setup setup, CancellationToken stop) => setup.Account is { } account ? Of(setup, account) with { Audit = account.Audit?.Result(stop) } : null;
+
+    /// <summary>The promise in plain words, and the nodes that have spent most.</summary>
+    internal void Write(Markup page)
+    {
+        double sure = Math.Ceiling(1e4 / (1 + Math.Exp(-Epsilon))) / 100;
+        page.Add($"<p>Somebody is 50 % sure that a given {Protects[..^1]} was used. After seeing all that is covered, they are at most {NumberFormat.Number(sure)} % sure, except with the probability delta.");
+        page.Add($"{(IsSimulated ? " This run only simulates that: its noise follows from the seed." : "")}</p><details><summary>Each node</summary>");
+        PageFrame.Table(page, ["node", "epsilon", "noisy sums", $"share of the {Protects} in each", "noise, in clips"], Nodes.OrderByDescending(node => node.Epsilon).Take(MostNodes)
+            .Select(node => (string[])[node.Name, .. new[] { node.Epsilon, node.Releases, node.SamplingRate, node.Noise }.Select(value => Display.Number(value))]));
+        page.Add($"</details>");
+    }
+
+    /// <summary>A model is shared without its folder, so its file says what it promises.</summary>
+    internal void Stamp(RunFolder folder)
+    {
+        if (!File.Exists(folder[RunFolder.Model])) return;
+        JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
+        model["privacy"] = JsonSerializer.SerializeToNode(new { Protects, Epsilon, Delta, IsSimulated }, Summary.Options);
+        folder.Write(RunFolder.Model, text => text.WriteLine(model.ToJsonString(Summary.Options)));
+    }
 
     private static PrivacyFacts Of(Setup setup, PrivacyAccount account)
     {
-        int i = account.Worst;
-        return new(account.Settings.Protects, account.Epsilon(i), account[i].RenyiBound(account.Releases(i)), account.Settings.Delta, setup.Drawn?.Graph.NameOf(i) ?? $"{i}", account.Releases(i),
-            account[i].SamplingRate, account[i].Sigma, account.Settings.Clip, !setup.Experiment.HasSecretNoise, [.. Enumerable.Range(0, account.Nodes).Select(account.Epsilon)]);
-    }
-
-    private static string? PriceOf(Problem problem, Summary run)
-    {
-        ModelMetrics best = new ModelEvaluator(problem).Of(problem.Optimum.Point, onTraining: true);
-        return new[] { ("test accuracy", run.TestAccuracy, best.TestAccuracy), ("accuracy", run.Accuracy, best.Accuracy), ("test loss", run.TestLoss, best.TestLoss), ("loss", run.Loss, best.Loss) }
-            .Where(each => each.Item2 is not null).Select(each => $"{each.Item1} {NumberFormat.Number(each.Item2!.Value)} instead of {NumberFormat.Number(each.Item3)}").FirstOrDefault();
+        NodePrivacy[] nodes = [.. Enumerable.Range(0, account.Nodes).Select(i => new NodePrivacy(setup.NameOf(i), account.Epsilon(i), account.Releases(i), account[i].SamplingRate, account[i].Sigma))];
+        int worst = account.Worst;
+        return new(account.Settings.Protects, nodes[worst], account[worst].RenyiBound(nodes[worst].Releases), account.Settings.Delta, account.Settings.Clip, !setup.Experiment.HasSecretNoise, nodes);
     }
 }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -20,19 +21,28 @@ internal static class TrustRules
     public static void RefuseInRealTime(Experiment e)
     {
         if (e.Privacy?.Generator == PrivacySettings.Seed) throw e.Refusal("privacy.generator", "system: every process knows the seed, and could subtract the noise");
-        if (e.Privacy is not null && StepKeyFromData(e) is { } key) throw e.Refusal(key, "a number: a private cluster does not derive its step sizes from private rows");
+        RefuseInRealTime(e, StepKeyFromData(e));
         if (e.Nodes.Attack is LittleIsEnough || e is { Nodes.Attack: SignFlip or InnerProduct or Silent, Method: GossipOptions })
             throw e.Refusal("nodes.attack.kind", "another attack, or virtual time: in real time, a liar does not see the honest messages in advance");
     }
 
-    /// <summary>The key whose default is computed from the rows; null where steps do not depend on them.</summary>
+    /// <summary>A default that is computed from private rows, by its key; null for none.</summary>
+    public static void RefuseInRealTime(Experiment e, string? fromRows)
+    {
+        if (e.Privacy is not null && fromRows is not null) throw e.Refusal(fromRows, "a number: a private cluster does not derive its step sizes from private rows");
+    }
+
+    /// <summary>The key whose default is computed from the rows; null where steps do not depend on them. Learners tell theirs, see <see cref="Online.OnlineFacts.FromRows"/>.</summary>
     public static string? StepKeyFromData(Experiment e) => e.Method switch
     {
         ServerOptions { Local: { Rate: null, Optimizer.IsNormalised: true } } => "method.local.step-size",
         ServerOptions { Local: { Rate: null, Optimizer: not ProgramOptimizer } } or GossipOptions { StepSize: null } when e.Problem.L is null => "problem.l",
-        LearnerOptions { Rate: null, Smoothness: null } when !e.Problem.Stream!.IsLive => "method.step-size",
         _ => null,
     };
+
+    /// <summary>The key that ends a run by what is measured on the rows; null where only counts do.</summary>
+    public static string? StopKeyFromData(Experiment e) => e.Stop.Error is not null ? "stop.error"
+        : e.Stop.Goals?.Keys.Select(Column.Of).Where(goal => !goal.IsCount && goal.Name is not ("epsilon" or "consensus_distance" or "simulated_time")).Select(goal => $"stop.{goal.Key}").FirstOrDefault();
 
     private static IEnumerable<Mistake> OfPrivacy(Experiment e)
     {
@@ -40,6 +50,7 @@ internal static class TrustRules
         if (e.Problem.Network is not null && StepKeyFromData(e) is not null)
             yield return new(e.Method is ServerOptions ? "method.local.step-size" : "method.step-size", "a number, such as 0.1: a search for it would spend privacy that is not counted");
         if (privacy.Epsilon is not null && e.Method is not LearnerOptions && e.Stop.Time is null && !e.Stop.Asks("rounds")) yield return new("stop.time", "a time: the noise for privacy.epsilon depends on the length of the run");
+        if (e.HasSecretNoise && StopKeyFromData(e) is { } end) yield return new(end, "null, and stop.time: an end that is measured on the rows tells of them without noise");
         if (e.Method is ServerOptions { Local.BatchNoise: not null }) yield return new("method.local.batch-noise", "none with privacy: the variance of the rows is sent without noise");
         if (e.Method is ServerOptions { Local.Optimizer: ProgramOptimizer } && privacy.IsOfRows) yield return new("method.local.optimizer", "another optimizer, or privacy.protects: clients: the program's own steps have no noise");
         if (e.Method is GossipOptions gossip && (gossip.Is(Traits.Dual) || gossip.Is(Traits.Averages))) yield return new("method.name", "a method with gradients, such as dadao: this one sends what it has solved from its rows, without noise");

@@ -46,7 +46,7 @@ public sealed record FederatedMethod
     public int MostUpdates(int clients) => Trigger switch { BufferTrigger buffer => buffer.Size, CohortTrigger { Sampling: { Kind: SamplingKind.Uniform, Size: var m } } => m, _ => clients };
 
     /// <summary>How many numbers a server keeps for its privacy or its aggregator.</summary>
-    public int KeptNumbers(int clients, int dimension) => Privacy is not null ? clients + 2 : Aggregator is null ? 0 : checked((1 + MostUpdates(clients)) * Padding.Of(dimension));
+    public int KeptNumbers(int clients, int dimension) => Privacy is not null ? clients + 2 : Aggregator is null ? 0 : checked((1 + MostUpdates(clients)) * Padding.Of(dimension) + 1);
 
     /// <summary>FedAvg: a round ends when all of its clients are back.</summary>
     public static FederatedMethod FedAvg(LocalUpdate local, ClientSampling sampling = default) =>

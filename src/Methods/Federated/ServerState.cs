@@ -71,6 +71,12 @@ public sealed class ServerState : IDisposable
     /// <summary>The releases that each client has cost, where clients are protected.</summary>
     public ReadOnlySpan<double> Releases => Kept.AsSpan(0, Clients);
 
+    /// <summary>The rounds that had too few updates for their aggregator, where there is one.</summary>
+    public long SkippedRounds => (long)Kept[^1];
+
+    /// <summary>How many clients a cluster has excluded. Its members know that, so it is not saved.</summary>
+    public int Excluded { get; set; }
+
     /// <summary>Makes room for what a method's sum keeps, before the state is used or loaded.</summary>
     public ServerState For(FederatedMethod method)
     {

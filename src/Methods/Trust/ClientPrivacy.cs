@@ -17,6 +17,9 @@ public sealed record ClientPrivacy(double Clip, double Sigma, Noise? Secret = nu
     /// <summary>Releases of a client at one server beyond which rounds with it change nothing.</summary>
     public double Limit { get; init; } = double.PositiveInfinity;
 
+    /// <summary>Told of each round that the limit has denied.</summary>
+    public Action? Exhausted { get; init; }
+
     /// <summary>The sum's share of the noise, (σ⁻² − σ_b⁻²)^(−1/2), since one client changes the count by 1. It requires σ_b &gt; σ.</summary>
     public double SigmaOfSum => CountNoise is { } b ? 1 / Math.Sqrt(1 / (Sigma * Sigma) - 1 / (b * b)) : Sigma;
 }

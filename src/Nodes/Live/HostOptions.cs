@@ -55,6 +55,9 @@ public sealed record HostOptions
     /// <summary>Which vectors of others are suspect.</summary>
     public Screening Screening { get; init; } = new();
 
+    /// <summary>The privacy that the process's worst node has spent, given the releases of a server here; null without privacy.</summary>
+    public Func<double, double?> Epsilon { get; init; } = _ => null;
+
     /// <summary>What people call a node.</summary>
     public Func<int, string> NameOf { get; init; } = node => $"node {node}";
 

@@ -236,6 +236,7 @@ internal sealed unsafe class LiveNode : IDisposable
     private void Restart(ulong era)
     {
         Era = era;
+        Screen?.Forget();
         if (Gradients + Exchanges > 0)
         {
             double[] x = new double[_padded];

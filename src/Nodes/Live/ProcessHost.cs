@@ -198,6 +198,7 @@ public abstract class ProcessHost : ClusterHost
             Standing = epoch == 0 ? Standing : "",
             AllNodes = AllNodes,
             IsHeld = IsHeld,
+            Epsilon = Options.Epsilon(0),
             Excluded = Orders.Excluded,
             IsStopping = Orders.IsStopping,
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,

@@ -55,6 +55,9 @@ public sealed record ProcessReport(
     /// <summary>The nodes that the cluster has excluded.</summary>
     public IReadOnlyList<int> Excluded { get; init; } = [];
 
+    /// <summary>The most privacy that one of its nodes has spent, or a client of its server; null without privacy.</summary>
+    public double? Epsilon { get; init; }
+
     /// <summary>Whether it was ordered to stop, and will be gone in a moment.</summary>
     public bool IsStopping { get; init; }
 

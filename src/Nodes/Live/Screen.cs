@@ -30,5 +30,8 @@ internal sealed class Screen(Screening rules, Action<int, string> report)
         return rules.Exclude || IsForbidden(length);
     }
 
+    /// <summary>With other members the optimum moves, and honest vectors may be far longer than those before.</summary>
+    public void Forget() => _seen.Clear();
+
     private bool IsForbidden(double length) => !double.IsFinite(length) || length > rules.Longest;
 }

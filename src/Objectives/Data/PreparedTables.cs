@@ -22,7 +22,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     {
         ColumnOptions columns = options.Table;
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
-        bool isAll = own is null, isOneFile = !source.PerNode && columns.ClientColumn is null;
+        bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
         TableSet read = TableSet.Read(source, options.Test is { } file && isAll ? DataSource.Find(Path.Combine(options.Folder, file)) : null, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
@@ -38,10 +38,11 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         Labels labels = loss?.Labels ?? options.OfModel;
         if (options is { Test: not null, Classes: null } && test is not null && (labels is Labels.Classes or Labels.Signs)) ClassLabels.RequireKnown(test, tables);
         (int classes, IReadOnlyList<string> names) = Preparation.Classes(all, labels, notes, options.Classes, columns.Positive, isAll || sums is not null, sums);
-        if (isAll) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise));
+        if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise));
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
-        Standardisation? standard = !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(tables, sums.Standard(features, options.Scale));
+        Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
+            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(tables, sums.Standard(features, options.Scale));
         notes.AddRange(standard?.Notes ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
         if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));
@@ -49,11 +50,11 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         {
             Capacity.Require(all.Sum(table => (long)table.Rows), (gates + 1L) * features.Width, "problem.features.gates");
             features = features with { Gates = Gates.Draw(gates, features.Width, options.Seed) };
-            if (!options.Standardise) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
+            if (standard is null) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
         }
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
-        if (!options.Bias && loss is not null && labels != Labels.Counts && isAll) notes.AddRange(Intercept.Note(tables, classes));
-        if (!options.Standardise && options.Gates is null && isAll) notes.AddRange(Sizes.Note(tables));
+        if (!options.Bias && loss is not null && labels != Labels.Counts && advises) notes.AddRange(Intercept.Note(tables, classes));
+        if (!options.Standardise && options.Gates is null && advises) notes.AddRange(Sizes.Note(tables));
         if (isOneFile) tables = options.Split.Over(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         return new(tables, test, classes, features, isAll ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };
     }

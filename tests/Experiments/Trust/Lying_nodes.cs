@@ -38,16 +38,37 @@ public sealed class Lying_nodes : IDisposable
     });
 
     [Fact]
-    public void End_whole_runs_where_the_reference_does() => Assert.All(Cancer.Rows("robust_runs").Some(), row =>
+    public void End_whole_runs_where_the_reference_does() => Assert.All(Cancer.Rows("robust_runs").Some(), row => ShouldEnd(row, row["split"], [8, 9]));
+
+    [Fact]
+    public void Move_sixteen_nodes_as_far_as_the_reference_says_where_one_of_them_lies()
     {
-        string attack = row["attack"] switch
+        for (int node = 0; node < 16; node++) _bench.Write($"sixteen/{node}.csv", Cancer.Split(15, isSorted: true)[node % 15]);
+        Assert.All(Cancer.Rows("robust_sixteen"), row => ShouldEnd(row, "sixteen", [15]));
+    }
+
+    [Fact]
+    public void Leave_rounds_unchanged_that_have_too_few_updates_and_the_summary_counts_these()
+    {
+        Summary run = _bench.Run("method={ name: fedfix, interval: 0.5, aggregator: { kind: median, liars: 2 } }", "clients.round-times=[0.5, 0.5, 0.5, 1, 1, 1, 1, 1, 1, 1]", "stop.time=10");
+        run.SlowdownCauses.ShouldHaveSingleItem().ShouldStartWith("10 of 20 rounds changed nothing");
+    }
+
+    [Fact]
+    public void Do_not_stop_the_server_by_their_exclusion()
+    {
+        FederatedMethod method = FederatedMethod.FedAvg(new() { Rate = 1 }) with { Aggregator = new Krum { Liars = 1 } };
+        using ServerState state = new(5, 1, []);
+        FederatedServer server = new(method, [0.2, 0.2, 0.2, 0.2, 0.2], [0.2, 0.2, 0.2, 0.2, 0.2], 1, _ => false, state);
+        server.Open();
+        foreach (int excluded in (int[])[0, 1])
         {
-            "none" => "slow, factor: 1.0001", "label" => "label-flip", "sign" => "sign, factor: 1", "sign-5" => "sign", "inner" => "inner-product", "little" => "little-is-enough", _ => "constant",
-        };
-        double expected = Reference.Number(row["distance"]);
-        Summary run = _bench.Run($"problem.data={row["split"]}", "stop.time=200.5", $"nodes.attack={{ kind: {attack}, nodes: [8, 9] }}", row["rule"] == "mean" ? "seed=1" : Change(row["rule"], 0.1));
-        Math.Sqrt(run.MeanSquaredDistance).ShouldBe(expected, 1e-10 + 1e-9 * expected);
-    });
+            state.Excluded = excluded;
+            for (int client = 0; client < 4; client++) server.Receive(client, Padding.Copy([5.0]));
+            server.Close();
+            (state.Model[0], state.SkippedRounds).ShouldBe((4.0 * excluded, 1));
+        }
+    }
 
     [Fact]
     public void Are_clipped_in_rounds_as_in_the_reference()
@@ -99,10 +120,21 @@ public sealed class Lying_nodes : IDisposable
     [InlineData("nodes.attack={ kind: silent, nodes: [10] }", "0 to 9")]
     public void Are_refused_with_the_reason(string changes, string reason) => Should.Throw<InputException>(() => _bench.Run(changes.Split(';'))).Message.ShouldContain(reason);
 
+    private void ShouldEnd(Dictionary<string, string> row, string data, int[] liars)
+    {
+        string attack = row["attack"] switch
+        {
+            "none" => "slow, factor: 1.0001", "label" => "label-flip", "sign" => "sign, factor: 1", "sign-5" => "sign", "inner" => "inner-product", "little" => "little-is-enough", _ => "constant",
+        };
+        double expected = Reference.Number(row["distance"]);
+        Summary run = _bench.Run($"problem.data={data}", "stop.time=200.5", $"nodes.attack={{ kind: {attack}, nodes: [{string.Join(", ", liars)}] }}", row["rule"] == "mean" ? "seed=1" : Change(row["rule"], 0.1, liars.Length));
+        Math.Sqrt(run.MeanSquaredDistance).ShouldBe(expected, 1e-10 + 1e-9 * expected);
+    }
+
     private static double[] Set(string name) => [.. Cancer.Rows("robust_vectors").Where(row => row["set"] == name).SelectMany(row => Padding.Copy(Cancer.Vector(row, "v")))];
 
-    private static string Change(string rule, double τ) => "method.aggregator=" + (rule == "mean" ? "{ kind: trimmed, liars: 0 }"
-        : rule[0] == 'c' ? $"{{ kind: centred, liars: 2, clip: {Key.Text(τ)} }}" : $"{{ kind: {rule.Split('+')[^1]}, liars: 2, nearest-neighbour-mixing: {Key.Text(rule[0] == 'n')} }}");
+    private static string Change(string rule, double τ, int f = 2) => "method.aggregator=" + (rule == "mean" ? "{ kind: trimmed, liars: 0 }"
+        : rule[0] == 'c' ? $"{{ kind: centred, liars: {f}, clip: {Key.Text(τ)} }}" : $"{{ kind: {rule.Split('+')[^1]}, liars: {f}, nearest-neighbour-mixing: {Key.Text(rule[0] == 'n')} }}");
 
     private static double[] Mean(double[][] x) => [.. Enumerable.Range(0, 8).Select(k => x.Average(own => own[k]))];
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
@@ -44,7 +45,7 @@ public sealed class Private_runs : IDisposable
     {
         PrivacyFacts facts = _bench.Run("privacy={ noise: 5 }", "record.events=true", "start=gradient").Privacy!;
         Dictionary<string, int> gradients = File.ReadLines(_bench["out/events.csv"]).Select(line => line.Split(',')).Where(cells => cells[1] == "gradient").CountBy(cells => cells[2]).ToDictionary();
-        gradients[facts.WorstNode].ShouldBe(gradients.Values.Max());
+        gradients[facts.Worst.Name].ShouldBe(gradients.Values.Max());
         facts.Epsilon.ShouldBe(new Accountant(1, 5, 1e-5).Epsilon(gradients.Values.Max() + 1));
     }
 
@@ -53,8 +54,8 @@ public sealed class Private_runs : IDisposable
     public void Cost_the_slowest_client_most()
     {
         PrivacyFacts facts = _bench.Run("graph=null", "clients={ count: 2, round-times: [0.5, 1] }", "method={ name: fedfix, interval: 0.5 }", "privacy={ noise: 4, protects: clients }").Privacy!;
-        (facts.WorstNode, facts.Releases).ShouldBe(("1", 20));
-        facts.NodeEpsilons[0].ShouldBe(3.34140946924, 1e-9);
+        (facts.Worst.Name, facts.Worst.Releases).ShouldBe(("1", 20));
+        facts.Nodes[0].Epsilon.ShouldBe(3.34140946924, 1e-9);
     }
 
     [Theory]
@@ -74,6 +75,55 @@ public sealed class Private_runs : IDisposable
     {
         _bench.Run("privacy.generator=system").Digest.ShouldNotBe(_bench.Run("privacy.generator=system").Digest);
         Should.Throw<InputException>(() => Replay.Of(_bench["out"])).Message.ShouldContain("secret noise");
+    }
+
+    /// <summary>The noise is ten thousand times what all rows can add, so only what passes it by can tell two tables apart.</summary>
+    [Theory]
+    [InlineData("method=dadao;problem.l=1000;problem.domain={ box: [-1e-4, 1e-4] }", null)]
+    [InlineData("method={ name: nids, step-size: 0.1 };problem.regulariser={ l1: 0.01 }", null)]
+    [InlineData("method={ name: ad-psgd, step-size: 0.1 };problem.means={ x1: 1 };exchange.clip=1", null)]
+    [InlineData(Server + "method={ name: fedavg, local: { step-size: 0.1, correction: scaffold } }", null)]
+    [InlineData(Clients + "method={ name: fedavg, server: adam, local: { step-size: 0.1 } }", null)]
+    [InlineData(Online + "graph=null;method={ name: ogd, step-size: 0.1 }", null)]
+    [InlineData(Online + "graph=null;method={ name: sea-omd, curvature: exp-concave, smoothness: 5, domain: ball }", "method.exp-concavity")]
+    [InlineData("method=ad-psgd", "problem.l")]
+    [InlineData("method={ name: dgd, step-size: 0.1 };problem.standardise=true", "problem.standardise")]
+    public void Leave_a_model_that_knows_no_more_of_the_rows_than_their_notes_admit(string changes, string? admitted)
+    {
+        double[] one = Model(), other;
+        _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[.. row[..6].Select(value => 3 * value + 1), -row[6]]));
+        other = Model();
+        string report = File.ReadAllText(_bench["out/report.html"]);
+        (one.Zip(other, (a, b) => Math.Abs(a - b)).Max() < 2e-3 * one.Max(Math.Abs)).ShouldBe(admitted is null);
+        if (admitted is null) report.ShouldNotContain("epsilon does not cover");
+        else report.ShouldMatch($"epsilon does not cover[^<]* {admitted}");
+
+        double[] Model()
+        {
+            _bench.Run(["privacy={ noise: 1e6, clip: 1e-5 }", "stop.time=5", .. changes.Split(';')]);
+            JsonNode model = JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!;
+            model["privacy"]!["is_simulated"]!.GetValue<bool>().ShouldBeTrue();
+            return [.. model["outputs"]![0]!["coefficients"]!.AsObject().Select(pair => pair.Value!.GetValue<double>())];
+        }
+    }
+
+    [Fact]
+    public void Pay_their_price_against_the_same_run_without_privacy_and_name_the_site_that_spends_most()
+    {
+        _bench.Write("sites.csv", "a,site,y\n" + string.Join('\n', Enumerable.Range(0, 40).Select(r => $"{r % 7 - 3},{(r % 4 == 0 ? "Bern" : "Basel")},{r % 3 / 2}")));
+        string[] changes = ["problem.data=sites.csv", "problem.client-column=site", "problem.batch=5", "graph=path:2", "method=dgd", "privacy={ noise: 2 }"];
+        Summary run = Runner.Run(_bench.Read(changes), new() { Folder = _bench["out"], Compares = true }).Summary, plain = _bench.Run([.. changes, "privacy=null"]);
+        run.Privacy!.Price.ShouldBe($"accuracy {NumberFormat.Number(run.Accuracy!.Value)} instead of {NumberFormat.Number(plain.Accuracy!.Value)}");
+        (run.Privacy.Worst.Name, run.Privacy.Worst.SamplingRate).ShouldBe(("Bern", 0.5));
+    }
+
+    [Fact]
+    public void Scale_features_by_public_numbers_as_if_the_file_had_them_so()
+    {
+        Summary given = _bench.Run("problem.means={ x2: 0.5 }", "problem.deviations=[1, 4, 1, 1, 1, 0.5]");
+        _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[row[0], (row[1] - 0.5) / 4, .. row[2..5], 2 * row[5], row[6]]));
+        given.Digest.ShouldBe(_bench.Run().Digest);
+        Should.Throw<InputException>(() => _bench.Run("problem.means={ age: 1 }")).Message.ShouldContain("'age'");
     }
 
     [Fact]
@@ -109,6 +159,7 @@ public sealed class Private_runs : IDisposable
     [Theory]
     [InlineData("method=dadao", AuditFault.ClipOfMean)]
     [InlineData("problem.batch=20", AuditFault.SeededNoise)]
+    [InlineData("problem.batch=1;stop.time=50", AuditFault.SeededNoise)]
     [InlineData(Clients + "method={ name: fedavg, sampling: poisson, sample: 4 }", AuditFault.SeededNoise)]
     [InlineData(Online + "graph=null;method=sea-omd", AuditFault.ClipOfMean)]
     public void Pass_their_audit_unless_they_have_a_fault(string changes, AuditFault fault)
@@ -158,6 +209,9 @@ public sealed class Private_runs : IDisposable
     [InlineData("privacy.delta=0.02", "could publish one")]
     [InlineData("privacy.protects=clients", "only a server")]
     [InlineData("stop={ error: 0.1 }", "length of the run")]
+    [InlineData("stop.loss=0.3;privacy.generator=system", "measured on the rows")]
+    [InlineData("stop.error=0.3;privacy.generator=system", "measured on the rows")]
+    [InlineData(Clients + "method=fedavg;exchange.secure=true;privacy.clip=1e-5", "rounding would take away")]
     [InlineData("problem={ loss: least-squares, data: rows.csv }", "with clipped rows")]
     [InlineData("exchange.secure=true", "knows the other")]
     [InlineData(Server + "method=fedavg;exchange.secure=true", "gossip cluster")]

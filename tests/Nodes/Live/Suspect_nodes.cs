@@ -18,6 +18,16 @@ public class Suspect_nodes
         told.ShouldHaveSingleItem().ShouldContain(why);
     }
 
+    [Fact]
+    public void Are_not_those_that_follow_an_optimum_which_has_moved_with_the_members()
+    {
+        Screen screen = new(new(), (_, _) => { });
+        for (int k = 0; k < 30; k++) screen.Suspects(3, 1e-12);
+        screen.Suspects(3, 1).ShouldBeTrue();
+        screen.Forget();
+        screen.Suspects(3, 1).ShouldBeFalse();
+    }
+
     [Theory]
     [InlineData(1, 1)]
     [InlineData(1e9, 0)]

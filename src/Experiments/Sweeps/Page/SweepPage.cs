@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Sweeps.Page;
 /// <summary>The report of a sweep as one file, in the manner of <see cref="ReportPage"/>: no script, no network, everything escaped.</summary>
 internal static class SweepPage
 {
-    private const int MostFailures = 12, MostTableRows = 400;
+    private const int MostFailures = 12, MostTableRows = 400, FewPictures = 6;
 
     /// <summary>Writes the page; it is there as a whole or not at all.</summary>
     public static void Write(string path, SweepReport report) => AtomicFile.Write(path, Html(report));
@@ -24,9 +24,11 @@ internal static class SweepPage
         page.Add($"<main>");
         Failures(page, report);
         Paths(page, report);
+        // many plots are for looking up what the map has shown
+        if (plan.Pictures.Count > FewPictures) Maps(page, report, panels);
         Convergence(page, report, plan, panels);
         Counts(page, report, plan, panels);
-        Maps(page, report, panels);
+        if (plan.Pictures.Count <= FewPictures) Maps(page, report, panels);
         Differences(page, report, plan);
         page.Add($"<section aria-labelledby=\"sources\"><h2 id=\"sources\">Sources</h2><p>To reproduce this sweep, in the folder of this report: <code>gossip sweep {SweepFolder.Sweep} --out again</code></p><details><summary>The sweep</summary><pre tabindex=\"0\"><code>{report.Yaml}</code></pre></details></section>");
         page.Add($"</main>");

@@ -28,25 +28,30 @@ public sealed record AuditResult(double LowerBound, int Canaries, int Guesses, i
     public bool Holds => LowerBound <= Proven && !(LargestInfluence > 1.001);
 
     /// <summary>In one line.</summary>
-    public string Verdict() => Holds ? $"measured {NumberFormat.Number(LowerBound)} ≤ true epsilon ≤ proven {NumberFormat.Number(Proven)}"
+    public string Verdict() => (Fault == AuditFault.None ? "" : $"the planted fault {Key.Text(Fault)} is {(Holds ? "NOT found" : "found")}; ")
+        + (Holds ? $"measured {NumberFormat.Number(LowerBound)} ≤ true epsilon of node {Node} ≤ proven {NumberFormat.Number(Proven)}"
         : LowerBound > Proven ? $"BROKEN: epsilon is at least {NumberFormat.Number(LowerBound)}, but {NumberFormat.Number(Proven)} is claimed"
-        : $"BROKEN: one row changed a sum by {NumberFormat.Number(LargestInfluence!.Value)} times the clip";
+        : $"BROKEN: one row changed a sum by {NumberFormat.Number(LargestInfluence!.Value)} times the clip");
 
     /// <summary>What that rests on.</summary>
-    public string Evidence() => $"{Right} of {Guesses} guesses right at node {Node}{(Fault == AuditFault.None ? "" : $", with the planted fault {Key.Text(Fault)}")}"
+    public string Evidence() => $"{Right} of {Guesses} guesses right"
         + (Ceiling <= Proven ? $"; {Canaries} canaries can show at most {NumberFormat.Number(Ceiling)}, so they cannot refute this claim" : "");
 
-    /// <summary>Each attacker guesses "in" for its highest scores and "out" for its lowest, in four sizes. The 5 % are shared among all these tries.</summary>
+    /// <summary>
+    /// Each attacker guesses "in" for its highest scores, in five sizes, and with or without "out" for as many of its lowest: a canary that no coin has chosen
+    /// looks absent. The 5 % are shared among all these tries.
+    /// </summary>
     internal static AuditResult Of(bool[] isIn, double[][] scores, double δ)
     {
-        int[] parts = [50, 16, 6, 2];
-        (int K, double level) = (isIn.Length, 0.05 / (parts.Length * scores.Length));
+        int[] parts = [50, 16, 6, 4, 2];
+        (int K, double level) = (isIn.Length, 0.05 / (2 * parts.Length * scores.Length));
         double ceiling = Bound(K, K, K, δ, level);
         return (from own in scores
                 let ranked = Enumerable.Range(0, K).OrderBy(k => own[k]).Select(k => isIn[k]).ToArray()
-                from half in parts.Select(part => K / part)
-                let right = ranked[..half].Count(there => !there) + ranked[^half..].Count(there => there)
-                select new AuditResult(Bound(K, 2 * half, right, δ, level), K, 2 * half, right, ceiling)).MaxBy(result => (result.LowerBound, result.Guesses))!;
+                from high in parts.Select(part => K / part)
+                from low in (int[])[0, high]
+                let right = ranked[..low].Count(there => !there) + ranked[^high..].Count(there => there)
+                select new AuditResult(Bound(K, low + high, right, δ, level), K, low + high, right, ceiling)).MaxBy(result => (result.LowerBound, result.Guesses))!;
     }
 
     /// <summary>The largest ε under which v right guesses of r, among m canaries, have a probability below the level (their corollary 5.4).</summary>

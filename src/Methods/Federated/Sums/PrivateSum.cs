@@ -23,7 +23,7 @@ internal sealed class PrivateSum(ServerState state, ClientPrivacy privacy, Noise
 
     public override bool Close()
     {
-        (double ω, bool isAdmitted) = (largestWeight, IsSampled || State.Gathered > 0);
+        (double ω, bool isAdmitted) = (largestWeight, true);
         for (int i = 0; i < State.Clients; i++)
         {
             if (!IsSampled && State.Pending[i] == 0) continue;
@@ -33,7 +33,8 @@ internal sealed class PrivateSum(ServerState state, ClientPrivacy privacy, Noise
         }
         Span<double> count = [State.Kept[^1]];
         State.Kept[^1] = 0;
-        if (!isAdmitted) return false;
+        if (!isAdmitted) privacy.Exhausted?.Invoke();
+        if (!isAdmitted || !IsSampled && State.Gathered == 0) return false;
         Noise z = noise.For(State.Sum).For([count[0], Clip, ω, privacy.SigmaOfSum]);
         z.Add(State.Rounds, privacy.SigmaOfSum * Clip * ω, State.Sum[..State.Dimension]);
         if (privacy.CountNoise is not { } σ) return true;

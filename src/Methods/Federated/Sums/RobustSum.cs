@@ -2,7 +2,7 @@ using Gossip.Methods.Trust;
 
 namespace Gossip.Methods.Federated;
 
-/// <summary>(Σω)·rule(δ). It keeps the last result, and then the updates of the open round. A round below the rule's quorum changes nothing.</summary>
+/// <summary>(Σω)·rule(δ). It keeps the last result, the updates of the open round, and the number of rounds below the rule's quorum, which change nothing.</summary>
 internal sealed class RobustSum(ServerState state, Aggregator rule) : RoundSum(state)
 {
     private readonly Updates _updates = new(state.Kept.AsMemory(state.Sum.Length), state.Sum.Length);
@@ -16,9 +16,16 @@ internal sealed class RobustSum(ServerState state, Aggregator rule) : RoundSum(s
 
     public override bool Close()
     {
-        if ((_updates.Count = State.Gathered) < rule.Quorum) return false;
+        Aggregator now = rule;
+        // excluded clients count as liars only where the others are too few otherwise
+        while (State.Gathered < now.Quorum && now.Liars > Math.Max(0, rule.Liars - State.Excluded)) now = now with { Liars = now.Liars - 1 };
+        if ((_updates.Count = State.Gathered) < now.Quorum)
+        {
+            if (State.Gathered > 0) State.Kept[^1]++;
+            return false;
+        }
         Span<double> result = State.Kept.AsSpan(0, State.Sum.Length);
-        rule.Apply(_updates, result);
+        now.Apply(_updates, result);
         double weight = 0;
         foreach (int client in State.Next.AsSpan(0, State.Gathered)) weight += State.Pending[client];
         Vectors.Add(weight, result, State.Sum);

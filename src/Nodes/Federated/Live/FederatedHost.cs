@@ -19,6 +19,7 @@ public sealed class FederatedHost : ProcessHost
     private IActorRef _actor = ActorRefs.Nobody;
     private string _members = "";
     private volatile bool _hasServer;
+    private long _written;
 
     private FederatedHost(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording)
         : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0), CheckSeconds)
@@ -37,6 +38,7 @@ public sealed class FederatedHost : ProcessHost
         if (options.CheckpointFolder is { } folder && ServerCheckpoint.Find(folder, Process.Seat, all.Digest.Span, Process.Kept))
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
         if (Checkpoints is not null) Process.Kept.Write = Write;
+        if (Checkpoints is not null && all.Federation.Method.Privacy is not null) Process.Kept.IsSafe = WriteEachRound;
         Wire.Received = (PeerAddress _, in EdgeHeader header, ReadOnlySpan<double> vector) =>
         {
             Units.Hear(header.Unit);
@@ -87,7 +89,7 @@ public sealed class FederatedHost : ProcessHost
         TaskCompletionSource<FederatedLook> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
         _actor.Tell(new LookAtAll(answer, detail), ActorRefs.NoSender);
         FederatedLook look = await answer.Task.WaitAsync(TimeSpan.FromSeconds(5)).ConfigureAwait(false);
-        return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Dimension = All.Federation.Dimension };
+        return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Epsilon = Options.Epsilon(look.Server?.Releases ?? 0), Dimension = All.Federation.Dimension };
     }
 
     /// <summary>The members have changed.</summary>
@@ -121,6 +123,14 @@ public sealed class FederatedHost : ProcessHost
 
     /// <summary>Writes down what the process keeps for whoever holds the server; false where that fails.</summary>
     internal bool Write() => Checkpoints!.Write(Process.Seat, folder => ServerCheckpoint.Write(folder, Process.Seat, All.Digest, Process.Kept));
+
+    /// <summary>A private round is on disk before anybody sees its model: after a crash, it would be released again.</summary>
+    private bool WriteEachRound()
+    {
+        long rounds = ReplicatedServerState.Counts(Process.Kept.State, All.Federation.Dimension).Rounds;
+        if (rounds != _written && Write()) _written = rounds;
+        return rounds == _written;
+    }
 
     private protected override Props Populate(ActorSystem system)
     {

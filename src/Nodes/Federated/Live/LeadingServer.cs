@@ -100,7 +100,8 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>The members have changed.</summary>
     public void See(MemberList roll, double now)
     {
-        _excluded = roll.Excluded;
+        (_excluded, State.Excluded) = (roll.Excluded, roll.Excluded.Count);
+        _calls.Screen?.Forget();
         foreach (int client in _excluded) _early.Remove(client);
         Array.Clear(_isPresent);
         foreach (MemberEntry member in roll.Members)
@@ -309,11 +310,11 @@ internal sealed class LeadingServer : IDisposable
             _due[i] = DueOf(i);
         }
         if (!_isChanged) return;
-        _isChanged = false;
         Version++;
         _book.Write(_sent);
         _sentRounds = State.Rounds;
         _own.Keep(_term, Version, _sent);
+        if (_isChanged = !_own.IsSafe()) return;
         (_changed, _telling) = (_telling, _changed);
         _changed.Clear();
         _replication.Begin(Version, _sent, now);

@@ -18,6 +18,9 @@ internal sealed class Replica(int numbers, ServerMessageWriter mail)
     /// <summary>Writes down what it keeps before a promise is given, so that the next life knows of it; false where that fails, and then nothing is promised.</summary>
     public Func<bool> Write { get; set; } = () => true;
 
+    /// <summary>Whether the state kept may be told to others; it may be written down for that first.</summary>
+    public Func<bool> IsSafe { get; set; } = () => true;
+
     /// <summary>The greatest term promised; 0 for none.</summary>
     public ulong Promised { get; private set; }
 
@@ -71,7 +74,7 @@ internal sealed class Replica(int numbers, ServerMessageWriter mail)
         else if (vector.Length == numbers)
         {
             Keep(header.Epoch, header.Sequence, vector);
-            mail.Send(EdgeMessageKind.Stored, header.From, header.Epoch, Incarnation, Version);
+            if (IsSafe()) mail.Send(EdgeMessageKind.Stored, header.From, header.Epoch, Incarnation, Version);
         }
     }
 }

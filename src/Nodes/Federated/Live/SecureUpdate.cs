@@ -32,7 +32,7 @@ internal sealed class SecureUpdate(int id, Federation federation, SecureAggregat
         // the server cannot clip what it does not see, and rounding must not lengthen the update beyond the clip
         if (federation.Method.Privacy is { } privacy) Clipping.Shorten(u, Math.Max(0, share * privacy.Clip - Math.Sqrt(u.Length) * secure.Rounding));
         if (!_hasWarned && (_hasWarned = !u.All(each => Math.Abs(each) <= secure.Range)))
-            notice(FormattableString.Invariant($"note: an update of client {id} has numbers beyond ±{secure.Range}, which are cut off; raise exchange.range"));
+            notice(FormattableString.Invariant($"note: an update of client {id} has numbers beyond ±{secure.Range}, which are cut off; if that client is honest, raise exchange.range"));
         return [.. u.Select(secure.Encode)];
     }
 }
