@@ -139,6 +139,7 @@ public sealed record ProblemOptions
         // equal but for rounding is right: all nodes may be the same parabola
         return problem.Mu <= problem.L * (1 + 1e-12)
             ? problem
+            : double.IsNaN(problem.L) ? throw InputException.At(Path.Combine(Folder, Data), "features whose squares overflow", "smaller ones: set problem.scale")
             : throw InputException.At("problem", $"mu {problem.Mu} above L {problem.L}", "mu at most L");
     }
 

@@ -66,6 +66,8 @@ public sealed class Trust_on_a_cluster : IDisposable
         Running status = _lab.Start(s_secret, "status", "--seeds", seed);
         status.Prints("^privacy: epsilon 1.993");
         status.Code();
+        _lab.Start(s_secret, ["export", "lab.yaml", "--seeds", seed, .. node[6..]]).Code().ShouldBe(0);
+        JsonNode.Parse(File.ReadAllText(_lab["export/model.json"]))!["privacy"]!["epsilon"]!.GetValue<double>().ShouldBe(1.99309140442, 1e-9);
         first.Signal(Running.Kill);
         first.Code();
         _lab.Start(s_secret, node).Tells("found a checkpoint of the server after 10[01] rounds");

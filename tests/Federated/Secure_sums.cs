@@ -65,6 +65,19 @@ public class Secure_sums
     [Fact]
     public void So_do_medians_whose_open_round_moves_with_the_server() => Effort.Seeds(100, seed => Storm(seed, new Median { Liars = 1 }));
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void And_medians_tell_when_too_few_clients_are_left(bool isSecure)
+    {
+        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }) with { Aggregator = isSecure ? null : new Median { Liars = 1 } }, ClientDurations.Spread(3, 0), 3, 1, isSecure: isSecure);
+        run.Run(20);
+        run.Server!.Skipped.ShouldBe(0);
+        run.KillHolder();
+        run.Run(80);
+        run.Server!.Skipped.ShouldBeGreaterThan(10);
+    }
+
     private static void Storm(ulong seed, Median? rule)
     {
         using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }) with { Aggregator = rule }, ClientDurations.Spread(5, 80), 5, seed, isSecure: rule is null);

@@ -34,6 +34,7 @@ internal static class ExportCommand
                 using FolderLock held = FolderLock.Take(folder.Path, stop: stop);
                 status = await ClusterExport.Write(visit, status, meter, folder, stop).ConfigureAwait(false);
                 Console.Out.WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : $"{status.NodeList.Length} of {status.Nodes} nodes at time {NumberFormat.Number(status.Time)}: {folder.Path}");
+                if (meter is null && status.Epsilon is not null) Console.Error.WriteLine($"note: 'gossip export FILE' also writes {RunFolder.Model}, with its epsilon");
             }
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
             return status.Silent.IsEmpty ? ExitCode.Done : ExitCode.Failed;

@@ -22,6 +22,7 @@ internal sealed class FederatedMeter : ClusterMeter
     private Recorder _last;
     private ulong _term;
     private double _releases;
+    private string? _standstill;
     private (ulong Term, long Version) _end;
 
     public FederatedMeter(FederatedSetup setup)
@@ -48,7 +49,7 @@ internal sealed class FederatedMeter : ClusterMeter
         if (holder.Nodes.FirstOrDefault(n => n.Node == clients) is not { } node) return null;
         int[] members = [.. Enumerable.Range(0, clients).Except(server.Absent)];
         if (members.Length == 0) return null;
-        _releases = Math.Max(_releases, server.Releases);
+        (_releases, _standstill) = (Math.Max(_releases, server.Releases), server.Standstill);
         _last = Of(server.Absent, members);
         Row point = MeasureBy(_last);
         double ofAll = _last == _all ? point["relative_squared_distance"] : MeasureBy(_all)["relative_squared_distance"];
@@ -76,7 +77,8 @@ internal sealed class FederatedMeter : ClusterMeter
 
     public override void Leave(RunFolder folder) => _setup.Leave(_state, folder);
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => _setup.Add(summary, run, _state, _last.Score(stop));
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+        _setup.Add(summary with { SlowdownCauses = _standstill is null ? null : [_standstill] }, run, _state, _last.Score(stop));
 
     public override void Dispose()
     {

@@ -32,7 +32,7 @@ public sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment), .. Liars.Notes(experiment, federation.Graph)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
         _fingerprint = new(FingerprintOf);
     }
 
@@ -197,7 +197,7 @@ public sealed class FederatedSetup : Setup
             AveragedModel = Dimension <= MostNumbers ? state.MeanOverRounds() : null,
             MeanRounds = state.Server.Averaged,
             SlowdownCauses = Federation.Method.Aggregator is { } rule && state.Server.SkippedRounds is > 0 and var skipped
-                ? [$"{skipped} of {rounds} rounds changed nothing: they had fewer than the {rule.Quorum} updates that the aggregator needs"] : null,
+                ? [$"{skipped} of {rounds} rounds changed nothing: they had fewer than the {rule.Quorum} updates that the aggregator needs"] : summary.SlowdownCauses,
         };
     }
 

@@ -17,6 +17,8 @@ public static class ClusterExport
         if (meter is not null)
         {
             IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
+            // nodes have spent more since the status was taken
+            status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
             if (meter.Measure(estimates) is { } point)
             {
                 status = status with { Error = point["relative_squared_distance"] };
@@ -25,7 +27,7 @@ public static class ClusterExport
                     foreach (string line in point.Columns.Lines([status.Epsilon is { } ε ? point.With("epsilon", ε) : point])) text.WriteLine(line);
                 });
             }
-            if (Model(estimates) is { } model) meter.WriteModel(folder, model);
+            if (Model(estimates) is { } model) meter.WriteModel(folder, model, status.Epsilon);
         }
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;

@@ -143,6 +143,7 @@ public sealed record ClusterStatus
             if (report.Paused.Length > 0 && !report.IsHeld) yield return $"{report.Name}: {report.Paused}";
             else if (report.Epoch == 0) yield return $"{report.Name}: {report.Standing}";
             else if (report.Epoch.ToString("x16", CultureInfo.InvariantCulture) != Epoch) yield return $"{report.Name}: has another membership than most";
+            if (report.Server?.Standstill is { } why) yield return why;
             if (report.Trouble.Length > 0) yield return $"{report.Name}: {report.Trouble}";
         }
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";

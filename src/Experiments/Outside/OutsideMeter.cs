@@ -30,9 +30,15 @@ public sealed class OutsideMeter
     {
         RunCounters counters = new();
         counters.Take(reports);
-        return _meter.Measure(reports, counters)?.Point;
+        Row? point = _meter.Measure(reports, counters)?.Point;
+        // the proven bound ends at the first change of members, which may be long past
+        return point is not null && !double.IsNaN(point["bound"]) && reports.Any(r => r.Epochs > 1 || r.Nodes.Any(node => node.EarlierGradients > 0)) ? point.With("bound", double.NaN) : point;
     }
 
-    /// <summary>Writes the parameters of a network by their names; nothing where the run has none.</summary>
-    public void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => _setup.WriteModel(folder, x);
+    /// <summary>Writes the model, with the privacy that it has cost where that is not null; nothing where the run has none.</summary>
+    public void WriteModel(RunFolder folder, ReadOnlySpan<double> x, double? epsilon = null)
+    {
+        _setup.WriteModel(folder, x);
+        if (epsilon is { } ε) Trust.Disclosure.Stamp(folder, _setup.Experiment, ε, isSimulated: false);
+    }
 }

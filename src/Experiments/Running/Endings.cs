@@ -33,7 +33,7 @@ internal static class Endings
         if (!double.IsNaN(last["loss"])) parts.Add($"loss {NumberFormat.Number(last["loss"])}");
         if (!double.IsNaN(last["relative_squared_distance"])) parts.Add($"error {NumberFormat.Number(last["relative_squared_distance"])}");
         string test = parts.Count > 0 && !double.IsNaN(last["loss"]) && !double.IsNaN(last["test_accuracy"]) ? $", test accuracy {NumberFormat.Number(last["test_accuracy"])}" : "";
-        return string.Join(" and ", parts) + test;
+        return string.Join(" and ", parts.DefaultIfEmpty("numbers that are not finite")) + test;
     }
 
     private static string Size(Outcome run)

@@ -38,7 +38,7 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. Liars.Notes(experiment, schedule.Union)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
@@ -226,7 +226,8 @@ public sealed class GossipSetup : Setup
 
     /// <inheritdoc/>
     internal override string Told(Outcome run, Summary summary) => Endings.Of(run, Experiment.Stop, BatchBound.Advice(Problem, Options.StepSize ?? double.NaN,
-        Options is GossipSgd { Kappa: not null } ? " (a smaller method.kappa may help)"
+        Experiment.Messages is not null ? " (finer messages, or exchange.bits instead, may help)"
+        : Options is GossipSgd { Kappa: not null } ? " (a smaller method.kappa may help)"
         : Options is GossipSgd { Outer: not null } ? " (a smaller method.outer.step-size or method.step-size may help)"
         : Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : ""));
 

@@ -107,7 +107,8 @@ public static class Runner
         }
         run.Witness.Leave(folder);
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
-        summary.Privacy?.Stamp(folder);
+        if (summary.Privacy is { Audit.Holds: false }) File.Delete(folder[RunFolder.Model]);
+        if (summary.Privacy is { } privacy) Trust.Disclosure.Stamp(folder, setup.Experiment, privacy.Epsilon, privacy.IsSimulated);
         (OneProcess? alone, string? price) = (OneProcess.After(setup, summary, options), Trust.Price.Of(setup, summary, options));
         return alone is null && price is null ? summary : Write(setup, run, summary with { OneProcess = alone, Privacy = price is null ? summary.Privacy : summary.Privacy! with { Price = price } }, new(folder.Path));
     }

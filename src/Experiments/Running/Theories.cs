@@ -43,6 +43,8 @@ internal static class Theories
             yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
         if (setup.Rounds?.Method.Smoothness is { } assumed && setup.Problem.Objectives.Min(f => f.L) is var least && least > 2 * assumed)
             yield return $"method.largest-step-size is more than any node takes, which weakens the gossip: {NumberFormat.Number(1 / least)} is faster";
+        if (setup.Experiment.Messages is not null && (setup.Options is Dadao || setup.Experiment.Messages is not Methods.Messages.SinglePrecision))
+            yield return "messages are rounded: the error may level off above zero, or grow if they are too coarse, and no convergence proof applies";
         if (setup.Options is not Dadao) yield break;
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
@@ -56,7 +58,6 @@ internal static class Theories
                 yield return string.Create(CultureInfo.InvariantCulture, $"outside the safe region: exchanges need both nodes, so only {happen:P0} happen; set edge-rates.total = {NumberFormat.Number(setup.Schedule.Graphs.Max(g => g.TotalRate) / happen)}");
         }
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
-        if (setup.Experiment.Messages is not null) yield return "messages are rounded: the error levels off above zero, and the convergence proof does not apply";
         if (IsBelowRates(setup)) yield return "method.chi1 is too small for these rates: the convergence proof does not apply";
         else if (IsTooLarge(setup)) yield return "method.chi1 is too large for these rates: the convergence proof does not apply";
     }

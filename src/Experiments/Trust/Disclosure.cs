@@ -1,4 +1,7 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
@@ -34,6 +37,15 @@ internal static class Disclosure
         if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
         if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
+    }
+
+    /// <summary>A model is shared without its folder, so its file says what it promises.</summary>
+    public static void Stamp(RunFolder folder, Experiment e, double epsilon, bool isSimulated)
+    {
+        if (!File.Exists(folder[RunFolder.Model])) return;
+        JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
+        model["privacy"] = JsonSerializer.SerializeToNode(new { e.Privacy!.Protects, epsilon, e.Privacy.Delta, isSimulated }, Summary.Options);
+        folder.Write(RunFolder.Model, text => text.WriteLine(model.ToJsonString(Summary.Options)));
     }
 
     private static string[] Statistics(Experiment e) => [.. new[]

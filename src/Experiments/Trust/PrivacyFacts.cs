@@ -1,5 +1,3 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
@@ -52,15 +50,6 @@ public sealed record PrivacyFacts(string Protects, NodePrivacy Worst, double Ren
         PageFrame.Table(page, ["node", "epsilon", "noisy sums", $"share of the {Protects} in each", "noise, in clips"], Nodes.OrderByDescending(node => node.Epsilon).Take(MostNodes)
             .Select(node => (string[])[node.Name, .. new[] { node.Epsilon, node.Releases, node.SamplingRate, node.Noise }.Select(value => Display.Number(value))]));
         page.Add($"</details>");
-    }
-
-    /// <summary>A model is shared without its folder, so its file says what it promises.</summary>
-    internal void Stamp(RunFolder folder)
-    {
-        if (!File.Exists(folder[RunFolder.Model])) return;
-        JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
-        model["privacy"] = JsonSerializer.SerializeToNode(new { Protects, Epsilon, Delta, IsSimulated }, Summary.Options);
-        folder.Write(RunFolder.Model, text => text.WriteLine(model.ToJsonString(Summary.Options)));
     }
 
     private static PrivacyFacts Of(Setup setup, PrivacyAccount account)

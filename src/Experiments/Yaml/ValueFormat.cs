@@ -20,7 +20,7 @@ internal readonly record struct ValueFormat(string Expected, Func<string, object
         Interval within = Interval.Of(key.Facts);
         double least = Math.Max(within.Least, 0);
         return type == typeof(double) ? new(within.Words, text => within.TryParse(text, out double value) ? value : null)
-            : type == typeof(int) ? new($"a whole number ≥ {least}{(key.Facts.None is { } none ? $", or '{none}'" : "")}", text => int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out int value) && value >= least ? value : null)
+            : type == typeof(int) ? new($"a whole number ≥ {least}{(double.IsFinite(key.Facts.Most) ? $" and ≤ {key.Facts.Most}" : "")}{(key.Facts.None is { } none ? $", or '{none}'" : "")}", text => int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out int value) && value >= least && value < within.Below ? value : null)
             : type == typeof(ulong) ? new("a whole number from 0 to 2^64 - 1", text => ulong.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ulong value) ? value : null)
             : type == typeof(bool) ? new("true or false", text => bool.TryParse(text, out bool value) ? value : null)
             : new(key.Facts.Meaning, text => text);

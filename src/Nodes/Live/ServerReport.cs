@@ -15,6 +15,13 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     /// <summary>The most releases that a protected client has cost; 0 without privacy.</summary>
     public double Releases { get; init; }
 
+    /// <summary>The latest rounds in a row that had too few clients for a secure sum or an aggregator.</summary>
+    public long Skipped { get; init; }
+
+    /// <summary>Why the model stands still although rounds go on; null where it does not.</summary>
+    [JsonIgnore]
+    public string? Standstill => Skipped < 10 ? null : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";
+
     /// <summary>The term's number.</summary>
     [JsonIgnore]
     public ulong TermNumber => Terms.Number(Term);

@@ -115,6 +115,7 @@ public sealed class Lying_nodes : IDisposable
     [Theory]
     [InlineData(OnRing + "method=dadao;exchange.clip=1", "add up")]
     [InlineData(OnRing + "method=gradient-tracking;exchange.clip=1", "add up")]
+    [InlineData("method.aggregator={ kind: trimmed, liars: 1073741824 }", "≤ 1000000")]
     [InlineData("method.aggregator={ kind: krum, liars: 4 }", "needs 11 updates")]
     [InlineData("method={ name: async-fedavg, aggregator: { kind: median, liars: 1 } }", "side by side")]
     [InlineData("nodes.attack={ kind: silent, nodes: [10] }", "0 to 9")]

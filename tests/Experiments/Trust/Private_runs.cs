@@ -118,6 +118,16 @@ public sealed class Private_runs : IDisposable
     }
 
     [Fact]
+    public void Are_told_where_the_clip_leaves_little_of_the_gradients()
+    {
+        _bench.Run("problem.loss=least-squares");
+        File.ReadAllText(_bench["out/report.html"]).ShouldNotContain("privacy.clip is far below");
+        _bench.Write("rows.csv", Cancer.Split(1)[0].Select(row => (double[])[.. row[..6], 1e5 + row[6]]));
+        _bench.Run("problem.loss=least-squares");
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("privacy.clip is far below");
+    }
+
+    [Fact]
     public void Scale_features_by_public_numbers_as_if_the_file_had_them_so()
     {
         Summary given = _bench.Run("problem.means={ x2: 0.5 }", "problem.deviations=[1, 4, 1, 1, 1, 0.5]");
@@ -168,6 +178,7 @@ public sealed class Private_runs : IDisposable
         Audit(AuditFault.None).Holds.ShouldBeTrue();
         Audit(fault).LowerBound.ShouldBeGreaterThan(2.5);
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("BROKEN");
+        File.Exists(_bench["out/model.json"]).ShouldBeFalse();
     }
 
     /// <summary>Without δ, r right guesses have the probability (1 + e^−ε)^−r.</summary>

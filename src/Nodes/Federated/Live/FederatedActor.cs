@@ -104,6 +104,6 @@ internal sealed class FederatedActor : UntypedActor
             Detail.Estimates => [.. ReplicatedServerState.Model(book, _federation.Dimension)],
             _ => [],
         }));
-        return new(_process.Term, [.. nodes], new(_process.Server.Term, server.SettledVersion, rounds, updates, absent) { Releases = _federation.Method.Privacy is null ? 0 : server.State.Releases.ToArray().Max() });
+        return new(_process.Term, [.. nodes], new(_process.Server.Term, server.SettledVersion, rounds, updates, absent) { Skipped = server.Skipped, Releases = _federation.Method.Privacy is null ? 0 : server.State.Releases.ToArray().Max() });
     }
 }

@@ -84,6 +84,9 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>States that were sent again.</summary>
     public long Resends => _replication.Resends;
 
+    /// <summary>The latest rounds in a row that had too few clients for a secure sum or an aggregator.</summary>
+    public long Skipped { get; private set; }
+
     /// <summary>Whether a client takes part.</summary>
     public bool IsPresent(int client) => _isPresent[client];
 
@@ -200,7 +203,8 @@ internal sealed class LeadingServer : IDisposable
     private void CountSecure(EdgeHeader[] offers, uint[]? sum)
     {
         (double at, long round, double ω) = (offers.Max(offer => Math.Min(_due[offer.From], _mail.Time)), State.Rounds, _all.Federation.Weights[0].Max());
-        if (sum is null) _calls.Notice($"round {round + 1} is skipped: too few clients stayed for secure aggregation");
+        Skipped = sum is null ? Skipped + 1 : 0;
+        if (Skipped == 1) _calls.Notice($"rounds are skipped from round {round + 1} on: too few clients stay for secure aggregation");
         for (int k = 0; k < sum?.Length; k++) State.Sum[k] = ω * _all.Secure!.Decode(sum[k], offers.Length);
         foreach (EdgeHeader offer in offers)
         {
@@ -281,7 +285,9 @@ internal sealed class LeadingServer : IDisposable
     private void Close(double at)
     {
         Array.Clear(_isGathered);
+        long? before = _all.Federation.Method.Aggregator is null || State.Gathered == 0 ? null : State.SkippedRounds;
         foreach (int client in Server.Close()) _freeAt[client] = at;
+        if (before is not null) Skipped = State.SkippedRounds > before ? Skipped + 1 : 0;
         _isChanged = true;
     }
 
