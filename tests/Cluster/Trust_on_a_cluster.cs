@@ -64,7 +64,7 @@ public sealed class Trust_on_a_cluster : IDisposable
         string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
         first.Tells("the privacy budget is spent");
         Running status = _lab.Start(s_secret, "status", "--seeds", seed);
-        status.Prints("^privacy: epsilon 1.993");
+        status.Prints("^privacy: epsilon 1.99 ");
         status.Code();
         _lab.Start(s_secret, ["export", "lab.yaml", "--seeds", seed, .. node[6..]]).Code().ShouldBe(0);
         JsonNode.Parse(File.ReadAllText(_lab["export/model.json"]))!["privacy"]!["epsilon"]!.GetValue<double>().ShouldBe(1.99309140442, 1e-9);

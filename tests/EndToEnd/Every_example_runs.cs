@@ -86,7 +86,7 @@ public sealed class Every_example_runs : IDisposable
     private static bool IsLive(string path) => File.ReadAllText(path).Contains("input:", StringComparison.Ordinal);
 
     /// <summary>These are no experiments: <see cref="Sweeps"/> has them.</summary>
-    private static bool IsSweep(string path) => File.ReadAllText(path).Contains("\nsweep:", StringComparison.Ordinal);
+    private static bool IsSweep(string path) => File.ReadAllText(path).Contains("\nexperiment:", StringComparison.Ordinal);
 
     private static bool IsNetwork(string path) => File.ReadAllText(path).Contains("loss: torch", StringComparison.Ordinal);
 }

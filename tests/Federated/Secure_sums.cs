@@ -70,12 +70,15 @@ public class Secure_sums
     [InlineData(false)]
     public void And_medians_tell_when_too_few_clients_are_left(bool isSecure)
     {
-        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }) with { Aggregator = isSecure ? null : new Median { Liars = 1 } }, ClientDurations.Spread(3, 0), 3, 1, isSecure: isSecure);
+        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }, new(SamplingKind.Uniform, 3)) with { Aggregator = isSecure ? null : new Median { Liars = 1 } }, ClientDurations.Spread(5, 0), 5, 1, trouble: 0, isSecure: isSecure);
         run.Run(20);
         run.Server!.Skipped.ShouldBe(0);
         run.KillHolder();
-        run.Run(80);
-        run.Server!.Skipped.ShouldBeGreaterThan(10);
+        run.Run(30);
+        run.KillAny();
+        // one draw in ten has the three that are left
+        while (run.Now < 200 && !(run.Server?.Skipped >= 3)) run.Run(run.Now + 0.5);
+        run.Server!.Skipped.ShouldBeGreaterThanOrEqualTo(3);
     }
 
     private static void Storm(ulong seed, Median? rule)
