@@ -16,6 +16,9 @@ internal sealed class LossIntegral
     private readonly bool _isRemoved;
     private (Complex S, Complex LogM, Complex LogWeight)[]? _line;
 
+    /// <summary>log |M(s)/M(a)| near the end of the line.</summary>
+    private double _logEnd;
+
     /// <summary>For T from <paramref name="least"/> to twice that, and a unit that is removed or added.</summary>
     public LossIntegral(double q, double σ, double δ, long least, bool isRemoved)
     {
@@ -38,12 +41,16 @@ internal sealed class LossIntegral
     public double Epsilon(long T, double least)
     {
         double high = Chernoff(_a, _logM, T);
+        if (high <= least) return least;
+        // few releases fade slowly. One more release, Gaussian and tiny, ends the integral and can only raise ε
+        _line ??= Line();
+        double μ2 = 2 * Math.Max(0, Negligible + T * _logEnd) / Math.Pow(_line[^1].S.Imaginary, 2);
         for (double low; high > least; high = low)
             if (Excess(low = Math.Max(least, high - 1 / _a)) > 0) return Brent.TryFindRoot(Excess, low, high, 1e-12, 100, out double root) ? root : high;
         return least;
 
         // the power T multiplies rounding errors, which count against the claim
-        double Excess(double ε) => (_line ??= Line()).Select(at => Complex.Exp(T * at.LogM - ε * at.S + at.LogWeight)).Sum(term => term.Real + 1e-16 * T * Math.Abs(term.Real)) / _δ - 1;
+        double Excess(double ε) => _line.Select(at => Complex.Exp(T * at.LogM + μ2 * at.S * (at.S + 1) / 2 - ε * at.S + at.LogWeight)).Sum(term => term.Real + 1e-16 * T * Math.Abs(term.Real)) / _δ - 1;
     }
 
     private double LogM(double a) => LogSum(Grid(a, 0).LogWeights);
@@ -76,12 +83,10 @@ internal sealed class LossIntegral
                 (Complex term, Complex turn) = (share, Complex.FromPolarCoordinates(1, dt * loss));
                 for (int k = 0; k < points; k++, term *= turn) m[k] += term;
             }
-            bool hasFaded = _least * Math.Log(m[^(points / 8)..].Max(value => value.Magnitude)) < -Negligible;
-            if (!hasFaded && points < MostPoints) continue;
-            // few releases fade slowly. One more release, Gaussian and tiny, ends the integral and can only raise ε
-            double μ2 = hasFaded ? 0 : 2 * Negligible / Math.Pow(points * dt, 2);
+            _logEnd = Math.Log(m[^(points / 8)..].Max(value => value.Magnitude));
+            if (!(_least * _logEnd < -Negligible) && points < MostPoints) continue;
             return [.. m.Select((value, k) => new Complex(_a, k * dt) is var s
-                ? (s, _logM + Complex.Log(value + 1e-300), μ2 * s * (s + 1) / 2 + Complex.Log((k == 0 ? 0.5 : 1) * dt / Math.PI / (s * (s + 1)))) : default)];
+                ? (s, _logM + Complex.Log(value + 1e-300), Complex.Log((k == 0 ? 0.5 : 1) * dt / Math.PI / (s * (s + 1)))) : default)];
         }
     }
 

@@ -30,6 +30,11 @@ public class The_accountant
         double Once(double r) => r > 1 - q && σ * σ * Math.Log((r - 1 + q) / q) + 0.5 is var x ? (1 - q - r) * Normal.CDF(0, σ, -x) + q * Normal.CDF(0, σ, 1 - x) : 1 - r;
     }
 
+    /// <summary>An independent bound by FFT is 0.00191500. Sixteen such releases fade too slowly, but 31 do not.</summary>
+    [Fact]
+    public void Adds_no_more_than_the_number_of_releases_needs() =>
+        new Accountant(0.0004073465873992796, 4.859495254206597, 9.507022179080067e-9).Epsilon(31).ShouldBeInRange(0.0019148, 0.0019150);
+
     [Fact]
     public void Grows_with_releases_and_stays_below_the_usual_bound() => Effort.Seeds(200, seed =>
     {
