@@ -99,7 +99,13 @@ public sealed class A_federated_cluster : IDisposable
     {
         Running first = _lab.Start("cluster", "fed.yaml", "--processes", "3", "--checkpoint", "saved", "--out", "one", "--set", "stop={ error: 1e-300 }", "--set", "cluster.checkpoint-every=1");
         _lab.WaitForTime("one", 8, first);
-        Wait.Until(() => Directory.EnumerateFiles(_lab["saved"], "server-*.checkpoint").Any(), 30, () => first.Said);
+        Wait.Until(() => File.ReadLines(_lab["one/metrics.csv"]).Skip(1).Any(line => line.Split(',') is [_, not ("0" or ""), ..]), 30, () => first.Said);
+        // the first checkpoint from now on may have been begun before that round
+        foreach (int _ in (int[])[1, 2])
+        {
+            DateTime before = File.GetLastWriteTimeUtc(_lab["saved/server-0.checkpoint"]);
+            Wait.Until(() => File.GetLastWriteTimeUtc(_lab["saved/server-0.checkpoint"]) > before, 30, () => first.Said);
+        }
         int[] children = [first.Child("p0"), first.Child("p1"), first.Child("p2")];
         foreach (int child in children) Running.Signal(child, Running.Kill);
         first.Code().ShouldBe(1, first.Said);
