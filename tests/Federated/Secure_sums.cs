@@ -63,6 +63,16 @@ public class Secure_sums
     public void Make_the_model_of_the_counted_clients_through_losses_and_deaths() => Effort.Seeds(40, seed => Storm(seed, null));
 
     [Fact]
+    public void Keep_their_pace_where_messages_are_lost()
+    {
+        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }), ClientDurations.Spread(5, 80), 5, 1, isSecure: true);
+        run.Run(50);
+        long first = run.Server!.State.Rounds;
+        run.Run(150);
+        (run.Server.State.Rounds - first).ShouldBeGreaterThan(Math.Max(20, 3 * first / 2));
+    }
+
+    [Fact]
     public void So_do_medians_whose_open_round_moves_with_the_server() => Effort.Seeds(100, seed => Storm(seed, new Median { Liars = 1 }));
 
     [Theory]

@@ -11,9 +11,12 @@ internal sealed class SecureRounds(Federation federation, ulong term, ServerMess
 {
     private const int Steps = 4;
     private readonly Dictionary<int, EdgeHeader> _offers = [];
+
+    /// <summary>How long half of the clients took for each step of the last sum. Waiting for a lost answer must not lengthen the next wait.</summary>
+    private readonly double?[] _usual = new double?[Steps];
     private SecureSum? _sum;
-    private long _number, _asked = -1;
-    private double _began, _askAt, _patience;
+    private long _number, _asked = -1, _timed = -1;
+    private double _began, _askedAt, _askAt, _patience;
 
     /// <summary>How long a sum takes, in seconds.</summary>
     public double Seconds { get; private set; } = SecureAggregation.Seconds(federation.Method.MostUpdates(federation.Clients));
@@ -52,8 +55,9 @@ internal sealed class SecureRounds(Federation federation, ulong term, ServerMess
             _offers.Clear();
             return end;
         }
+        if (Question == _asked && Question != _timed && 2 * _sum.Awaited.Count() <= _offers.Count) (_timed, _usual[(int)_sum.Step]) = (Question, now - _askedAt);
         if (Question == _asked && now < _askAt) return null;
-        _patience = Question == _asked ? 1.5 * _patience : Math.Max(0.05, Seconds / 2);
+        (_patience, _askedAt) = Question == _asked ? (1.5 * _patience, _askedAt) : (Math.Max(0.05, 3 * _usual[(int)_sum.Step] ?? Seconds / 2), now);
         (_asked, _askAt) = (Question, now + _patience);
         foreach (int client in _sum.Awaited) mail.Send(EdgeMessageKind.SecureQuestion, mail.Seat, client, term, Question, _offers[client].Sequence, 0, _sum.Question(client));
         return null;
