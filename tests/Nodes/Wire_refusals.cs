@@ -63,6 +63,7 @@ public class Wire_refusals
         await using Inbox b = Inbox.Tcp("b");
         PeerAddress at = new("127.0.0.1", 1);
         using Socket later = await Greet(b, "a", at, incarnation: 2);
+        await Inbox.Until(() => b.Of(at).Connected, "the later start");
         WireException refusal = await Should.ThrowAsync<WireException>(async () => (await Greet(b, "a", at, incarnation: 1)).Dispose());
         refusal.Message.ShouldBe("a newer start of 'a' is connected");
         using Socket latest = await Greet(b, "a", at, incarnation: 3);
