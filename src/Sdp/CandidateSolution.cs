@@ -33,10 +33,9 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
     private static CandidateSolution Of(RateProgram program, double[] rates, Solution solution, Dense? factor)
     {
         Iterate point = new(new Incidence(program), rates.Length);
-        bool communications = program.Objective == RateObjective.Communications;
         RatedGraph rated = new(program.Graph, [.. rates]);
         Spectrum spectrum = Spectrum.Of(rated);
-        double scale = communications ? Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / program.Kappa) : Room(program, rates);
+        double scale = program.HoldsKappa ? Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / program.Kappa) : Room(program, rates);
         rated = rated.Scale(scale);
         spectrum = spectrum with { Lambda2 = spectrum.Lambda2 * scale, Chi2 = spectrum.Chi2 / scale };
         rated.Rates.CopyTo(point.Lambda);
@@ -46,12 +45,14 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
         Duals duals = program.Objective switch
         {
             RateObjective.Communications => Duals.Communications(program, point, z!, solution.Omega, solution.Limits),
+            RateObjective.Time => Duals.Time(program, point, z!, solution.Omega, solution.Limits.Budgets),
             RateObjective.Connectivity => Duals.Connectivity(program, point, z!, solution.Total, solution.Limits),
             _ => Duals.Resistance(program, point, solution.Total, solution.Limits),
         };
         double value = program.Objective switch
         {
             RateObjective.Communications => Cost(program, rated),
+            RateObjective.Time => Load.Busiest(rated, program.Costs),
             RateObjective.Connectivity => spectrum.Lambda2,
             _ => program.Graph.Nodes * Traces.Of(point.G),
         };
@@ -67,7 +68,7 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
         double room = 1 / DenseKernels.Dot(program.Costs.AsSpan(), rates);
         for (int e = 0; e < rates.Length; e++)
             if (rates[e] > 0) room = Math.Min(room, program.Caps[e] / rates[e]);
-        double[] load = Load(program, rates);
+        double[] load = Load.Of(new(program.Graph, [.. rates]));
         for (int i = 0; i < load.Length; i++) room = Math.Min(room, program.Budgets[i] / load[i]);
         return room;
     }
@@ -75,19 +76,8 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
     /// <summary>Whether the rates keep within caps and budgets, but for rounding.</summary>
     public static bool Respects(RateProgram program, RatedGraph rated)
     {
-        double[] load = Load(program, rated.Rates.AsSpan());
+        double[] load = Load.Of(rated);
         return !rated.Rates.Where((r, e) => r > program.Caps[e] * Rounding).Any() && !load.Where((b, i) => b > program.Budgets[i] * Rounding).Any();
-    }
-
-    private static double[] Load(RateProgram program, ReadOnlySpan<double> rates)
-    {
-        double[] load = new double[program.Graph.Nodes];
-        for (int e = 0; e < rates.Length; e++)
-        {
-            load[program.Graph.Edges[e].I] += rates[e];
-            load[program.Graph.Edges[e].J] += rates[e];
-        }
-        return load;
     }
 
     private static Dense Gram(Dense factor)
@@ -103,7 +93,7 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
         return new(
             factor is null ? [] : [.. Enumerable.Range(0, factor.Rows).Select(k => Times(graph.Expand(factor.Row(k)), root))],
             Times(solution.Omega, duals.Omega), Times(solution.Limits.Caps, duals.Limits),
-            Times(solution.Limits.Budgets, duals.Limits), duals.Total);
+            Times(duals.Prices ?? solution.Limits.Budgets, duals.Limits), duals.Total);
     }
 
     private static ImmutableArray<double> Times(ReadOnlySpan<double> x, double f)

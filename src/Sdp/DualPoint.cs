@@ -6,6 +6,7 @@ namespace Gossip.Sdp;
 /// A dual feasible point: what proves a plan's bound, given the plan's rates. Which numbers matter depends on the
 /// objective; the others are zero or empty. With G = Λ⁺ of <see cref="Rates"/> and relief_e = v_e + w_i + w_j:
 /// communications: Tr Z = 2κ Σ ω_f and eᵀZe + Σ ω_f (eᵀGf)² ≤ c_e + relief_e prove 2 Σ ω_f R_f − vᵀu − wᵀb;
+/// time: the same with Σ w = 1 and c_e(w_i + w_j) on the right proves 2 Σ ω_f R_f;
 /// connectivity: Tr Z = 1 and eᵀZe ≤ t c_e + relief_e prove λ₂ ≤ t + vᵀu + wᵀb;
 /// resistance: any t, v, w ≥ 0 prove (n β Tr G)²/(t + vᵀu + wᵀb), β² the least (t c_e + relief_e)/(n|Ge|²).
 /// </summary>

@@ -13,13 +13,13 @@ public sealed record Plan
     /// <summary>The question.</summary>
     public required RateProgram Program { get; init; }
 
-    /// <summary>The graph with the plan's rates. Communications: scaled to χ₁χ₂ = κ; else Σ c_e λ_e ≤ 1.</summary>
+    /// <summary>The graph with the plan's rates. Communications and time: scaled to χ₁χ₂ = κ; else Σ c_e λ_e ≤ 1.</summary>
     public required RatedGraph Rated { get; init; }
 
     /// <summary>By edge number, whether the edge was left out.</summary>
     public required ImmutableArray<bool> Dropped { get; init; }
 
-    /// <summary>What the rates achieve: Σ c_e λ_e, λ₂, or n Tr Λ⁺, by objective.</summary>
+    /// <summary>What the rates achieve: Σ c_e λ_e, λ₂, n Tr Λ⁺ or B, by objective.</summary>
     public required double Value { get; init; }
 
     /// <summary>The best value with every edge held to the limit on resistances, fired or not; <see cref="Value"/> where none was dropped.</summary>

@@ -9,4 +9,6 @@ public enum RateObjective
     Connectivity,
     /// <summary>Least total effective resistance n Tr Λ⁺ with Σ c_e λ_e ≤ 1.</summary>
     Resistance,
+    /// <summary>Least load B = max_i Σ_j c_ij λ_ij of the busiest node with χ₁χ₂ ≤ κ, the costs being the times of exchanges.</summary>
+    Time,
 }

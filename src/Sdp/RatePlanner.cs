@@ -45,6 +45,7 @@ public static class RatePlanner
     {
         if (program.Objective == RateObjective.Connectivity) return Run(new ConnectivityForm(program), options);
         if (program.Objective == RateObjective.Resistance) return Run(new ResistanceForm(program), options);
+        if (program.Objective == RateObjective.Time) return Run(new TimeForm(program), options);
         if (!program.IsLimited) return Run(new CommunicationsForm(program), options);
 
         // limits that the best rates without them respect anyway change nothing
@@ -160,6 +161,7 @@ public static class RatePlanner
             UniformValue = program.Objective switch
             {
                 RateObjective.Communications => uniformT / Math.Sqrt(program.Kappa),
+                RateObjective.Time => Load.Busiest(uniform, program.Costs) * uniformT / Math.Sqrt(program.Kappa),
                 RateObjective.Connectivity => even.Lambda2,
                 _ => even.TotalResistance,
             },

@@ -35,6 +35,7 @@ public sealed record RateProgram
         }
         for (int i = 0; i < graph.Nodes; i++)
             if (!(Budgets[i] >= 0)) throw InputException.At($"budget of node {Graph.NameOf(i)}", $"{Budgets[i]}", "a number ≥ 0");
+        if (objective == RateObjective.Time && IsLimited) throw InputException.At("caps and budgets", "the objective time", "communications: time already limits every node");
     }
 
     /// <summary>What is optimised.</summary>
@@ -54,6 +55,9 @@ public sealed record RateProgram
 
     /// <summary>b_i by node, Σ_j λ_ij ≤ b_i; infinite unless given.</summary>
     public ImmutableArray<double> Budgets { get; }
+
+    /// <summary>Whether the rates have χ₁χ₂ = κ; otherwise their total cost is 1.</summary>
+    public bool HoldsKappa => Objective is RateObjective.Communications or RateObjective.Time;
 
     /// <summary>Whether any cap or budget is finite.</summary>
     internal bool IsLimited => Caps.Any(double.IsFinite) || Budgets.Any(double.IsFinite);

@@ -27,7 +27,7 @@ internal static class GraphCommand
     public static Command Create()
     {
         Command command = new("graph", "Show the properties of a graph: spectrum, resistances, and the smallest rates that converge.") { Options.Graph, Options.Seed, Rates, Svg, Map, GraphMl, Dot, Options.Json };
-        foreach (Option<string?> option in Options.Reading) command.Add(option);
+        foreach (Option<string?> option in Options.Reading.Concat(TimeOptions.All)) command.Add(option);
         command.SetAction(Run);
         return command;
     }
@@ -42,7 +42,7 @@ internal static class GraphCommand
             told("setting the rates");
             RatedGraph own = Rate(made, parsed.GetValue(Rates));
             told("computing the spectrum");
-            GraphFacts known = GraphFacts.Of(own);
+            GraphFacts known = GraphFacts.Of(own, TimeOptions.Of(parsed, made));
             told("drawing");
             return (made, own, known, drawn is null ? "" : GraphDrawing.Svg(own), map is null ? "" : GraphDrawing.Map(own));
         });

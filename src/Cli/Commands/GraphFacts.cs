@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Report;
@@ -36,8 +37,16 @@ internal sealed record GraphFacts
     /// <summary>The total rate at which χ₁χ₂ = ½ in these proportions: less diverges.</summary>
     public required double SmallestTotalRate { get; init; }
 
-    public static GraphFacts Of(RatedGraph rated)
+    /// <summary>B at that total rate: the time that the busiest node spends on exchanges for each gradient.</summary>
+    public required double BusiestNode { get; init; }
+
+    /// <summary>Which node that is, and what exchanges take.</summary>
+    [JsonIgnore]
+    public string Busiest { get; init; } = "";
+
+    public static GraphFacts Of(RatedGraph rated, (ImmutableArray<double> Times, string Words) exchanges)
     {
+        double[] load = Load.Of(rated, exchanges.Times);
         Graph graph = rated.Graph;
         Spectrum spectrum = Spectrum.Of(rated);
         double[] resistances = EffectiveResistances.Of(rated);
@@ -62,6 +71,8 @@ internal sealed record GraphFacts
             T = t,
             TUniform = rated.Rates.All(rate => rate == rated.Rates[0]) ? t : UniformT(graph),
             SmallestTotalRate = t / Math.Sqrt(RateValidator.Kappa),
+            BusiestNode = load.Max() * Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / RateValidator.Kappa),
+            Busiest = $"node {graph.NameOf(Array.IndexOf(load, load.Max()))}; {exchanges.Words}",
         };
     }
 
@@ -77,6 +88,7 @@ internal sealed record GraphFacts
         .Line("resistances", $"{Number(MinResistance)} to {Number(MaxResistance)}")
         .Line("T = √(χ₁χ₂)", $"{Number(T)} at unit total rate, {Number(TUniform)} with equal rates")
         .Line("smallest rate", $"{Number(SmallestTotalRate)} in these proportions; lower rates diverge")
+        .Line("busiest node", $"B = {Number(BusiestNode)} at the smallest rate, {Busiest}")
         .ToString();
 
     private static string Number(double value) => FactTable.Number(value);

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
@@ -14,21 +15,21 @@ internal static class PlanCommand
 
     private static readonly Option<string> Objective = new("--objective")
     {
-        Description = "communications: smallest total rate with chi1*chi2 at most kappa; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate.",
+        Description = "communications: smallest total rate with chi1*chi2 at most kappa; time: smallest load of the busiest node, likewise; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate.",
         HelpName = string.Join('|', Objectives),
         DefaultValueFactory = _ => Objectives[0],
     };
 
     private static readonly Option<string> Kappa = new("--kappa")
     {
-        Description = "The limit on chi1*chi2, for communications. DADAO is proven up to 0.5.",
+        Description = "The limit on chi1*chi2, for communications and time. DADAO is proven up to 0.5.",
         HelpName = "NUMBER",
         DefaultValueFactory = _ => "0.5",
     };
 
     private static readonly Option<string?> Costs = new("--costs")
     {
-        Description = "The cost of an exchange on each edge: lines of i j cost. Default: the costs in the graph's file, or 1.",
+        Description = "The cost or time of an exchange on each edge: lines of i j cost. Default: the costs in the graph's file, or 1.",
         HelpName = "FILE",
     };
 
@@ -54,7 +55,7 @@ internal static class PlanCommand
             Options.Graph, Objective, Kappa, Costs, Caps, Budgets, Gap, Options.Seed, Out, Svg, Options.Json,
         };
         command.Aliases.Add("plan");
-        foreach (Option<string?> option in Options.Reading) command.Add(option);
+        foreach (Option<string?> option in Options.Reading.Concat(TimeOptions.All)) command.Add(option);
         command.SetAction(Run);
         return command;
     }
@@ -64,11 +65,15 @@ internal static class PlanCommand
         RateObjective objective = ObjectiveOf(parsed.GetValue(Objective)!);
         double kappa = Options.Number(parsed, Kappa, "a finite number > 0", k => k > 0), gap = Options.Number(parsed, Gap, "a number above 0 and below 1", g => g is > 0 and < 1);
         OutputFile? written = OutputFile.Of(parsed, Out), drawn = OutputFile.Of(parsed, Svg);
+        bool isTimed = objective == RateObjective.Time && parsed.GetValue(Costs) is null;
+        if (!isTimed && TimeOptions.All.FirstOrDefault(option => parsed.GetValue(option) is not null) is { } idle) throw InputException.At(idle.Name, $"'{parsed.GetValue(idle)}'", "--objective time, and no --costs");
+        string? times = null;
         (RateProgram program, IReadOnlyList<string> notes) = ProgressView.Watch("plan", "building the graph", (_, _) =>
         {
             GraphFile file = Options.Resolve(parsed);
-            return (new RateProgram(file.Graph, objective, kappa,
-                parsed.GetValue(Costs) is { } costs ? ValueFile.ReadCosts(costs, file.Graph) : file.Costs ?? default,
+            ImmutableArray<double> costs = parsed.GetValue(Costs) is { } path ? ValueFile.ReadCosts(path, file.Graph) : file.Costs ?? default;
+            if (isTimed) (costs, times) = TimeOptions.Of(parsed, file);
+            return (new RateProgram(file.Graph, objective, kappa, costs,
                 parsed.GetValue(Caps) is { } caps ? ValueFile.ReadCaps(caps, file.Graph) : default,
                 parsed.GetValue(Budgets) is { } budgets ? ValueFile.ReadBudgets(budgets, file.Graph) : default), file.Notes);
         });
@@ -85,7 +90,7 @@ internal static class PlanCommand
         if (isStopped || plan.Gap > gap) view.Note(string.Create(CultureInfo.InvariantCulture, $"{(isStopped ? "interrupted: these are the best rates so far; " : "")}the gap reached is {plan.Gap:G3}, not {gap}"));
         written?.Write(PlanFile.ToJson(plan) + "\n");
         drawn?.Write(PlanPicture.Svg(plan));
-        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? PlanFacts.Of(plan).ToJson() : PlanText.Of(plan, parsed.GetValue(Out), parsed.GetValue(Svg)));
+        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? PlanFacts.Of(plan).ToJson() : PlanText.Of(plan, times, parsed.GetValue(Out), parsed.GetValue(Svg)));
         return isStopped ? ExitCode.Interrupted : ExitCode.Done;
     }
 

@@ -19,7 +19,7 @@ internal sealed record PlanFacts
     public required EdgeRate[] Edges { get; init; }
     public required double TotalRate { get; init; }
 
-    /// <summary>Σ c_e λ_e, λ₂ or n Tr Λ⁺, by objective.</summary>
+    /// <summary>Σ c_e λ_e, λ₂, n Tr Λ⁺ or B, by objective.</summary>
     public required double Value { get; init; }
     public required double Bound { get; init; }
     public required double Gap { get; init; }

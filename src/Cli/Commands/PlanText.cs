@@ -7,7 +7,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>What <c>gossip optimize-rates</c> prints for people.</summary>
 internal static class PlanText
 {
-    public static string Of(Plan plan, string? file, string? picture)
+    public static string Of(Plan plan, string? times, string? file, string? picture)
     {
         RateProgram program = plan.Program;
         ImmutableArray<double> rates = plan.Rated.Rates;
@@ -17,6 +17,7 @@ internal static class PlanText
         (string value, string bound) = program.Objective switch
         {
             RateObjective.Communications => ($"{rate} with χ₁χ₂ = {FactTable.Number(program.Kappa)}", "no cheaper rates satisfy χ₂ on the edges kept"),
+            RateObjective.Time => ($"load B of the busiest node with χ₁χ₂ = {FactTable.Number(program.Kappa)}", "no rates that satisfy χ₂ on all edges have less"),
             RateObjective.Connectivity => ($"λ₂ at {unit}", "no rates reach more"),
             _ => ($"total effective resistance at {unit}", "no rates reach less"),
         };
@@ -24,7 +25,7 @@ internal static class PlanText
         double least = rates.Where(r => r > 0).Min();
         FactTable table = new FactTable()
             .Line("graph", $"{program.Graph.Name}: {program.Graph.Nodes} nodes, {program.Graph.Edges.Length} edges")
-            .Line("objective", objective)
+            .Line("objective", times is null ? objective : $"{objective}; {times}")
             .Line("value", $"{plan.Value.ToString("G10", CultureInfo.InvariantCulture)}, the {value}")
             .Line("bound", $"{plan.Bound.ToString("G10", CultureInfo.InvariantCulture)}: {bound}")
             .Line("gap", plan.Gap.ToString("G3", CultureInfo.InvariantCulture))

@@ -59,6 +59,6 @@ internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double
         Plan plan = (cached is not null && File.Exists(cached) ? PlanCache.Checked(cached, program, settings.Gap) : null) ?? RatePlanner.Solve(program, new(settings.Gap));
         if (cached is not null && !File.Exists(cached)) PlanCache.Keep(cached, plan);
         RatedGraph rated = new(graph, plan.Rated.Rates);
-        return settings.Objective == RateObjective.Communications ? rated : rated.Scale(Math.Sqrt(plan.Chi1 * plan.Chi2 / kappa));
+        return program.HoldsKappa ? rated : rated.Scale(Math.Sqrt(plan.Chi1 * plan.Chi2 / kappa));
     }
 }

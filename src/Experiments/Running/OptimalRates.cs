@@ -44,7 +44,7 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options)
             if (plan.Gap > _settings.Gap) _notes.Add($"the rates of {program.Graph.Name} are within {NumberFormat.Number(plan.Gap)} of the proven bound, not within {NumberFormat.Number(_settings.Gap)}");
         }
         Plan[] plans = [.. programs.Select(p => found[PlanCache.KeyOf(p, _settings.Gap)])];
-        double[] factors = [.. plans.Select(p => p.Program.Objective == RateObjective.Communications ? 1 : Math.Sqrt(p.Chi1 * p.Chi2 / kappa))];
+        double[] factors = [.. plans.Select(p => p.Program.HoldsKappa ? 1 : Math.Sqrt(p.Chi1 * p.Chi2 / kappa))];
         double chi1 = plans.Zip(factors, (p, f) => p.Chi1 / f).Max(), chi2 = plans.Zip(factors, (p, f) => p.Chi2 / f).Max();
         double common = plans.Length == 1 ? 1 : Math.Sqrt(chi1 * chi2 / kappa);
         return [.. plans.Select((p, k) => new RatedGraph(files[k].Graph, p.Rated.Rates).Scale(factors[k] * common))];

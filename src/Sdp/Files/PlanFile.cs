@@ -156,7 +156,7 @@ public static class PlanFile
         Graph graph = new(d.Nodes, edges.Select(e => new Edge(e.I, e.J)), d.Graph) { Names = [.. d.Names ?? []] };
         RateProgram program = new(graph, FromWord<RateObjective>(d.Objective, name, "objective"), d.Kappa,
             [.. edges.Select(e => e.Cost ?? 1)], [.. edges.Select(e => e.Cap ?? double.PositiveInfinity)], [.. budgets]);
-        Size(d.Dual.Omega.Length, program.Objective == RateObjective.Communications ? edges.Length : 0, name, "dual.omega");
+        Size(d.Dual.Omega.Length, program.HoldsKappa ? edges.Length : 0, name, "dual.omega");
         Size(d.Dual.Caps.Length, edges.Length, name, "dual.caps");
         Size(d.Dual.Budgets.Length, d.Nodes, name, "dual.budgets");
         Size(d.Dual.Rates?.Length ?? edges.Length, edges.Length, name, "dual.rates");

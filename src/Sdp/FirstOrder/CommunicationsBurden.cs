@@ -5,10 +5,10 @@ using Gossip.Sdp.InteriorPoint;
 namespace Gossip.Sdp.FirstOrder;
 
 /// <summary>f = √(χ₁χ₂/κ) = √(max R_e / 2κλ₂), every edge held to the limit on resistances, fired or not.</summary>
-internal sealed class CommunicationsBurden : SpectralCost
+internal class CommunicationsBurden : SpectralCost
 {
-    private readonly ModeWeights _modes;
-    private readonly double[] _resistances, _omega, _sandwich, _load;
+    private protected readonly ModeWeights _modes;
+    private protected readonly double[] _resistances, _omega, _sandwich, _load;
     private double _z;
     private LimitDuals _limits = new([], []);
 

@@ -2,20 +2,22 @@ namespace Gossip.Sdp.FirstOrder;
 
 /// <summary>
 /// max_l (a_lᵀλ)/b_l over linear limits: budgets and, on request, the total cost with limit 1; and 1 for the caps where there are
-/// any, since rates are kept within them.
+/// any, since rates are kept within them. For the objective time they are the loads of all nodes, with limit 1.
 /// </summary>
 internal sealed class ConstraintGauge
 {
     private readonly RateProgram _program;
     private readonly bool _total;
     private readonly int[] _nodes;
-    private readonly double[] _load, _shares, _weights;
+    private readonly double[] _limits, _times, _load, _shares, _weights;
 
     public ConstraintGauge(RateProgram program, bool total)
     {
         (_program, _total) = (program, total);
         IsCapped = program.Caps.Any(double.IsFinite);
-        _nodes = [.. Enumerable.Range(0, program.Budgets.Length).Where(i => double.IsFinite(program.Budgets[i]))];
+        bool isTime = program.Objective == RateObjective.Time;
+        (_limits, _times) = ([.. program.Budgets.Select(budget => isTime ? 1 : budget)], [.. program.Costs.Select(cost => isTime ? cost : 1)]);
+        _nodes = [.. Enumerable.Range(0, _limits.Length).Where(i => double.IsFinite(_limits[i]))];
         Count = (total ? 1 : 0) + (IsCapped ? 1 : 0) + _nodes.Length;
         (_load, _shares, _weights) = (new double[program.Graph.Nodes], new double[Count], new double[Count]);
     }
@@ -59,8 +61,8 @@ internal sealed class ConstraintGauge
         if (IsCapped) l++;
         foreach (int i in _nodes)
         {
-            double f = factor * _weights[l] / (_shares[l++] * _program.Budgets[i]);
-            foreach (var v in _program.Graph.NeighboursOf(i)) slopes[v.Edge] += f;
+            double f = factor * _weights[l] / (_shares[l++] * _limits[i]);
+            foreach (var v in _program.Graph.NeighboursOf(i)) slopes[v.Edge] += f * _times[v.Edge];
         }
     }
 
@@ -69,7 +71,7 @@ internal sealed class ConstraintGauge
     {
         double[] budgets = new double[_program.Budgets.Length];
         int l = Count - _nodes.Length;
-        foreach (int i in _nodes) budgets[i] = factor * _weights[l] / (_shares[l++] * _program.Budgets[i]);
+        foreach (int i in _nodes) budgets[i] = factor * _weights[l] / (_shares[l++] * _limits[i]);
         return budgets;
     }
 
@@ -85,9 +87,9 @@ internal sealed class ConstraintGauge
         Array.Clear(_load);
         for (int e = 0; e < rates.Length; e++)
         {
-            _load[_program.Graph.Edges[e].I] += rates[e];
-            _load[_program.Graph.Edges[e].J] += rates[e];
+            _load[_program.Graph.Edges[e].I] += _times[e] * rates[e];
+            _load[_program.Graph.Edges[e].J] += _times[e] * rates[e];
         }
-        foreach (int i in _nodes) _shares[l++] = _load[i] / _program.Budgets[i];
+        foreach (int i in _nodes) _shares[l++] = _load[i] / _limits[i];
     }
 }

@@ -31,6 +31,7 @@ internal sealed class FirstOrderMethod
         Burden = program.Objective switch
         {
             RateObjective.Communications => new CommunicationsBurden(program, Green),
+            RateObjective.Time => new TimeBurden(program, Green),
             RateObjective.Connectivity => new ConnectivityBurden(program, Green),
             _ => new ResistanceBurden(program, Green),
         };

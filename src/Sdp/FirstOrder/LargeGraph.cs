@@ -34,12 +34,12 @@ internal static class LargeGraph
     private static CandidateSolution Of(RateProgram program, FirstOrderMethod method, double bound, DualPoint dual)
     {
         SpectralSummary figures = SpectralSummary.Of(program.Graph, method.Green, method.Rates);
-        bool communications = program.Objective == RateObjective.Communications;
-        double scale = communications ? Math.Sqrt(figures.Chi2 / (figures.Lambda2 * program.Kappa)) : CandidateSolution.Room(program, method.Rates);
+        double scale = program.HoldsKappa ? Math.Sqrt(figures.Chi2 / (figures.Lambda2 * program.Kappa)) : CandidateSolution.Room(program, method.Rates);
         RatedGraph rated = new(program.Graph, [.. method.Rates.Select(r => scale * r)]);
         double value = program.Objective switch
         {
             RateObjective.Communications => DenseKernels.Dot(program.Costs.AsSpan(), rated.Rates.AsSpan()),
+            RateObjective.Time => Load.Busiest(rated, program.Costs),
             RateObjective.Connectivity => scale * figures.Lambda2,
             _ => figures.TotalResistance / scale,
         };

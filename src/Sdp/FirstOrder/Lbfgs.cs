@@ -7,7 +7,7 @@ namespace Gossip.Sdp.FirstOrder;
 /// scaled by a given diagonal. Variables at their ceiling that want to rise are left out of a step, and the others are stopped
 /// there (the projected method of Bertsekas, SIAM J. Control 20, 1982).
 /// </summary>
-internal sealed class Lbfgs(PenalizedObjective landscape, double[] u)
+internal sealed class Lbfgs(ILandscape landscape, double[] u)
 {
     private const int Memory = 30;
     private const double LargestMove = 1;

@@ -7,7 +7,7 @@ namespace Gossip.Sdp.FirstOrder;
 /// log f + log cᵀλ, and log f + log g ≤ 0 by an augmented Lagrangian (Rockafellar, SIAM J. Control 12, 1974); otherwise log f + log g, g being the gauge of
 /// the limits. Less a small share of the mean of log λ, which keeps rates that want to vanish within sight of the method.
 /// </summary>
-internal sealed class PenalizedObjective(RateProgram program, SpectralCost burden, bool growth = false)
+internal sealed class PenalizedObjective(RateProgram program, SpectralCost burden, bool growth = false) : ILandscape
 {
     private const double Penalty = 20;
 
@@ -15,7 +15,7 @@ internal sealed class PenalizedObjective(RateProgram program, SpectralCost burde
     private const double Margin = 0.06;
 
     private readonly bool _costs = program.Objective == RateObjective.Communications && !growth;
-    private readonly ConstraintGauge _gauge = new(program, total: program.Objective != RateObjective.Communications);
+    private readonly ConstraintGauge _gauge = new(program, total: !program.HoldsKappa);
     private double _multiplier, _effective, _excess, _smoothed, _inflation = double.NaN;
 
     /// <summary>The p of all p-norms.</summary>

@@ -32,12 +32,14 @@ public static class Certificate
         double value = plan.Program.Objective switch
         {
             RateObjective.Communications => Cost(plan, plan.Rated),
+            RateObjective.Time => Load.Busiest(plan.Rated, plan.Program.Costs),
             RateObjective.Connectivity => g.Lambda2,
             _ => graph.Nodes * forms.Trace,
         };
         double bound = plan.Program.Objective switch
         {
             RateObjective.Communications => Communications(plan, loads, complaints),
+            RateObjective.Time => Time(plan, loads, complaints),
             RateObjective.Connectivity => Connectivity(plan, loads, complaints),
             _ => Resistance(plan, proof, loads),
         };
@@ -47,7 +49,7 @@ public static class Certificate
         Same("value", plan.Value, value, complaints);
         // limits that leave hardly any room make it a small difference of large numbers
         Same("bound", plan.Bound, bound, complaints, plan.Program.Objective == RateObjective.Communications ? loads.Energy + Price(plan) : 0);
-        if (plan.Program.Objective == RateObjective.Communications)
+        if (plan.Program.HoldsKappa)
             Same("chi1*chi2", plan.Program.Kappa, chi2 / g.Lambda2, complaints);
         Uniform(plan, complaints);
         return new([.. complaints.Sentences], value, bound, Math.Abs(value - bound) / value, [.. complaints.Compared]);
@@ -75,9 +77,9 @@ public static class Certificate
         for (int i = 0; i < load.Length; i++)
         {
             if (load[i] > program.Budgets[i] * (1 + Feasible)) complaints.Add($"node {program.Graph.NameOf(i)} exceeds its budget");
-            if (dual.Budgets[i] > 0 && double.IsInfinity(program.Budgets[i])) complaints.Add($"the dual of node {program.Graph.NameOf(i)}'s budget is positive, but the node has no budget");
+            if (dual.Budgets[i] > 0 && double.IsInfinity(program.Budgets[i]) && program.Objective != RateObjective.Time) complaints.Add($"the dual of node {program.Graph.NameOf(i)}'s budget is positive, but the node has no budget");
         }
-        if (program.Objective != RateObjective.Communications && Cost(plan, plan.Rated) > 1 + Feasible)
+        if (!program.HoldsKappa && Cost(plan, plan.Rated) > 1 + Feasible)
             complaints.Add("the total cost of the rates is above 1");
         if (!dual.Omega.Concat(dual.Caps).Concat(dual.Budgets).Append(dual.Total).All(x => x >= 0 && double.IsFinite(x)) || !dual.Z.All(z => z.All(double.IsFinite)))
             complaints.Add("a number of the dual point is negative or not finite");
@@ -89,6 +91,13 @@ public static class Certificate
     {
         Same("the trace of Z", loads.TraceOfZ, 2 * plan.Program.Kappa * plan.Dual.Omega.Sum(), complaints);
         return Proven(plan, loads, complaints);
+    }
+
+    /// <summary>What an edge is worth beyond the prices of its ends is added to their sum.</summary>
+    private static double Time(Plan plan, EdgeLoads loads, Findings complaints)
+    {
+        Same("the trace of Z", loads.TraceOfZ, 2 * plan.Program.Kappa * plan.Dual.Omega.Sum(), complaints);
+        return loads.Energy / (plan.Dual.Budgets.Sum() + loads.Kept.Sum(e => Math.Max(0, loads.Dual[e] / plan.Program.Costs[e] - loads.Relief(e))));
     }
 
     private static double Connectivity(Plan plan, EdgeLoads loads, Findings complaints)
@@ -147,6 +156,7 @@ public static class Certificate
         Same("value_uniform", plan.UniformValue, plan.Program.Objective switch
         {
             RateObjective.Communications => t / Math.Sqrt(plan.Program.Kappa),
+            RateObjective.Time => Load.Busiest(uniform, plan.Program.Costs) * t / Math.Sqrt(plan.Program.Kappa),
             RateObjective.Connectivity => g.Lambda2,
             _ => graph.Nodes * forms.Trace,
         }, complaints);

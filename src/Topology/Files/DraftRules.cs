@@ -28,6 +28,8 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         {
             Latencies = draft.Numbers.Of(LinkWeight.Latency, draft.Links.Count) is { } latencies ? links.Least(latencies) : null,
             Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.Least(lengths) : null,
+            Times = (Complete(LinkWeight.Time) ?? Every(LinkWeight.Cost)) is { } times ? links.Least(times) : null,
+            Prices = Every(LinkWeight.Price) is { } prices ? links.Least(prices) : null,
             Notes = _notes,
         };
     }
@@ -35,11 +37,14 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     private double[]? Every(LinkWeight weight) =>
         draft.Numbers.Every(weight, draft.Links.Count, link => $"{draft.Names[draft.Links[link].From]} - {draft.Names[draft.Links[link].To]}");
 
+    /// <summary>Numbers that count only if all links have one, unless the user has asked for them.</summary>
+    private double[]? Complete(LinkWeight weight) => reading.Weight == weight ? Every(weight) : draft.Numbers.Complete(weight, draft.Links.Count);
+
     /// <summary>What an exchange costs: what the file says, or the inverse of the bandwidth, 1 on the fastest link. Null where all cost the same for want of both.</summary>
     private ImmutableArray<double>? Costs(LinkBundles links, bool isSum)
     {
-        if (Every(LinkWeight.Cost) is { } costs) return links.Least(costs);
-        double[]? speeds = reading.Weight == LinkWeight.Bandwidth ? Every(LinkWeight.Bandwidth) : draft.Numbers.Complete(LinkWeight.Bandwidth, draft.Links.Count);
+        if ((Every(LinkWeight.Cost) ?? Every(LinkWeight.Price)) is { } costs) return links.Least(costs);
+        double[]? speeds = Complete(LinkWeight.Bandwidth);
         if (speeds is null) return null;
         ImmutableArray<double> together = isSum ? links.Sum(link => speeds[link]) : links.Most(speeds);
         double fastest = together.Max();

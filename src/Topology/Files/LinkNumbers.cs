@@ -69,7 +69,9 @@ public sealed class LinkNumbers(GraphText file)
     public static LinkWeight? Meaning(string name) => string.Concat(name.Where(char.IsLetter)).ToLowerInvariant() switch
     {
         "rate" or "rates" => LinkWeight.Rate,
-        "cost" or "costs" or "price" => LinkWeight.Cost,
+        "cost" or "costs" => LinkWeight.Cost,
+        "price" or "prices" => LinkWeight.Price,
+        "time" or "times" or "rtt" => LinkWeight.Time,
         "latency" or "delay" => LinkWeight.Latency,
         "bandwidth" or "capacity" or "speed" or "linkspeedraw" => LinkWeight.Bandwidth,
         "length" or "distance" or "dist" or "km" => LinkWeight.Length,

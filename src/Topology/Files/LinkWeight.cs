@@ -20,4 +20,10 @@ public enum LinkWeight
 
     /// <summary>Nothing that counts here.</summary>
     Ignore,
+
+    /// <summary>What a whole exchange takes, in milliseconds.</summary>
+    Time,
+
+    /// <summary>What it costs to have the link.</summary>
+    Price,
 }

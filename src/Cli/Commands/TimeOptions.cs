@@ -1,0 +1,48 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Topology;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary>The options that say how long gradients and exchanges take.</summary>
+internal static class TimeOptions
+{
+    private static readonly (string Unit, double Milliseconds)[] Units = [("us", 1e-3), ("ms", 1), ("s", 1e3), ("min", 6e4)];
+
+    private static readonly Option<string?> Gradient = new("--gradient") { Description = "The time of a gradient, such as 20ms; default 1ms.", HelpName = "TIME" };
+
+    private static readonly Option<string?> Exchange = new("--exchange") { Description = "The time of an exchange without distance, such as 5ms; default 1ms.", HelpName = "TIME" };
+
+    private static readonly Option<string?> Distance = new("--distance") { Description = "What a kilometre adds, or a unit of x and y; default 0.013ms a kilometre.", HelpName = "TIME" };
+
+    public static readonly Option<string?>[] All = [Gradient, Exchange, Distance];
+
+    /// <summary>What they say.</summary>
+    public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient) ?? 1, Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance));
+
+    /// <summary>The times of a file's links, with a few words on them. Refuses options that do not change them.</summary>
+    public static (ImmutableArray<double> Times, string Words) Of(ParseResult parsed, GraphFile file)
+    {
+        ExchangeTimes model = Of(parsed);
+        (var times, string source) = model.Read(file);
+        foreach ((Option<string?> option, ExchangeTimes other) in ((Option<string?>, ExchangeTimes)[])[(Exchange, model with { Exchange = 2 * model.Exchange }), (Distance, model with { Distance = 2 * model.Distance })])
+            if (parsed.GetValue(option) is { } given && other.Of(file).SequenceEqual(times))
+                throw InputException.At(option.Name, $"'{given}'", $"no {option.Name}: {(source == "" ? "the graph has no places or lengths" : $"{source} are used")}");
+        return (times, Words(times.Min(), times.Max(), source));
+    }
+
+    /// <summary>Times of exchanges in words.</summary>
+    public static string Words(double least, double most, string source) =>
+        string.Create(CultureInfo.InvariantCulture, $"an exchange takes {least:G3}{(most > least ? $" to {most:G3}" : "")} gradient{(least == 1 && most == 1 ? "" : "s")}{(source == "" ? "" : $", from {source}")}");
+
+    /// <summary>A time such as 20ms or 0.5s; a plain number has the <paramref name="unit"/>, in milliseconds.</summary>
+    public static double? Milliseconds(ParseResult parsed, Option<string?> option, double unit = 1)
+    {
+        if (parsed.GetValue(option) is not { } text) return null;
+        (string name, double factor) = Units.FirstOrDefault(known => text.EndsWith(known.Unit, StringComparison.Ordinal), (Unit: "", Milliseconds: unit));
+        return double.TryParse(text[..^name.Length], NumberStyles.Float, CultureInfo.InvariantCulture, out double value) && value * factor is >= 1e-9 and <= 1e9
+            ? value * factor : throw InputException.At(option.Name, $"'{text}'", "a time above 0, such as 20ms or 0.5s");
+    }
+}
