@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -10,13 +9,37 @@ namespace Gossip.Sdp.Algebra;
 /// </summary>
 internal static unsafe class MatrixMultiply
 {
-    private const int TileRows = 8, TileColumns = 24, Depth = 256, PanelRows = 192, PanelColumns = 1536;
+    private const int TileRows = TileKernel.Rows, TileColumns = TileKernel.Columns, Depth = 256, PanelRows = 192, PanelColumns = 1536;
+
+    /// <summary>Multiplications from which on a product is shared among the cores.</summary>
+    private const double Large = 2e7;
 
     /// <summary>
     /// Adds α A B to C, whose columns must be contiguous. With <paramref name="lower"/> only tiles that meet the lower
     /// triangle of C are formed; what lies above the diagonal is then undefined.
     /// </summary>
     public static void Add(double alpha, Block a, Block b, Block c, bool lower = false)
+    {
+        int cores = Environment.ProcessorCount;
+        if (cores == 1 || (double)c.Rows * c.Columns * a.Columns < Large) AddPart(alpha, a, b, c, lower ? 0 : c.Columns);
+        else if (lower || c.Rows >= c.Columns) Parallel.For(0, cores, part =>
+        {
+            (int from, int to) = (Cut(c.Rows, TileRows, part), Cut(c.Rows, TileRows, part + 1));
+            int width = lower ? Math.Min(to, c.Columns) : c.Columns;
+            AddPart(alpha, a.Part(from, 0, to - from, a.Columns), b, c.Part(from, 0, to - from, width), lower ? from : width);
+        });
+        else Parallel.For(0, cores, part =>
+        {
+            (int from, int to) = (Cut(c.Columns, TileColumns, part), Cut(c.Columns, TileColumns, part + 1));
+            AddPart(alpha, a, b.Part(0, from, b.Rows, to - from), c.Part(0, from, c.Rows, to - from), c.Columns);
+        });
+
+        // parts of equal area
+        int Cut(int size, int step, int part) => Math.Min(size, Up((int)(size * Math.Pow((double)part / cores, lower ? 0.5 : 1)), step));
+    }
+
+    /// <summary>On one core; row i of C is needed up to column i + <paramref name="reach"/>.</summary>
+    private static void AddPart(double alpha, Block a, Block b, Block c, int reach)
     {
         (int rows, int columns, int depth) = (c.Rows, c.Columns, a.Columns);
         if (rows == 0 || columns == 0 || depth == 0) return;
@@ -31,14 +54,14 @@ internal static unsafe class MatrixMultiply
             {
                 int k = Math.Min(Depth, depth - k0);
                 Pack(b.Part(k0, j0, k, width).T, packedB, TileColumns, 1);
-                for (int i0 = lower ? j0 / PanelRows * PanelRows : 0; i0 < rows; i0 += PanelRows)
+                for (int i0 = Math.Max(0, j0 - reach) / PanelRows * PanelRows; i0 < rows; i0 += PanelRows)
                 {
                     int height = Math.Min(PanelRows, rows - i0);
                     Pack(a.Part(i0, k0, height, k), packedA, TileRows, alpha);
                     for (int j = 0; j < width; j += TileColumns)
                         for (int i = 0; i < height; i += TileRows)
                         {
-                            if (lower && i0 + i + TileRows <= j0 + j) continue;
+                            if (i0 + i + TileRows + reach <= j0 + j) continue;
                             Tile(k, packedA + i * k, packedB + j * k, tile, c.Part(i0 + i, j0 + j,
                                 Math.Min(TileRows, height - i), Math.Min(TileColumns, width - j)));
                         }
@@ -77,62 +100,13 @@ internal static unsafe class MatrixMultiply
     {
         if (c.Rows == TileRows && c.Columns == TileColumns)
         {
-            Kernel(k, a, b, c.P, c.RowStep);
+            TileKernel.Add(k, a, b, c.P, c.RowStep);
             return;
         }
         new Span<double>(tile, TileRows * TileColumns).Clear();
-        Kernel(k, a, b, tile, TileColumns);
+        TileKernel.Add(k, a, b, tile, TileColumns);
         for (int i = 0; i < c.Rows; i++)
             for (int j = 0; j < c.Columns; j++) c.P[i * c.RowStep + j] += tile[i * TileColumns + j];
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Kernel(int k, double* a, double* b, double* c, nint step)
-    {
-        Vector512<double> c00 = default, c01 = default, c02 = default, c10 = default, c11 = default, c12 = default;
-        Vector512<double> c20 = default, c21 = default, c22 = default, c30 = default, c31 = default, c32 = default;
-        Vector512<double> c40 = default, c41 = default, c42 = default, c50 = default, c51 = default, c52 = default;
-        Vector512<double> c60 = default, c61 = default, c62 = default, c70 = default, c71 = default, c72 = default;
-        for (; k > 0; k--, a += TileRows, b += TileColumns)
-        {
-            Vector512<double> b0 = Vector512.Load(b), b1 = Vector512.Load(b + 8), b2 = Vector512.Load(b + 16);
-            Vector512<double> x = Vector512.Create(a[0]);
-            (c00, c01, c02) = (Fma(x, b0, c00), Fma(x, b1, c01), Fma(x, b2, c02));
-            x = Vector512.Create(a[1]);
-            (c10, c11, c12) = (Fma(x, b0, c10), Fma(x, b1, c11), Fma(x, b2, c12));
-            x = Vector512.Create(a[2]);
-            (c20, c21, c22) = (Fma(x, b0, c20), Fma(x, b1, c21), Fma(x, b2, c22));
-            x = Vector512.Create(a[3]);
-            (c30, c31, c32) = (Fma(x, b0, c30), Fma(x, b1, c31), Fma(x, b2, c32));
-            x = Vector512.Create(a[4]);
-            (c40, c41, c42) = (Fma(x, b0, c40), Fma(x, b1, c41), Fma(x, b2, c42));
-            x = Vector512.Create(a[5]);
-            (c50, c51, c52) = (Fma(x, b0, c50), Fma(x, b1, c51), Fma(x, b2, c52));
-            x = Vector512.Create(a[6]);
-            (c60, c61, c62) = (Fma(x, b0, c60), Fma(x, b1, c61), Fma(x, b2, c62));
-            x = Vector512.Create(a[7]);
-            (c70, c71, c72) = (Fma(x, b0, c70), Fma(x, b1, c71), Fma(x, b2, c72));
-        }
-        AddRow(c, c00, c01, c02);
-        AddRow(c + step, c10, c11, c12);
-        AddRow(c + 2 * step, c20, c21, c22);
-        AddRow(c + 3 * step, c30, c31, c32);
-        AddRow(c + 4 * step, c40, c41, c42);
-        AddRow(c + 5 * step, c50, c51, c52);
-        AddRow(c + 6 * step, c60, c61, c62);
-        AddRow(c + 7 * step, c70, c71, c72);
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Vector512<double> Fma(Vector512<double> x, Vector512<double> y, Vector512<double> z) =>
-        Vector512.FusedMultiplyAdd(x, y, z);
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void AddRow(double* c, Vector512<double> x, Vector512<double> y, Vector512<double> z)
-    {
-        (Vector512.Load(c) + x).Store(c);
-        (Vector512.Load(c + 8) + y).Store(c + 8);
-        (Vector512.Load(c + 16) + z).Store(c + 16);
     }
 
     /// <summary>A thread's scratch memory for packed panels, kept between products.</summary>
