@@ -33,6 +33,7 @@ internal static class App
             StopCommand.Create(),
             ExcludeCommand.Create(),
             PlanCommand.Create(),
+            DesignCommand.Create(),
             CertifyCommand.Create(),
             GraphCommand.Create(),
             DataCommand.Create(),

@@ -37,6 +37,11 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
             "gossip optimize-rates barbell:16 --out plan.json --svg plan.svg",
             "gossip optimize-rates grid:8x8 --objective connectivity --json",
         ],
+        ["design"] =
+        [
+            "gossip design 16 --links 24 --effort 1s",
+            "gossip design examples/data/abilene.gml --add 3 --gradient 20ms --exchange 5ms --out net.edges --svg net.svg",
+        ],
         ["verify-plan"] = ["gossip verify-plan plan.json"],
         ["graph"] = ["gossip graph barbell:16", "gossip graph geometric:64,r=0.25 --seed 2 --svg geometric.svg"],
         ["data"] = ["gossip data examples/data/breast_cancer.csv", "gossip data examples/data/breast_cancer.csv --nodes 8 --split dirichlet --out shares.svg", "gossip data examples/quickstart.yaml"],

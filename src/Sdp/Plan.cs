@@ -49,6 +49,9 @@ public sealed record Plan
     /// <summary>T = √(χ₁χ₂) at total rate one, a rate counting by its cost.</summary>
     public double T => Cost * Math.Sqrt(Chi1 * Chi2);
 
+    /// <summary>The rates scaled to χ₁χ₂ = κ, whatever the objective.</summary>
+    public RatedGraph AtKappa => Program.HoldsKappa ? Rated : Rated.Scale(Math.Sqrt(Chi1 * Chi2 / Program.Kappa));
+
     /// <summary>T of uniform rates.</summary>
     public required double UniformT { get; init; }
 
@@ -69,4 +72,7 @@ public sealed record Plan
 
     /// <summary>What proves <see cref="Bound"/>.</summary>
     public required DualPoint Dual { get; init; }
+
+    /// <summary>Where the links were designed: what bounds every other choice of links.</summary>
+    public DesignProof? Design { get; init; }
 }

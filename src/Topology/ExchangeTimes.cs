@@ -35,8 +35,7 @@ public sealed record ExchangeTimes(double Gradient = 1, double Exchange = 1, dou
     }
 
     /// <summary>ℓ between two places.</summary>
-    public double Between(Place a, Place b) =>
-        (Exchange + (a.IsOnEarth ? (Distance ?? PerKilometre) * a.Kilometres(b) : (Distance ?? 0) * double.Hypot(a.X - b.X, a.Y - b.Y))) / Gradient;
+    public double Between(Place a, Place b) => (Exchange + (Distance ?? PerKilometre) * a.Distance(b)) / Gradient;
 
     /// <summary>A place for every node of a graph; empty where distances do not count.</summary>
     public ImmutableArray<Place> PlacesOf(Graph graph) =>

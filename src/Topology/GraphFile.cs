@@ -48,16 +48,8 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     public static RatedGraph ReadRates(string path, Graph graph)
     {
         GraphFile file = Read(path, new(Weight: LinkWeight.Rate));
-        ImmutableArray<double> rates = file.Rates!.Value;
-        Graph other = file.Graph;
-        // the other file may have the nodes in another order
-        int[] edges = [.. other.Edges.Select(edge => (graph.Find(other.NameOf(edge.I)), graph.Find(other.NameOf(edge.J)))).Select(edge => edge is (>= 0, >= 0) ? graph.IndexOf(edge.Item1, edge.Item2) : -1)];
-        if (other.Nodes != graph.Nodes || edges.Length != graph.Edges.Length || edges.Contains(-1))
-            throw InputException.At(path, $"rates of another graph ({other.Nodes} nodes, {other.Edges.Length} edges)",
-                $"a rate for each edge of {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
-        double[] sorted = new double[edges.Length];
-        for (int e = 0; e < edges.Length; e++) sorted[edges[e]] = rates[e];
-        return new(graph, [.. sorted]);
+        return new RatedGraph(file.Graph, file.Rates!.Value).On(graph) ?? throw InputException.At(path, $"rates of another graph ({file.Graph.Nodes} nodes, {file.Graph.Edges.Length} edges)",
+            $"a rate for each edge of {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
     }
 
     /// <summary>
@@ -76,6 +68,7 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
         GraphDraft draft = new(text);
         GraphFormat.Of(text).Read(text, draft);
         GraphFile file = new DraftRules(draft, reading).Apply();
+        if (file.Graph.Edges.IsEmpty) return isPart ? file : throw InputException.At(text.Name, "places without links", "a graph; 'gossip design' chooses links for places");
         if (reading.Part == GraphPart.Largest) return file.Largest();
         if (!isPart) Connectivity.Require(file.Graph, text.Name, "a connected graph, or 'part: largest'");
         return file;

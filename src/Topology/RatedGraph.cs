@@ -32,6 +32,16 @@ public sealed class RatedGraph
     public static RatedGraph Uniform(Graph graph, double total = 1) =>
         new(graph, ImmutableArray.CreateRange(Enumerable.Repeat(total / graph.Edges.Length, graph.Edges.Length)));
 
+    /// <summary>These rates on a graph with the same edges, whose nodes may have another order; null where its edges are others.</summary>
+    public RatedGraph? On(Graph other)
+    {
+        int[] edges = [.. Graph.Edges.Select(edge => (other.Find(Graph.NameOf(edge.I)), other.Find(Graph.NameOf(edge.J))) is (>= 0 and var i, >= 0 and var j) ? other.IndexOf(i, j) : -1)];
+        if (other.Nodes != Graph.Nodes || edges.Length != other.Edges.Length || edges.Contains(-1)) return null;
+        double[] sorted = new double[edges.Length];
+        for (int e = 0; e < edges.Length; e++) sorted[edges[e]] = Rates[e];
+        return new(other, [.. sorted]);
+    }
+
     /// <summary>All rates times <paramref name="factor"/>; χ₁ and χ₂ are divided by it.</summary>
     public RatedGraph Scale(double factor) => new(Graph, ImmutableArray.CreateRange(Rates, r => r * factor));
 }

@@ -6,7 +6,7 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip verify-plan</c>.</summary>
 internal static class CertifyCommand
 {
-    private static readonly Argument<string> File = new("PLAN") { Description = "A plan written by gossip optimize-rates --out." };
+    private static readonly Argument<string> File = new("PLAN") { Description = "A plan written by gossip optimize-rates --out, or by gossip design --plan." };
 
     public static Command Create()
     {

@@ -54,6 +54,7 @@ internal sealed record CertifyFacts
         List<string> lines = [$"{Plan}: {Objective} on {Nodes} nodes and {Edges} edges"];
         if (Checked.Count > 0) lines.Add($"  {"",-16}{"in the plan",-25}recomputed");
         foreach (Comparison c in Checked) lines.Add($"  {c.Name,-16}{Number(c.Claimed),-25}{Number(c.Computed)}{(c.Agrees ? "" : "   differs")}");
+        if (Holds && Checked.Any(c => c.Name == "design.bound")) lines.Add("no choice of the candidate links, with any rates, passes design.bound; these links keep the limits");
         lines.Add(Holds
             ? $"holds: the bound is proven, with a relative gap of {(Gap ?? 0).ToString("G3", CultureInfo.InvariantCulture)}"
             : $"does not hold: {Complaints.Count} error{(Complaints.Count == 1 ? "" : "s")}");

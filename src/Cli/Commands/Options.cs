@@ -12,7 +12,7 @@ internal static class Options
 
     public static readonly Option<string> Seed = new("--seed")
     {
-        Description = "The seed of random graphs.",
+        Description = "The seed of random graphs and searches.",
         HelpName = "N",
         DefaultValueFactory = _ => "1",
     };
@@ -23,13 +23,29 @@ internal static class Options
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object." };
 
     /// <summary>The connected graph that the argument names.</summary>
-    public static GraphFile Resolve(ParseResult parsed)
+    public static GraphFile Resolve(ParseResult parsed) => Resolve(parsed, parsed.GetValue(Graph)!, isPart: false);
+
+    /// <summary>The graph of a generator or a file, which need not be connected where it <paramref name="isPart"/>.</summary>
+    public static GraphFile Resolve(ParseResult parsed, string spec, bool isPart)
     {
-        string spec = parsed.GetValue(Graph)!;
         RefuseAsArgument(spec, parsed.CommandResult.Command);
-        if (!ulong.TryParse(parsed.GetValue(Seed), NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
-            throw InputException.At("--seed", $"'{parsed.GetValue(Seed)}'", "a whole number from 0 to 2^64 - 1");
-        return GraphSpec.Resolve(spec, seed, Environment.CurrentDirectory, reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)));
+        return GraphSpec.Resolve(spec, SeedOf(parsed), Environment.CurrentDirectory, reading: (GraphReading)Catalogue.Section(typeof(GraphReading)).Make(key => Word(parsed, key)), isPart: isPart);
+    }
+
+    /// <summary>What <see cref="Seed"/> was given.</summary>
+    public static ulong SeedOf(ParseResult parsed) => ulong.TryParse(parsed.GetValue(Seed), NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed) ? seed
+        : throw InputException.At("--seed", $"'{parsed.GetValue(Seed)}'", "a whole number from 0 to 2^64 - 1");
+
+    /// <summary>The whole number that an option was given, or null.</summary>
+    public static int? Whole(ParseResult parsed, Option<string?> option) => parsed.GetValue(option) is not { } text ? null
+        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int count) && count > 0 ? count
+        : throw InputException.At(option.Name, $"'{text}'", "a whole number ≥ 1");
+
+    /// <summary>The word that an option was given, which is one of those in its help; or null.</summary>
+    public static string? Word(ParseResult parsed, Option<string?> option)
+    {
+        string[] words = option.HelpName!.Split('|');
+        return parsed.GetValue(option) is not { } word ? null : words.Contains(word) ? word : throw InputException.At(option.Name, $"'{word}'", $"one of {string.Join(", ", words)}{Nearest.Hint(word, words)}");
     }
 
     /// <summary>Tells what the user should know, a line each.</summary>
@@ -48,11 +64,8 @@ internal static class Options
     }
 
     /// <summary>The word that an option of <see cref="Reading"/> was given; null where it was not.</summary>
-    private static object? Word(ParseResult parsed, Key key)
-    {
-        if (parsed.GetValue(Reading.First(option => option.Name == $"--{key.Name}")) is not { } word) return null;
-        return key.Options!.Contains(word) ? Enum.Parse(key.Type, word, ignoreCase: true) : throw InputException.At($"--{key.Name}", $"'{word}'", $"one of {string.Join(", ", key.Options!)}{Nearest.Hint(word, key.Options!)}");
-    }
+    private static object? Word(ParseResult parsed, Key key) =>
+        Word(parsed, Reading.First(option => option.Name == $"--{key.Name}")) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true) : null;
 
     private static string Sentence(string meaning) => $"{char.ToUpperInvariant(meaning[0])}{meaning[1..]}.";
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Report;
 using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;
@@ -25,17 +26,23 @@ internal static class TimeOptions
     /// <summary>The times of a file's links, with a few words on them. Refuses options that do not change them.</summary>
     public static (ImmutableArray<double> Times, string Words) Of(ParseResult parsed, GraphFile file)
     {
-        ExchangeTimes model = Of(parsed);
-        (var times, string source) = model.Read(file);
-        foreach ((Option<string?> option, ExchangeTimes other) in ((Option<string?>, ExchangeTimes)[])[(Exchange, model with { Exchange = 2 * model.Exchange }), (Distance, model with { Distance = 2 * model.Distance })])
-            if (parsed.GetValue(option) is { } given && other.Of(file).SequenceEqual(times))
-                throw InputException.At(option.Name, $"'{given}'", $"no {option.Name}: {(source == "" ? "the graph has no places or lengths" : $"{source} are used")}");
+        (ImmutableArray<double> times, string source) = Of(parsed).Read(file);
+        RefuseIdle(parsed, source, other => other.Of(file).SequenceEqual(times));
         return (times, Words(times.Min(), times.Max(), source));
+    }
+
+    /// <summary>Refuses an option where another value of it <paramref name="changesNothing"/>.</summary>
+    public static void RefuseIdle(ParseResult parsed, string source, Func<ExchangeTimes, bool> changesNothing)
+    {
+        ExchangeTimes model = Of(parsed);
+        foreach ((Option<string?> option, ExchangeTimes other) in ((Option<string?>, ExchangeTimes)[])[(Exchange, model with { Exchange = 2 * model.Exchange }), (Distance, model with { Distance = 2 * model.Distance })])
+            if (parsed.GetValue(option) is { } given && changesNothing(other))
+                throw InputException.At(option.Name, $"'{given}'", $"no {option.Name}: {(source == "" ? "the graph has no places or lengths" : $"{source} are used")}");
     }
 
     /// <summary>Times of exchanges in words.</summary>
     public static string Words(double least, double most, string source) =>
-        string.Create(CultureInfo.InvariantCulture, $"an exchange takes {least:G3}{(most > least ? $" to {most:G3}" : "")} gradient{(least == 1 && most == 1 ? "" : "s")}{(source == "" ? "" : $", from {source}")}");
+        $"an exchange takes {Display.Number(least)}{(most > least ? $" to {Display.Number(most)}" : "")} gradient{(least == 1 && most == 1 ? "" : "s")}{(source == "" ? "" : $", from {source}")}";
 
     /// <summary>A time such as 20ms or 0.5s; a plain number has the <paramref name="unit"/>, in milliseconds.</summary>
     public static double? Milliseconds(ParseResult parsed, Option<string?> option, double unit = 1)

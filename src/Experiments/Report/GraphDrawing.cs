@@ -36,6 +36,15 @@ public static class GraphDrawing
             [new(left.Graph, left, null, leftCaption, scale, samples, plan), new(right.Graph, right, null, rightCaption, scale, samples, plan)]);
     }
 
+    /// <summary>Networks on the same nodes with their captions, on one scale of widths; on maps where the nodes have places.</summary>
+    public static string Networks(IReadOnlyList<(RatedGraph Rated, string Caption)> all)
+    {
+        GraphPlan[] plans = [.. all.Select(one => new GraphPlan(one.Rated.Graph, all.Count > 1 ? WidestOfPair : Widest, isMap: one.Rated.Graph.Places.Any(place => place.IsKnown)))];
+        double scale = plans.Zip(all, (plan, one) => GraphSheet.WidthPerRate(plan, one.Rated)).Min();
+        double[] samples = GraphSheet.SamplesOf([.. all.SelectMany(one => one.Rated.Rates)]);
+        return Whole(all[^1].Caption, [.. plans.Zip(all, (plan, one) => new GraphSheet(one.Rated.Graph, one.Rated, null, one.Caption, scale, samples, plan))]);
+    }
+
     /// <summary>The drawing of <see cref="Svg(RatedGraph, IReadOnlyList{double}?)"/>, to stand in a page that has the style.</summary>
     internal static Markup ForPage(RatedGraph rated, IReadOnlyList<double>? errors)
     {
@@ -53,7 +62,7 @@ public static class GraphDrawing
 
     private static string Whole(string title, GraphSheet[] sheets)
     {
-        double width = sheets[0].Plan.Width;
+        double width = sheets.Max(sheet => sheet.Plan.Width);
         Markup inside = new();
         for (int k = 0; k < sheets.Length; k++) inside.Add($"<g transform=\"translate({k * width} 0)\">{sheets[k].Draw()}</g>");
         return Picture.Whole(width * sheets.Length, sheets.Max(s => s.Height), title, string.Join(' ', sheets.Select(s => s.Description)), inside);

@@ -13,11 +13,10 @@ public static class RateFile
         if (!IsPlan(path)) return GraphFile.ReadRates(path, graph);
         Plan plan = PlanFile.Read(path);
         Graph planned = plan.Program.Graph;
-        bool isNamed = !planned.Names.IsEmpty && !graph.Names.IsEmpty;
-        if (planned.Nodes != graph.Nodes || (isNamed && !planned.Names.SequenceEqual(graph.Names)) || !planned.Edges.SequenceEqual(graph.Edges))
-            throw InputException.At(path, $"a plan for another graph ({planned.Name}: {planned.Nodes} nodes, {planned.Edges.Length} edges)",
-                $"a plan for {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
-        return new(graph, plan.Rated.Rates);
+        RatedGraph? found = !planned.Names.IsEmpty && !graph.Names.IsEmpty ? plan.Rated.On(graph)
+            : planned.Nodes == graph.Nodes && planned.Edges.SequenceEqual(graph.Edges) ? new(graph, plan.Rated.Rates) : null;
+        return found ?? throw InputException.At(path, $"a plan for another graph ({planned.Name}: {planned.Nodes} nodes, {planned.Edges.Length} edges)",
+            $"a plan for {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
     }
 
     /// <summary>Whether the first character that is no blank opens a JSON object.</summary>

@@ -61,6 +61,9 @@ internal sealed record PlanDocument
     [JsonPropertyOrder(1)]
     public DualRow? Dual { get; init; }
 
+    [JsonPropertyOrder(1)]
+    public DesignDocument? Design { get; init; }
+
     /// <summary>A hash of all the rest; null where there is no dual point.</summary>
     [JsonPropertyOrder(2)]
     public string? Digest { get; init; }

@@ -125,6 +125,7 @@ public static class PlanFile
             Iterations = plan.Iterations,
             Seconds = plan.Seconds,
             Termination = Word(plan.Termination),
+            Design = withDual && plan.Design is { } design ? DesignDocument.Of(design) : null,
             Dual = !withDual ? null : new PlanDocument.DualRow
             {
                 Z = [.. plan.Dual.Z.Select(z => z.ToArray())],
@@ -178,6 +179,7 @@ public static class PlanFile
             Iterations = d.Iterations,
             Seconds = d.Seconds,
             Termination = FromWord<Termination>(d.Termination, name, "termination"),
+            Design = d.Design?.ToProof(program, name),
             Dual = new(
                 [.. d.Dual.Z.Select(z => ImmutableArray.Create(z))], [.. d.Dual.Omega], [.. d.Dual.Caps], [.. d.Dual.Budgets], d.Dual.Total)
             {

@@ -52,6 +52,8 @@ public static class Certificate
         if (plan.Program.HoldsKappa)
             Same("chi1*chi2", plan.Program.Kappa, chi2 / g.Lambda2, complaints);
         Uniform(plan, complaints);
+        plan.Design?.Check(plan, complaints);
+        if (plan.Design is { } design) Same("design.bound", design.Bound, design.Proves(), complaints);
         return new([.. complaints.Sentences], value, bound, Math.Abs(value - bound) / value, [.. complaints.Compared]);
     }
 

@@ -15,7 +15,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
         int[] position = Numbered();
         LinkBundles links = new(draft.Links, position);
-        if (links.Count == 0) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
+        if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");
         if (draft.IsDirected && !links.IsTwoWay) Note("the directions of the links are ignored");
         bool isSum = reading.Parallel == ParallelLinks.Sum;
@@ -45,7 +45,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     {
         if ((Every(LinkWeight.Cost) ?? Every(LinkWeight.Price)) is { } costs) return links.Least(costs);
         double[]? speeds = Complete(LinkWeight.Bandwidth);
-        if (speeds is null) return null;
+        if (speeds is null or []) return null;
         ImmutableArray<double> together = isSum ? links.Sum(link => speeds[link]) : links.Most(speeds);
         double fastest = together.Max();
         if (together.Min() <= 0) throw InputException.At(draft.Name, "a bandwidth of 0", "bandwidths above 0");

@@ -14,6 +14,9 @@ public readonly record struct Place(double X, double Y, bool IsOnEarth)
     /// <summary>Whether it is one.</summary>
     public bool IsKnown => double.IsFinite(X) && double.IsFinite(Y);
 
+    /// <summary>How far two places are apart: in kilometres on earth, else in the units of the drawing.</summary>
+    public double Distance(Place other) => IsOnEarth ? Kilometres(other) : double.Hypot(X - other.X, Y - other.Y);
+
     /// <summary>The great circle between two places on earth, in kilometres; NaN for others.</summary>
     public double Kilometres(Place other)
     {

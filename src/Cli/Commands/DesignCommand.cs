@@ -1,0 +1,62 @@
+using System.CommandLine;
+using Gossip.Core;
+using Gossip.Experiments.Designs;
+using Gossip.Sdp;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary><c>gossip design</c>.</summary>
+internal static class DesignCommand
+{
+    private static readonly Argument<string> Graph = new("GRAPH") { Description = "A number of nodes, a table of places (x,y or lat,lon), candidate links, or a network: any generator or graph file." };
+
+    private static readonly Option<string?> Effort = new("--effort") { Description = "About how long one core would search; default 30s.", HelpName = "TIME" };
+
+    private static readonly Option<string?> Steps = new("--steps") { Description = "Or the number of steps. The same steps and seed give the same links.", HelpName = "N" };
+
+    private static readonly Option<string?> Out = new("--out") { Description = "Write the links with rates and times, for graph: FILE.", HelpName = "FILE" };
+
+    private static readonly Option<string?> Proof = new("--plan") { Description = "Write the plan with its proofs, for gossip verify-plan.", HelpName = "FILE" };
+
+    private static readonly Option<string?> Svg = new("--svg") { Description = "Draw the links, on a map if the nodes have places.", HelpName = "FILE" };
+
+    private static readonly Option<string?> Curve = new("--curve") { Description = "Design for smaller limits too, and draw the results against their price, or their number of links.", HelpName = "FILE" };
+
+    private static readonly Option<string?> Sweep = new("--experiment") { Description = "Write a sweep that compares the design with the usual graphs by real runs.", HelpName = "FILE" };
+
+    public static Command Create()
+    {
+        Command command = new("design", "Choose which links to build, and their rates, with a proof.") { Graph };
+        foreach (Option option in (Option[])[.. DesignLimits.All, DesignQuestion.Among, .. TimeOptions.All, Effort, Steps, Options.Seed, Out, Proof, Svg, Curve, Sweep, Options.Json, .. Options.Reading]) command.Add(option);
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static int Run(ParseResult parsed)
+    {
+        (OutputFile? links, OutputFile? proof, OutputFile? drawn, OutputFile? curve, OutputFile? sweep) =
+            (OutputFile.Of(parsed, Out), OutputFile.Of(parsed, Proof), OutputFile.Of(parsed, Svg), OutputFile.Of(parsed, Curve), OutputFile.Of(parsed, Sweep));
+        (int? steps, double? effort) = (Options.Whole(parsed, Steps), TimeOptions.Milliseconds(parsed, Effort, unit: 1000) / 1000);
+        if (steps is not null && effort is not null) throw InputException.At(Steps.Name, $"{Effort.Name} as well", "one of them");
+        DesignQuestion question = ProgressView.Watch("design", "reading", (_, _) => DesignQuestion.Of(parsed, parsed.GetValue(Graph)!));
+        Options.Tell(question.Notes);
+        DesignProblem problem = question.Problem;
+
+        using Signals signals = new();
+        using ProgressView view = new();
+        DesignOptions options = new(steps ?? DesignOptions.StepsIn(effort ?? 30, problem), Options.SeedOf(parsed)) { Stop = signals.Token };
+        LinkDesign design = view.Show("design", "choosing links", told => LinkDesigner.Solve(problem, options with { Told = told }));
+        DesignCurve? smaller = curve is null ? null : view.Show("design", "the curve", told => DesignCurve.Of(problem, design, options with { Told = told }));
+        bool isStopped = signals.Token.IsCancellationRequested;
+        if (isStopped) view.Note("interrupted: these are the best links so far");
+        if (problem.Nodes > LinkDesigner.MostSearched) view.Note($"with more than {LinkDesigner.MostSearched} nodes there is no search: the links are drawn at random, and fast ones are preferred");
+        links?.Write(DesignFiles.Links(design.Plan.AtKappa, problem.Candidates));
+        proof?.Write(PlanFile.ToJson(design.Plan) + "\n");
+        drawn?.Write(DesignFiles.Picture(design));
+        curve?.Write(smaller!.Svg());
+        sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates));
+        DesignFacts facts = DesignFacts.Of(problem, design, options, smaller);
+        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, ((Option<string?>[])[Out, Proof, Svg, Curve, Sweep]).Select(parsed.GetValue).OfType<string>()));
+        return isStopped ? ExitCode.Interrupted : ExitCode.Done;
+    }
+}

@@ -1,0 +1,68 @@
+using System.Collections.Immutable;
+using System.CommandLine;
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Sdp;
+using Gossip.Topology;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary>What <c>gossip design</c> is asked.</summary>
+/// <param name="Problem">Candidates and limits.</param>
+/// <param name="Source">What the times of exchanges come from, in words; empty where all are alike.</param>
+/// <param name="Notes">What was done with the files.</param>
+internal sealed record DesignQuestion(DesignProblem Problem, string Source, IReadOnlyList<string> Notes)
+{
+    public static readonly Option<string?> Among = new("--candidates")
+    {
+        Description = "What can be built: the links of GRAPH, or all pairs of its nodes. Default: its links if there is a choice among them, or if only they have times.",
+        HelpName = "links|pairs",
+    };
+
+    /// <summary>From a number of nodes, a generator or a file, and the options.</summary>
+    public static DesignQuestion Of(ParseResult parsed, string spec)
+    {
+        GraphFile file = !int.TryParse(spec, NumberStyles.None, CultureInfo.InvariantCulture, out int n) ? Options.Resolve(parsed, spec, isPart: true)
+            : n is >= 2 and <= 100_000 ? new(new(n, [], $"{n} nodes"), null, null) : throw InputException.At("GRAPH", spec, "2 to 100000 nodes");
+        Graph graph = file.Graph;
+        ExchangeTimes model = TimeOptions.Of(parsed);
+        if (graph.Edges.IsEmpty && graph.Places is [{ IsOnEarth: false }, ..]) model = model with { Distance = model.Distance ?? 1 };
+        bool hasPlaces = !model.PlacesOf(graph).IsEmpty;
+        string? among = Options.Word(parsed, Among);
+        if (!graph.Edges.IsEmpty && !hasPlaces && among is null) Connectivity.Require(graph, graph.Name, "links that connect all nodes, --part largest, or a header x,y above places");
+        GraphFile? built = parsed.GetValue(DesignLimits.Keep) is { } path ? GraphFile.Read(path, isPart: true) : null;
+        ImmutableArray<Edge> kept = built is null ? [] : [.. built.Graph.Edges.Select(link => Edge.Between(Node(link.I), Node(link.J)))];
+        List<string> notes = [.. file.Notes.Union(built?.Notes ?? [])];
+
+        (ImmutableArray<double> times, string source) = model.Read(file);
+        bool isRemoving = parsed.GetValue(DesignLimits.Remove) is not null;
+        bool hasChoice = parsed.GetValue(DesignLimits.Add) is not null ? built is not null && graph.Edges.Except(kept).Any()
+            : parsed.GetValue(DesignLimits.Price) is not null && file.Prices is not null || (Options.Whole(parsed, DesignLimits.Links) ?? 2 * graph.Nodes) < graph.Edges.Length;
+        if (among == "links" || among is null && !graph.Edges.IsEmpty && (isRemoving || hasChoice || !hasPlaces && (file.Times ?? file.Prices) is not null))
+        {
+            if (graph.Edges.IsEmpty) throw InputException.At(Among.Name, "links, but GRAPH has none", "pairs");
+            TimeOptions.RefuseIdle(parsed, source, other => other.Of(file).SequenceEqual(times));
+            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, notes);
+        }
+
+        if (graph.Places.Any(place => place.IsKnown) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
+        if (!hasPlaces && source != "" && !graph.Edges.IsEmpty) notes.Add($"{graph.Name}: {source} are not used, since other pairs have none; '--candidates links' uses them");
+        if (hasPlaces && Enumerable.Range(0, graph.Nodes).FirstOrDefault(node => !graph.Places[node].IsKnown && graph.Degree(node) == 0, -1) is >= 0 and var lost)
+            throw InputException.At(graph.Name, $"node {graph.NameOf(lost)} without a place and without links", "a place for it, or --part largest");
+        if (!hasPlaces) TimeOptions.RefuseIdle(parsed, "", other => other.Exchange == model.Exchange);
+        return new(DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept), hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "", notes);
+
+        int Node(int other) => graph.Find(built.Graph.NameOf(other)) is >= 0 and var found ? found
+            : throw InputException.At(built.Graph.Name, $"node {built.Graph.NameOf(other)}", $"a node of {graph.Name}{Nearest.Hint(built.Graph.NameOf(other), graph.Names)}");
+
+        // links that stay need not be in the list, if their time is known
+        Candidates Listed()
+        {
+            Graph all = new(graph.Nodes, graph.Edges.Union(kept), graph.Name) { Names = graph.Names, Places = graph.Places };
+            ImmutableArray<double> others = built?.Times is not null ? model.Of(built) : file.Times is null && (hasPlaces || source == "") ? [.. kept.Select(new Candidates(graph, model).Time)] : default;
+            return new(all, [.. all.Edges.Select(link => graph.IndexOf(link.I, link.J) is >= 0 and var e ? times[e] : !others.IsDefault ? others[kept.IndexOf(link)]
+                : throw InputException.At(built!.Graph.Name, $"no time of the link {graph.NameOf(link.I)} - {graph.NameOf(link.J)}", $"a column time, or that link in {graph.Name}"))],
+                file.Prices is { } prices ? [.. all.Edges.Select(link => graph.IndexOf(link.I, link.J) is >= 0 and var e ? prices[e] : 0)] : default);
+        }
+    }
+}

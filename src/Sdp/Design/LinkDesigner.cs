@@ -1,0 +1,107 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Sdp.Design;
+using Gossip.Topology;
+
+namespace Gossip.Sdp;
+
+/// <summary>
+/// Chooses links and their rates. The best of some starts are annealed side by side, small problems are searched completely, and the
+/// planner gives the winner its rates.
+/// </summary>
+public static class LinkDesigner
+{
+    /// <summary>Beyond so many nodes nothing is searched: the links are those of a random graph that prefers fast ones.</summary>
+    public const int MostSearched = 2000;
+
+    private const int MostChains = 8, StepsOfStart = 8;
+
+    /// <summary>Finds the links. After <see cref="DesignOptions.Stop"/> they are the best so far.</summary>
+    /// <exception cref="InputException">the limits allow no connected network, or none that was found</exception>
+    public static LinkDesign Solve(DesignProblem problem, DesignOptions options)
+    {
+        problem.Check();
+        Sketches sketches = new(problem, options.Seed);
+        Enumeration all = new(problem, options.Steps);
+        options.Told?.Invoke("drawing first networks");
+        Draft[] found = problem.Nodes > MostSearched ? [Connected(sketches.Spanning(sketches.Random(2)))]
+            : Search(problem, sketches, options with { Steps = all.Sets > 0 ? (long)Math.Min(options.Steps / 4, 20 * all.Sets) : options.Steps });
+
+        options.Told?.Invoke("planning the rates");
+        Plan plan = found.Select(Planned).MinBy(one => problem.Burden(one.Value))!;
+        long tried = 0;
+        if (all.Sets > 0)
+        {
+            options.Told?.Invoke("trying all sets of links");
+            (plan, tried) = all.Run(plan, Planned, options.Stop);
+        }
+        LinkDesign design = new(plan) { Tried = options.Stop.IsCancellationRequested ? 0 : tried, Fewest = all.Fewest };
+        if (!options.Compares) return design;
+        options.Told?.Invoke("computing the bound, and the usual graphs");
+        Rivals rivals = new(problem, options.Stop);
+        design = design with { Plan = plan with { Design = Relaxation.Of(problem, options.Stop) } };
+        try
+        {
+            design = design with { Rivals = [.. rivals.Usual(new(problem, options.Seed))], All = rivals.All() };
+        }
+        catch (OperationCanceledException)
+        {
+            // the design stands without them
+        }
+        return options.Stop.IsCancellationRequested ? design with { Rivals = [], All = null } : design;
+
+        Plan Planned(Draft draft) => Rated(problem, draft.Links, options);
+    }
+
+    /// <summary>The best rates of some links, without the new ones that would never fire.</summary>
+    private static Plan Rated(DesignProblem problem, IEnumerable<Edge> links, DesignOptions options)
+    {
+        RateProgram program = problem.Candidates.Program(links, problem.Objective, "designed");
+        Plan plan = RatePlanner.Solve(program, options.Stop.IsCancellationRequested ? new(0.05, Drop: false) { MaxEvaluations = 5 }
+            : problem.Nodes <= 100 ? new(Drop: false)
+            : new(problem.Nodes > 300 ? 0.005 : 1e-6, Drop: false)
+            {
+                Stop = options.Stop,
+                Progress = step => options.Told?.Invoke(string.Create(CultureInfo.InvariantCulture, $"planning the rates: {step.Value:G4}, bound {step.Bound:G4}")),
+            });
+        Edge[] used = [.. program.Graph.Edges.Where((link, e) => plan.Rated.Rates[e] > 0 || problem.Kept.Contains(link))];
+        return used.Length < plan.Rated.Rates.Length && !options.Stop.IsCancellationRequested ? Rated(problem, used, options) : plan;
+    }
+
+    /// <summary>The price of the cheapest links that were found to connect the nodes within the degrees; NaN where none were.</summary>
+    public static double LeastPrice(DesignProblem problem) =>
+        new Sketches(problem with { Price = double.MaxValue }, 0).Spanning() is var tree && tree.IsConnected() ? problem.PriceOf(tree.Links) : double.NaN;
+
+    /// <summary>The best draft of each chain.</summary>
+    private static Draft[] Search(DesignProblem problem, Sketches sketches, DesignOptions options)
+    {
+        Appraisal appraisal = new(problem);
+        List<Draft> starts = [];
+        foreach (Draft start in sketches.Starts().Select(sketches.Spanning).Where(draft => draft.IsConnected()))
+        {
+            appraisal.Settle(start, Annealing.Power, StepsOfStart, (_, _) => options.Stop.IsCancellationRequested);
+            starts.Add(start);
+            if (3 * appraisal.Steps > options.Steps || options.Stop.IsCancellationRequested) break;
+        }
+        if (starts.Count == 0) starts.Add(Connected(sketches.Spanning()));
+        starts = [.. starts.OrderBy(start => start.Value)];
+        long steps = Math.Max(0, options.Steps - appraisal.Steps), done = 0;
+        Draft[] best = new Draft[Math.Clamp(steps / (2 * Knob.Per * (long)starts[0].Links.Count) * 2, problem.Nodes > 300 ? 1 : 2, MostChains)];
+        Parallel.For(0, best.Length, chain => best[chain] = new Annealing(problem, options.Seed, chain).Run(starts[chain / 2 % starts.Count], steps / best.Length, more =>
+        {
+            long now = Interlocked.Add(ref done, more);
+            if (100 * now / steps > 100 * (now - more) / steps) options.Told?.Invoke($"searching, {Math.Min(100, 100 * now / steps)} % of {options.Steps} steps");
+            return !options.Stop.IsCancellationRequested;
+        }));
+        return problem.Nodes > 100 ? [best.MinBy(draft => draft.Value)!] : best;
+    }
+
+    private static Draft Connected(Draft draft)
+    {
+        if (draft.IsConnected()) return draft;
+        DesignProblem problem = draft.Problem;
+        throw LeastPrice(problem) is var price && price > problem.Price
+            ? InputException.At("price", FormattableString.Invariant($"{problem.Price}"), FormattableString.Invariant($"at least {price * (1 + 1e-6):G7}, the price of the cheapest tree that was found"))
+            : InputException.At("degree", $"no connected network with at most {problem.Degree} links at a node", "a larger degree");
+    }
+}

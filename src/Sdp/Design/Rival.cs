@@ -1,0 +1,18 @@
+using Gossip.Topology;
+
+namespace Gossip.Sdp;
+
+/// <summary>A network to compare a design with.</summary>
+/// <param name="Rated">Its links with their best rates, scaled to χ₁χ₂ = ½. The graph's name says what it is.</param>
+/// <param name="Value">What they achieve.</param>
+public sealed record Rival(RatedGraph Rated, double Value)
+{
+    /// <summary>The name of today's links.</summary>
+    public const string Own = "own links";
+
+    /// <summary>The network of a plan.</summary>
+    public static Rival Of(Plan plan) => new(plan.AtKappa, plan.Value);
+
+    /// <summary>What it is.</summary>
+    public string Name => Rated.Graph.Name;
+}
