@@ -93,7 +93,7 @@ public sealed record Experiment
     public ClusterSettings Cluster { get; init; } = new();
 
     /// <summary>What the nodes are imagined to run on.</summary>
-    [Key("simulated nodes; all keys but speed and attack require virtual time (sequential, actors)", Not = typeof(LearnerOptions))]
+    [Key("simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)", Not = typeof(LearnerOptions))]
     public NodeSettings Nodes { get; init; } = new();
 
     /// <summary>What their messages take.</summary>
@@ -142,6 +142,9 @@ public sealed record Experiment
 
     /// <summary>Whether anything is said of machines that only virtual time has.</summary>
     internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
+
+    /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
+    public bool Overlaps => Nodes.Overlap ?? (Method is not GossipOptions || Rates.Plan?.Objective != Sdp.RateObjective.Time);
 
     /// <summary>Reads an experiment file. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="path">The file.</param>
@@ -203,6 +206,8 @@ public sealed record Experiment
         if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
         if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
         if (read.Exchange.Bits is not null && experiment.Messages is not null) root.Child("exchange").Refuse("bits", "either bits or messages: both shorten what nodes send");
+        if (read.Links is { GradientMs: not null, Bandwidth: null, Latencies: not LinkSettings.OfGraph } && (read.Links.HasDelays || experiment.Overlaps))
+            root.Child("links").Refuse("gradient-ms", read.Links.HasDelays ? "latencies: graph or bandwidth as well: other latencies are in gradients" : "latencies: graph, bandwidth or nodes.overlap: false as well");
         Terms.Refuse(experiment);
         if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
         document.Check();
@@ -260,6 +265,7 @@ public sealed record Experiment
         foreach (string key in (string[])["speed", "gradient-times"])
             if (nodes.Has(key) && !method.TakesGradients) nodes.Refuse(key, $"no {key}: {name} computes no gradients");
         if (isInRounds && !method.TakesGradients && nodes.Has("downtime")) nodes.Refuse("downtime", $"no downtime: {name} computes no gradients to miss");
+        if (method is AllReduceGd or AllReduceNesterov && experiment.Links.HasDelays && nodes.Has("overlap")) nodes.Refuse("overlap", $"no overlap with these links: in {name}, a node has one partner at a time");
         if (method is Nids { LargestStepSize: not null } && experiment.Problem is not { Batch: null, L: null }) chosen.Refuse("largest-step-size", "no largest-step-size with problem.batch or problem.l: it uses the L of each node's own rows");
         if (isInRounds && experiment.Record.Events) root.Refuse("record", $"events: false: {name} runs in rounds");
     }

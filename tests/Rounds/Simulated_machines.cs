@@ -67,6 +67,18 @@ public sealed class Simulated_machines
     }
 
     [Fact]
+    public void Without_overlap_the_busiest_node_computes_and_then_exchanges_with_one_neighbour_after_another()
+    {
+        RunDefinition ring = Decoupled();
+        Machines machines = Alike(ring.Schedule) with { Overlap = false, ExchangeTimes = All(ring.Schedule, 0.5) };
+        // χ₁ = 1/(λ(2 − 2 cos(2π/n))) and χ₂ = (n − 1)/(2nλ) have the product ½
+        double rate = Math.Sqrt(15.0 / 16 / (2 - 2 * Math.Cos(Math.PI / 8)));
+        new EventTimingModel(ring, machines).At(7).ShouldBe(7 * (1 + 2 * rate * 0.5), 1e-9);
+        RoundRunDefinition star = Counting.Definition("dgd", Linear, Counting.Constant("star:16"));
+        Time(star, machines with { ExchangeTimes = All(star.Weights, 0.5) }, 10).ShouldBe(10 * (1 + 15 * 0.5), 1e-9);
+    }
+
+    [Fact]
     public void A_slow_node_takes_fewer_gradients_and_changes_nothing_for_the_others()
     {
         RunDefinition definition = Decoupled();

@@ -106,7 +106,7 @@ internal static class Execution
         foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon"])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         Print(summary.Privacy?.Entries());
         if (experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
-        if (summary.SimulatedTime is { } simulated && experiment.Links != new Experiments.Settings.LinkSettings()) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
+        if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");

@@ -106,7 +106,7 @@ public sealed class NodeSetup
         if (PrivacyAccount.Of(experiment, n, options) is { } account) problem = problem with { Objectives = [.. problem.Objectives.Zip(own, new Protection(experiment, account, options ?? new()).OnGraph)] };
         problem = problem with { Objectives = [.. problem.Objectives.Zip(Constraints.Terms.Of(experiment, graphs[0].Graph, own, problem.Features, problem.Dimension), Composite.Of)] };
         double product = experiment.LargestChiProduct;
-        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new());
+        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new(), problem.Dimension);
         TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
         if (experiment.Method is RoundOptions) return InRounds(experiment, problem, schedule, own, optimal);
         LinearMethod method = GossipSetup.Method(experiment, problem.Curvature, GossipSetup.Chi1Of(experiment, schedule), () => schedule.Chi2);

@@ -29,16 +29,16 @@ public sealed class GossipSetup : Setup
     private readonly RunDefinition? _definition;
     private readonly Lazy<Forecast?> _forecast;
 
-    private GossipSetup(Experiment experiment, Problem problem, TimeVaryingGraph schedule, RunDefinition? definition, RoundRunDefinition? rounds, double[][]? points, double chi1, OptimalRates? optimal, IEnumerable<string> notes) : base(experiment, Measured, problem.Measures)
+    private GossipSetup(Experiment experiment, Problem problem, TimeVaryingGraph schedule, RunDefinition? definition, RoundRunDefinition? rounds, double[][]? points, double chi1, OptimalRates? optimal, GraphFile[] graphs) : base(experiment, Measured, problem.Measures)
     {
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
         (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, points, chi1, optimal?.Plans ?? []);
-        Machines = SimulatedMachines.Of(experiment, schedule, problem.Dimension);
+        Machines = SimulatedMachines.Of(experiment, graphs, schedule, problem.Dimension);
         (_definition, Rounds) = (definition is not null && Machines.ChangesEvents ? definition with { Machines = Machines } : definition, rounds);
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
+        Warnings = [.. experiment.Choices, .. graphs.SelectMany(graph => graph.Notes).Distinct(), .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
@@ -145,15 +145,14 @@ public sealed class GossipSetup : Setup
         IObjective[] objectives = [.. (account is null ? BaselineProblems.Objectives(experiment, problem) : problem.Objectives.Select(new Protection(experiment, account, options).OnGraph)).Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
         double product = experiment.LargestChiProduct;
-        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options);
+        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension);
         TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
         double chi1 = Chi1Of(experiment, schedule);
         bool predicts = options.Predicts;
-        string[] notes = [.. graphs.SelectMany(graph => graph.Notes).Distinct()];
         if (options.OnlyPredicts && account is null) Forecasts.Require(experiment, problem, schedule);
         if (Problems.KnowsOptimum(experiment, problem)) options.Begin("computing the optimum");
         if (experiment.Method is RoundOptions)
-            return new(experiment, problem, schedule, null, RoundMethods.Of(experiment, problem.Curvature, objectives, schedule), points, chi1, optimal, notes) { Predicts = predicts, Account = account };
+            return new(experiment, problem, schedule, null, RoundMethods.Of(experiment, problem.Curvature, objectives, schedule), points, chi1, optimal, graphs) { Predicts = predicts, Account = account };
         RunDefinition definition = new()
         {
             Method = Method(experiment, problem.Curvature, chi1, () => schedule.Chi2),
@@ -163,7 +162,7 @@ public sealed class GossipSetup : Setup
             Outbox = experiment.Outbox,
             Recorded = experiment.Clocks is { } file ? EventFile.ReadClocks(experiment.Locate(file), schedule) : null,
         };
-        return new(experiment, problem, schedule, definition, null, points, chi1, optimal, notes) { Predicts = predicts, Account = account };
+        return new(experiment, problem, schedule, definition, null, points, chi1, optimal, graphs) { Predicts = predicts, Account = account };
     }
 
     /// <summary>The state at time 0.</summary>

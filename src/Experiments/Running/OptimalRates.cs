@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Running;
 /// else from the cache, and solved only where neither holds one that passes its certificate; the rates are the same bits in
 /// all three cases.
 /// </summary>
-internal sealed class OptimalRates(Experiment experiment, SetupOptions options)
+internal sealed class OptimalRates(Experiment experiment, SetupOptions options, int dimension = 0)
 {
     private readonly PlanSettings _settings = experiment.Rates.Plan!;
     private readonly List<Plan> _plans = [];
@@ -51,9 +51,18 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options)
     }
 
     private RateProgram Program(GraphFile file, double kappa) => new(file.Graph, _settings.Objective, kappa,
-        _settings.MeasuresCosts ? default : _settings.Costs is { } costs ? ValueFile.ReadCosts(experiment.Locate(costs), file.Graph) : file.Costs ?? default,
+        Costs(file),
         _settings.Caps is { } caps ? ValueFile.ReadCaps(experiment.Locate(caps), file.Graph) : default,
         _settings.Budgets is { } budgets ? ValueFile.ReadBudgets(experiment.Locate(budgets), file.Graph) : default);
+
+    private ImmutableArray<double> Costs(GraphFile file)
+    {
+        if (_settings.MeasuresCosts) return default;
+        if (_settings.Costs is { } costs) return ValueFile.ReadCosts(experiment.Locate(costs), file.Graph);
+        if (_settings.Objective != RateObjective.Time) return file.Costs ?? default;
+        ImmutableArray<double> times = EdgeTimes.OfExchanges(experiment, file, dimension);
+        return times.All(time => time > 0) ? times : throw InputException.At(experiment.Place("edge-rates", "objective"), "'time', but some exchanges take no time", "a links.latency above 0, or another objective");
+    }
 
     private Plan Find(RateProgram program, string name)
     {

@@ -7,11 +7,14 @@ namespace Gossip.Experiments.Settings;
 public sealed record LinkSettings(
     [Key("the latency of every edge, in gradients on a node of speed 1; default 0", Least = 0)] double? Latency = null,
     [Key("or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a fibre between the places of its nodes", Without = "latency", For = typeof(GossipOptions))] string? Latencies = null,
-    [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1", Above = 0, Beside = "latencies: graph | bandwidth")] double? GradientMs = null,
+    [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to latencies: graph and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false", Above = 0)] double? GradientMs = null,
     [Key("the bandwidth of every link, in Mbit/s; default: unlimited", Least = 1e-6)] double? Bandwidth = null)
 {
     /// <summary>The latencies of the graph's file.</summary>
     public const string OfGraph = "graph";
+
+    /// <summary>Whether it says how long messages take.</summary>
+    internal bool HasDelays => Latency is not null || Latencies is not null || Bandwidth is not null;
 
     /// <summary>How long a message takes, in gradients on a node of speed 1; <see cref="Latencies"/> add to it.</summary>
     public double Delay(long bytes) => (Latency ?? 0) + (8e-3 * bytes / Bandwidth ?? 0) / (GradientMs ?? 1);

@@ -6,7 +6,7 @@ using Gossip.Methods.Trust;
 
 namespace Gossip.Experiments.Settings;
 
-/// <summary>The section <c>nodes</c>: machines that a run in virtual time is imagined on. Speeds also hold on a real cluster.</summary>
+/// <summary>The section <c>nodes</c>: machines that a run in virtual time is imagined on. Speeds and overlap also hold on a real cluster.</summary>
 public sealed record NodeSettings(
     [Key("slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed", Above = 0, Most = 1, For = typeof(GossipOptions))] IReadOnlyList<KeyValuePair<string?, double>>? Speed = null,
     [Key("the duration of gradients, for methods in rounds; default fixed", Also = "times", IsFlat = true, For = typeof(RoundOptions))] DurationDistribution? GradientTimes = null,
@@ -15,6 +15,10 @@ public sealed record NodeSettings(
     /// <summary>What some nodes do wrong on purpose; null for nothing.</summary>
     [Key("nodes or clients that lie, to test a defence; results then refer to the others (docs/how-to/lying-nodes.md)", Word = "kind")]
     public Attack? Attack { get; init; }
+
+    /// <summary>Whether a node exchanges while it computes; null leaves it to the objective of the rates.</summary>
+    [Key("true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time", For = typeof(GossipOptions))]
+    public bool? Overlap { get; init; }
 
     /// <summary>Whether anything is said that only virtual time has.</summary>
     public bool IsSimulated => GradientTimes is not null || Downtime is not null;

@@ -7,13 +7,20 @@ namespace Gossip.Nodes.Simulated;
 /// Methods without rounds wait for nobody: their time goes on as the wall's does, with every node's gradients at its own pace, unless
 /// links are slow. A unit then lasts ten messages over the slowest edge in use, as it does on a real cluster (<see cref="TimeScaleController"/>).
 /// Where nodes exchange less than once in a unit, the time between their exchanges lasts that long.
+/// Without <see cref="Machines.Overlap"/>, a unit lasts a gradient and the exchanges of the busiest node, 1 + B.
 /// </summary>
 public sealed class EventTimingModel : TimingModel
 {
     private readonly double _unit;
 
-    /// <summary>The clock of a run's run.</summary>
-    public EventTimingModel(RunDefinition definition, Machines machines)
+    /// <summary>The clock of a run without rounds.</summary>
+    public EventTimingModel(RunDefinition definition, Machines machines) =>
+        _unit = machines.Overlap ? Overlapping(definition, machines) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
+
+    /// <inheritdoc/>
+    public override double At(double time) => _unit * time;
+
+    private static double Overlapping(RunDefinition definition, Machines machines)
     {
         Graph union = definition.Schedule.Union;
         double slowest = 0;
@@ -25,9 +32,6 @@ public sealed class EventTimingModel : TimingModel
                     if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, machines.Latency[union.IndexOf(i, other.Node)]));
                 slowest = Math.Max(slowest, latency * Math.Min(1, rate));
             }
-        _unit = Math.Max(1, 2 * TimeScaleController.PerRoundTrip * slowest);
+        return Math.Max(1, 2 * TimeScaleController.PerRoundTrip * slowest);
     }
-
-    /// <inheritdoc/>
-    public override double At(double time) => _unit * time;
 }

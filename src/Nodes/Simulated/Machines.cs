@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Federated;
+using Gossip.Topology;
 
 namespace Gossip.Nodes.Simulated;
 
@@ -18,6 +19,12 @@ public sealed record Machines
     /// <summary>ℓ_e, the time of a message over each edge of the schedule's union, by number.</summary>
     public required ImmutableArray<double> Latency { get; init; }
 
+    /// <summary>The time of a whole exchange over each edge, likewise; 1 where none are given.</summary>
+    public ImmutableArray<double> ExchangeTimes { get; init; }
+
+    /// <summary>Whether a node exchanges with all neighbours while it computes, so that <see cref="Latency"/> counts. Else it does one thing at a time, and <see cref="ExchangeTimes"/> count.</summary>
+    public bool Overlap { get; init; } = true;
+
     /// <summary>The share of its time that a node is away, 0 to below 1.</summary>
     public double AwayShare { get; init; }
 
@@ -29,4 +36,9 @@ public sealed record Machines
 
     /// <summary>Whether it changes which events happen.</summary>
     public bool ChangesEvents => AwayShare > 0 || Speeds.Any(s => s != 1);
+
+    /// <summary>The time that each node spends on exchanges in a unit of time; the most in any graph of a schedule.</summary>
+    public double[] Loads(TimeVaryingGraph schedule) => schedule.Graphs.Distinct()
+        .Select(rated => Load.Of(rated, ExchangeTimes.IsDefault ? default(ImmutableArray<double>) : [.. rated.Graph.Edges.Select(edge => ExchangeTimes[schedule.Union.IndexOf(edge.I, edge.J)])]))
+        .Aggregate((most, loads) => [.. most.Zip(loads, Math.Max)]);
 }

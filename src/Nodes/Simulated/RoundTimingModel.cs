@@ -9,7 +9,8 @@ namespace Gossip.Nodes.Simulated;
 /// <summary>
 /// Rounds: a node takes its gradient when it is there and has all that the step before needs; a gossip step waits for the messages of
 /// all neighbours, an average for those of all nodes, up a tree and down again. Node i is done at Tᵢ: gradient Tᵢ += ξ/sᵢ, gossip
-/// Tᵢ = max(Tᵢ, maxⱼ Tⱼ + ℓᵢⱼ), average T = max Tⱼ + 2⌈log₂ n⌉ max ℓ.
+/// Tᵢ = max(Tᵢ, maxⱼ Tⱼ + ℓᵢⱼ), average T = max Tⱼ + 2⌈log₂ n⌉ max ℓ. Without <see cref="Machines.Overlap"/>, a node's exchanges of a step follow
+/// each other: Tᵢ = max(Tᵢ, maxⱼ Tⱼ) + Σⱼ 2ℓᵢⱼ, where 2ℓ is the time of an exchange.
 /// </summary>
 public sealed class RoundTimingModel : TimingModel
 {
@@ -19,6 +20,7 @@ public sealed class RoundTimingModel : TimingModel
     private readonly OutageModel _spells;
     private readonly ulong _seed;
     private readonly double _tree;
+    private readonly bool _overlap;
     private readonly long[] _gradients;
     private double[] _done, _next;
     private long _round;
@@ -26,13 +28,14 @@ public sealed class RoundTimingModel : TimingModel
     /// <summary>The clock of a run in rounds.</summary>
     public RoundTimingModel(RoundRunDefinition definition, Machines machines)
     {
-        (_definition, _seed) = (definition, machines.Seed);
+        (_definition, _seed, _overlap) = (definition, machines.Seed, machines.Overlap);
         Graph union = definition.Weights.Union;
+        ImmutableArray<double> latency = _overlap ? machines.Latency : [.. union.Edges.Select((_, e) => (machines.ExchangeTimes.IsDefault ? 1 : machines.ExchangeTimes[e]) / 2)];
         _edges = [.. definition.Weights.Graphs.Select(graph => graph.Graph.Edges.Index().Where(e => graph.Rates[e.Index] > 0)
-            .Select(e => (e.Item.I, e.Item.J, machines.Latency[union.IndexOf(e.Item.I, e.Item.J)])).ToArray())];
+            .Select(e => (e.Item.I, e.Item.J, latency[union.IndexOf(e.Item.I, e.Item.J)])).ToArray())];
         _times = new([.. machines.Speeds.Select(s => 1 / s)], machines.Law);
         _spells = new(machines, definition.Nodes);
-        _tree = 2 * Math.Ceiling(Math.Log2(definition.Nodes)) * machines.Latency.DefaultIfEmpty(0).Max();
+        _tree = 2 * Math.Ceiling(Math.Log2(definition.Nodes)) * latency.DefaultIfEmpty(0).Max();
         (_gradients, _done, _next) = (new long[definition.Nodes], new double[definition.Nodes], new double[definition.Nodes]);
     }
 
@@ -64,9 +67,10 @@ public sealed class RoundTimingModel : TimingModel
         _done.CopyTo(_next, 0);
         foreach ((int i, int j, double latency) in edges)
         {
-            _next[i] = Math.Max(_next[i], _done[j] + latency);
-            _next[j] = Math.Max(_next[j], _done[i] + latency);
+            _next[i] = Math.Max(_next[i], _done[j] + (_overlap ? latency : 0));
+            _next[j] = Math.Max(_next[j], _done[i] + (_overlap ? latency : 0));
         }
+        foreach ((int i, int j, double latency) in _overlap ? [] : edges) (_next[i], _next[j]) = (_next[i] + 2 * latency, _next[j] + 2 * latency);
         (_done, _next) = (_next, _done);
     }
 }
