@@ -551,9 +551,25 @@ def sweep(experiment=None, set={}, out=None, resume=None):
 
 def plan(graph, **options):
     """Optimal rates for a graph: a generator such as "ring:16", a file, a networkx graph or a matrix. `rates` has them by edge."""
+    return _rated("plan", graph, _plain(graph, "graph"), options)
+
+
+def design(places, **options):
+    """Which links to build, for a number of nodes, a file, rows of x and y, or a networkx graph with the attributes that files have. `rates` has the links."""
+    file = places
+    if hasattr(places, "nodes"):
+        numbers = {node: number for number, node in enumerate(places.nodes)}
+        known = lambda facts: {str(key): float(value) for key, value in {**dict(zip("xy", facts.get("pos", ()))), **facts}.items() if isinstance(value, (int, float, np.number))}
+        file = _keep("json", json.dumps({"nodes": [{**known(facts), "id": numbers[node]} for node, facts in places.nodes(data=True)],
+                                         "links": [{**known(facts), "source": numbers[i], "target": numbers[j]} for i, j, facts in places.edges(data=True)]}).encode())
+    elif np.ndim(places) == 2:
+        file = _keep("csv", ("x,y\n" + "".join(",".join(repr(float(number)) for number in row) + "\n" for row in places)).encode())
+    return _rated("design", places, str(file), options)
+
+
+def _rated(command, graph, file, options):
+    said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
     names = list(graph.nodes) if hasattr(graph, "nodes") else None
-    flags = [f"--{name.replace('_', '-')}={value}" for name, value in options.items()]
-    said = _call("plan", _plain(graph, "graph"), *flags, "--json")
     said["rates"] = {tuple(names[end] if names else end for end in (edge["i"], edge["j"])): edge["rate"] for edge in said.edges}
     return said
 

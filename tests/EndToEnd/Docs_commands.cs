@@ -48,6 +48,7 @@ public sealed partial class Docs_commands : IDisposable
     [InlineData("docs/how-to/use-your-own-data.md")]
     [InlineData("docs/how-to/graphs-and-rates.md")]
     [InlineData("docs/how-to/optimal-rates.md")]
+    [InlineData("docs/how-to/design-a-network.md")]
     [InlineData("docs/how-to/resume-and-replay.md")]
     [InlineData("docs/how-to/runtimes.md")]
     [InlineData("docs/how-to/cluster.md")]
@@ -101,6 +102,7 @@ public sealed partial class Docs_commands : IDisposable
 
     private List<string> Short(List<string> words, string page)
     {
+        if (words[0] == "design") return [.. words, "--steps", "300"];
         if (words[0] is not ("run" or "cluster") || !File.Exists(_shell[words[1]])) return words;
         // worth is refused for a run that was cut short
         if (words[1] == "examples/hospitals.yaml") return words;

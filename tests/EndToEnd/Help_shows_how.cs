@@ -12,6 +12,7 @@ public sealed class Help_shows_how : IDisposable
     [InlineData("sweep")]
     [InlineData("optimize-rates")]
     [InlineData("verify-plan")]
+    [InlineData("design")]
     [InlineData("graph")]
     [InlineData("data")]
     [InlineData("replay")]

@@ -9,7 +9,13 @@ namespace Gossip.Sdp.Design;
 internal sealed class Annealing
 {
     /// <summary>The power of the p-norms, and the sharper one of the last fifth of the steps.</summary>
-    public static readonly int Power = Knob.P, Sharp = 4 * Knob.P;
+    public const int Power = 16, Sharp = 64;
+
+    /// <summary>Steps for the rates after a move, and so many steps per link make a whole chain.</summary>
+    public const int StepsOfMove = 10, StepsPerLink = 1000;
+
+    /// <summary>Over the number of links: the first and the last temperature, and the most that new rates can mend after a move.</summary>
+    private const double Hot = 0.35, Cold = 0.01, Mended = 3;
 
     /// <summary>So many moves in a row that the limits forbid end the chain.</summary>
     private const int MostForbidden = 2000;
@@ -24,12 +30,12 @@ internal sealed class Annealing
         _moves = new(problem, _prices, new CounterStream(seed, RandomStreamId.Solver, 1000 + chain).From());
     }
 
-    /// <summary>The best draft within so many steps; <paramref name="goesOn"/> is told the steps taken since it was asked last.</summary>
+    /// <summary>The best draft within so many steps; <paramref name="goesOn"/> is told the steps taken so far.</summary>
     public Draft Run(Draft start, long steps, Func<long, bool> goesOn)
     {
         int m = start.Links.Count;
         // a chain too short to cool only descends
-        double hot = Knob.Hot / m * Math.Min(1, steps / (1000.0 * m)), cold = Knob.Cold / m * Math.Min(1, steps / (1000.0 * m)), middle = hot * Math.Pow(cold / hot, 0.8);
+        double share = Math.Min(1, (double)steps / StepsPerLink / m) / m, hot = Hot * share, cold = Cold * share, middle = hot * Math.Pow(cold / hot, 0.8);
         if (steps < 200L * m) return Cool(start, Power, steps, hot, cold, goesOn);
         return Cool(Cool(start, Power, 4 * steps / 5, hot, middle, goesOn), Sharp, steps / 5, middle, cold, goesOn);
     }
@@ -37,21 +43,21 @@ internal sealed class Annealing
     private Draft Cool(Draft start, int power, long steps, double hot, double cold, Func<long, bool> goesOn)
     {
         Draft now = new(start), best = now;
-        long first = _appraisal.Steps, told = first;
-        _appraisal.Settle(now, power, Knob.Inner);
+        long first = _appraisal.Steps;
+        _appraisal.Settle(now, power, StepsOfMove, (_, _) => !goesOn(_appraisal.Steps));
         _prices.CopyFrom(_appraisal.Prices);
         double batch = 1 + now.Links.Count / 40;
-        for (int forbidden = 0; _appraisal.Steps - first < steps && forbidden < MostForbidden && goesOn(-told + (told = _appraisal.Steps));)
+        for (int forbidden = 0; _appraisal.Steps - first < steps && forbidden < MostForbidden && goesOn(_appraisal.Steps);)
         {
             Draft? next = Moved(now, (int)batch);
             forbidden = next is null ? forbidden + 1 : 0;
             if (next is null) continue;
             double heat = hot * Math.Pow(cold / hot, (double)(_appraisal.Steps - first) / steps), threshold = now.Value - heat * Math.Log(_moves.Uniform()), last = 0;
-            double slack = Knob.First * batch / now.Links.Count;
-            _appraisal.Settle(next, power, Knob.Inner, (step, value) =>
+            double slack = Mended * batch / now.Links.Count;
+            _appraisal.Settle(next, power, StepsOfMove, (step, value) =>
             {
                 (double fall, last) = (last - value, value);
-                return value - (step == 0 ? slack : Knob.Reach * fall) > threshold;
+                return value - (step == 0 ? slack : StepsOfMove * fall) > threshold || !goesOn(_appraisal.Steps);
             });
             batch = Math.Max(1, batch * (next.Value < now.Value ? 1.2 : 0.7));
             if (!(next.Value <= threshold)) continue;
@@ -68,8 +74,6 @@ internal sealed class Annealing
         Draft draft = from;
         for (int k = 0; k < count; k++)
             if (new Draft(draft) is var next && _moves.Apply(next) && next.IsConnected()) draft = next;
-        if (draft == from) return null;
-        if (from.Problem.Objective == RateObjective.Time) _moves.Balance(draft, _moves.Loads(from));
-        return draft;
+        return draft == from ? null : draft;
     }
 }

@@ -18,6 +18,6 @@ public sealed record DesignOptions(long Steps, ulong Seed = 1)
     public static long StepsIn(double seconds, DesignProblem problem)
     {
         double n = problem.Nodes, m = Math.Min(problem.Links, problem.Candidates.Count);
-        return (long)(1e6 * seconds / (4 + 0.4 * m + 0.05 * n * n + 4e-4 * n * n * n));
+        return (long)(1e6 * seconds / (4 + 0.3 * m + 0.035 * n * n + 3.5e-4 * n * n * n));
     }
 }

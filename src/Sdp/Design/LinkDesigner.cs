@@ -85,12 +85,14 @@ public static class LinkDesigner
         }
         if (starts.Count == 0) starts.Add(Connected(sketches.Spanning()));
         starts = [.. starts.OrderBy(start => start.Value)];
-        long steps = Math.Max(0, options.Steps - appraisal.Steps), done = 0;
-        Draft[] best = new Draft[Math.Clamp(steps / (2 * Knob.Per * (long)starts[0].Links.Count) * 2, problem.Nodes > 300 ? 1 : 2, MostChains)];
-        Parallel.For(0, best.Length, chain => best[chain] = new Annealing(problem, options.Seed, chain).Run(starts[chain / 2 % starts.Count], steps / best.Length, more =>
+        long steps = options.Steps - appraisal.Steps;
+        if (steps < 2 * Annealing.StepsOfMove || options.Stop.IsCancellationRequested) return [starts[0]];
+        Draft[] best = new Draft[Math.Clamp(steps / (2 * Annealing.StepsPerLink * (long)starts[0].Links.Count) * 2, problem.Nodes > 300 ? 1 : 2, MostChains)];
+        long[] percents = new long[best.Length];
+        Parallel.For(0, best.Length, chain => best[chain] = new Annealing(problem, options.Seed, chain).Run(starts[chain / 2 % starts.Count], steps / best.Length, done =>
         {
-            long now = Interlocked.Add(ref done, more);
-            if (100 * now / steps > 100 * (now - more) / steps) options.Told?.Invoke($"searching, {Math.Min(100, 100 * now / steps)} % of {options.Steps} steps");
+            long percent = Math.Min(100, 100 * done * best.Length / steps);
+            if (percent > Interlocked.Exchange(ref percents[chain], percent)) options.Told?.Invoke($"searching, {percents.Sum() / best.Length} % of {options.Steps} steps");
             return !options.Stop.IsCancellationRequested;
         }));
         return problem.Nodes > 100 ? [best.MinBy(draft => draft.Value)!] : best;

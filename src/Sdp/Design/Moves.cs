@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Topology;
 
@@ -22,30 +21,6 @@ internal sealed class Moves(DesignProblem problem, Prices prices, Draws draws)
         < 19 => Swap(draft),
         _ => draft.Room > 0 ? Insert(draft) : Drop(draft, _ => true),
     };
-
-    /// <summary>Scales the rates at every node towards a load: after a move, this spares most of the steps for the rates.</summary>
-    public void Balance(Draft draft, double[] wanted)
-    {
-        for (int sweep = 0; sweep < Knob.Sweeps; sweep++)
-        {
-            double[] load = Loads(draft);
-            for (int i = 0; i < _n; i++) load[i] = load[i] == wanted[i] ? 0 : 0.5 * Math.Log(wanted[i] / load[i]);
-            Span<double> u = CollectionsMarshal.AsSpan(draft.LogRates);
-            for (int e = 0; e < u.Length; e++) u[e] += load[draft.Links[e].I] + load[draft.Links[e].J];
-        }
-    }
-
-    public double[] Loads(Draft draft)
-    {
-        double[] load = new double[_n];
-        foreach ((int e, Edge link) in draft.Links.Index())
-        {
-            double busy = Math.Exp(draft.LogRates[e]) * _candidates.Time(link);
-            load[link.I] += busy;
-            load[link.J] += busy;
-        }
-        return load;
-    }
 
     /// <summary>A new link comes, and slow ones go where it needs their room.</summary>
     private bool Insert(Draft draft)
@@ -111,20 +86,13 @@ internal sealed class Moves(DesignProblem problem, Prices prices, Draws draws)
         return _draws.Below(2) == 0 ? (draft.Links[e].I, draft.Links[e].J, e) : (draft.Links[e].J, draft.Links[e].I, e);
     }
 
-    /// <summary>The best of 1, 2, 4, … drawn ones: some moves are greedy, and every move is possible.</summary>
+    /// <summary>The best of 1, 2, 4, …, 32 drawn ones: some moves are greedy, and every move is possible.</summary>
     private T Best<T>(Func<T> draw, Func<T, double> worth)
     {
         T best = draw();
         double most = worth(best);
-        for (int k = 1 << _draws.Below(Knob.Greed); k > 1; k--)
+        for (int k = 1 << _draws.Below(6); k > 1; k--)
             if (draw() is var next && worth(next) is var value && value > most) (best, most) = (next, value);
         return best;
     }
-}
-
-internal static class Knob
-{
-    public static double Of(string name, double usual) => Environment.GetEnvironmentVariable(name) is { } t ? double.Parse(t) : usual;
-    public static readonly int Sweeps = (int)Of("SWEEPS", 2), Greed = (int)Of("GREED", 6), Inner = (int)Of("INNER", 10), P = (int)Of("P", 32), Per = (int)Of("PER", 1000);
-    public static readonly double Hot = Of("HOT", 0.2), Cold = Of("COLD", 0.01), Reach = Of("REACH", 4), First = Of("FIRST", 3);
 }

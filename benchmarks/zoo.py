@@ -1,0 +1,42 @@
+#!/usr/bin/env python3
+"""How much less load the busiest node of each network of the Internet Topology Zoo could have: with better rates, and with as many other links.
+
+Usage: benchmarks/zoo.py [effort of each design, default 1s] [names ...]. A gradient takes 20 ms, an exchange 5 ms and the way.
+"""
+import json, os, pathlib, statistics, subprocess, sys, tarfile, tempfile
+from concurrent.futures import ThreadPoolExecutor
+
+HERE = pathlib.Path(__file__).resolve().parent
+GOSSIP = os.environ.get("GOSSIP", HERE.parent / "gossip")
+EFFORT, *NAMES = sys.argv[1:] or ["1s"]
+
+
+def gossip(command, file, *options):
+    times = ["--gradient", "20ms", "--exchange", "5ms", "--weight", "ignore"]
+    done = subprocess.run([GOSSIP, command, file, "--part", "largest", *times, *options, "--json"], capture_output=True, text=True)
+    if done.returncode:
+        sys.exit(f"{file.stem}, {command}: {done.stderr}")
+    return json.loads(done.stdout)
+
+
+def measure(file):
+    graph = gossip("graph", file)
+    plan = gossip("plan", file, "--objective", "time", "--gap", "1e-3")
+    design = gossip("design", file, "--links", str(graph["edges"]), "--effort", EFFORT)
+    return file.stem, graph["nodes"], graph["edges"], graph["busiest_node"], plan["value"], design["value"], design["bound"]
+
+
+with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
+    with tarfile.open(HERE / "data" / "topology-zoo.tar.gz") as zoo:
+        for member in zoo:
+            pathlib.Path(folder, pathlib.Path(member.name).name).write_bytes(zoo.extractfile(member).read())
+    files = [file for file in sorted(pathlib.Path(folder).glob("*.gml")) if not NAMES or file.stem in NAMES]
+    gossip("graph", files[0])    # builds the program, once
+    print(f"{'network':<26}{'nodes':>6}{'links':>6}{'equal rates':>12}{'best rates':>12}{'designed':>12}{'bound':>8}{'less load':>10}")
+    by_rates, by_links = [], []
+    for name, nodes, links, equal, best, designed, bound in pool.map(measure, files):
+        by_rates.append(100 * (1 - best / equal))
+        by_links.append(100 * (1 - designed / best))
+        print(f"{name:<26}{nodes:>6}{links:>6}{equal:>12.3f}{best:>12.3f}{designed:>12.3f}{bound:>8.3f}{by_links[-1]:>8.0f} %", flush=True)
+for what, gains in ("the best rates against equal rates", by_rates), ("other links against the best rates", by_links):
+    print(f"{len(gains)} networks, {what}: {statistics.median(gains):.0f} % less load in the median, from {min(gains):.0f} to {max(gains):.0f} %")

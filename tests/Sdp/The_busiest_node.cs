@@ -1,0 +1,53 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Topology;
+
+namespace Gossip.Sdp.Tests;
+
+public class The_busiest_node
+{
+    public static TheoryData<string, double, double> Rows => [.. File.ReadLines(Path.Combine(AppContext.BaseDirectory, "data", "busiest-node.csv")).Skip(2)
+        .Select(line => line.Split('"')).Select(parts => (parts[1], Number(parts[2].Split(',')[3]), Number(parts[2].Split(',')[4])))];
+
+    [Theory]
+    [MemberData(nameof(Rows))]
+    public void Has_the_least_load_that_budgets_allow(string graph, double equal, double least)
+    {
+        Plan plan = Check.Solve(graph, RateObjective.Time).ShouldBeCertified();
+        plan.Value.ShouldBeNear(least, 1e-6);
+        plan.UniformValue.ShouldBeNear(equal, 1e-6);
+        (plan.Chi1 * plan.Chi2).ShouldBeNear(0.5, 1e-9);
+    }
+
+    [Fact]
+    public void Of_a_star_is_its_centre_with_all_exchanges()
+    {
+        // its load is the total cost, so both objectives ask the same
+        Graph star = Check.Graph("star:7");
+        RateProgram time = new(star, RateObjective.Time, costs: [1, 2, 3, 0.5, 0.1, 7]);
+        RatePlanner.Solve(time).ShouldBeCertified().Value.ShouldBeNear(RatePlanner.Solve(new(star, costs: time.Costs)).Value, 1e-8);
+    }
+
+    [Fact]
+    public void Is_enclosed_by_the_method_for_large_graphs()
+    {
+        Plan plan = RatePlanner.Solve(new(Check.Graph("grid:4x4"), RateObjective.Time), new() { MostDenseEdges = 0 });
+        Certificate.Check(plan).Complaints.ShouldBeEmpty();
+        3.361088.ShouldBeInRange(plan.Bound, plan.Value * (1 + 1e-6));
+        plan.Gap.ShouldBeLessThan(0.005);
+    }
+
+    [Fact]
+    public void Has_no_proof_with_lower_prices()
+    {
+        Plan plan = Check.Solve("wheel:8", RateObjective.Time);
+        Plan forged = plan with { Bound = plan.Bound / 0.9, Dual = plan.Dual with { Budgets = [.. plan.Dual.Budgets.Select(w => 0.9 * w)] } };
+        Certificate.Check(forged).Complaints.ShouldHaveSingleItem().ShouldStartWith("bound is");
+    }
+
+    [Fact]
+    public void Takes_no_further_limits() =>
+        Should.Throw<InputException>(() => new RateProgram(Check.Graph("ring:3"), RateObjective.Time, caps: [1, 1, 1])).Message.ShouldContain("time already limits every node");
+
+    private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
+}
