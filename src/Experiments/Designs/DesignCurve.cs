@@ -17,7 +17,7 @@ public sealed class DesignCurve
         (_problem, _bound) = (problem, bound);
         List<Point> worth = [];
         foreach (Point point in points.OrderBy(Spent))
-            if (worth.Count == 0 || point.Value < worth[^1].Value != (problem.Objective == RateObjective.Connectivity)) worth.Add(point);
+            if (worth.Count == 0 || problem.Burden(point.Value) < problem.Burden(worth[^1].Value) * (1 - 1e-6)) worth.Add(point);
         Points = worth;
     }
 

@@ -27,7 +27,7 @@ public sealed record DesignProblem(Candidates Candidates, int Links, int Degree,
     public double PriceOf(IEnumerable<Edge> links) => links.Except(Kept).Sum(Candidates.Price);
 
     /// <summary>A plan's value as something to be made small.</summary>
-    internal double Burden(double value) => Objective == RateObjective.Connectivity ? 1 / value : value;
+    public double Burden(double value) => Objective == RateObjective.Connectivity ? 1 / value : value;
 
     /// <summary>Refuses limits that no connected network can keep.</summary>
     internal void Check()
@@ -40,8 +40,8 @@ public sealed record DesignProblem(Candidates Candidates, int Links, int Degree,
         }
         Graph kept = new(Nodes, Kept);
         int least = Kept.Length + kept.Components().Length - 1, fullest = Enumerable.Range(0, Nodes).MaxBy(kept.Degree);
-        if (Links < least) throw InputException.At("links", $"{Links}", $"at least {least} to connect {Nodes} nodes{(Kept.IsEmpty ? "" : $", with the {Kept.Length} that stay")}");
         if (Degree < Math.Min(2, Nodes - 1)) throw InputException.At("degree", $"{Degree}", $"at least 2 to connect {Nodes} nodes");
         if (Degree < kept.Degree(fullest)) throw InputException.At("degree", $"{Degree}", $"at least {kept.Degree(fullest)}: so many links stay at node {Candidates.Graph.NameOf(fullest)}");
+        if (Links < least) throw InputException.At("links", $"{Links}", $"at least {least} to connect {Nodes} nodes{(Kept.IsEmpty ? "" : $", with the {Kept.Length} that stay")}");
     }
 }
