@@ -107,6 +107,7 @@ internal static class Execution
         Print(summary.Privacy?.Entries());
         if (experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
         if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
+        if (summary is { BusiestNode: { } load, BusiestNodeId: { } node } && (summary.Cluster is not null || !experiment.Overlaps)) Console.Out.WriteLine($"  busiest node    {new BusiestNode(node, load)}");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
             Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");

@@ -5,6 +5,7 @@ using Gossip.Core;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Predictions;
+using Gossip.Nodes.Simulated;
 
 namespace Gossip.Cli.Commands;
 
@@ -52,6 +53,13 @@ internal sealed record ForecastFacts
     [JsonPropertyName("exchanges")]
     public required double? Communications { get; init; }
 
+    /// <summary>B; null for methods in rounds or without gradients.</summary>
+    public required double? BusiestNode { get; init; }
+    public required int? BusiestNodeId { get; init; }
+
+    /// <summary>The time to the error where nodes compute or exchange, in gradients: time × (1 + B).</summary>
+    public required double? TimeWithoutOverlap { get; init; }
+
     /// <summary>The share of their rates below which edges may not fall, with the method's constants as they are; 0: any share will do.</summary>
     public required double? Threshold { get; init; }
 
@@ -66,6 +74,7 @@ internal sealed record ForecastFacts
     public static ForecastFacts Of(GossipSetup setup, Action<string> told, CancellationToken stop)
     {
         Forecast forecast = Forecasts.Of(setup);
+        BusiestNode? busiest = setup.Busiest;
         return new()
         {
             Name = setup.Experiment.Name,
@@ -83,6 +92,9 @@ internal sealed record ForecastFacts
             Time = Known(forecast.Time),
             Gradients = Known(forecast.Gradients),
             Communications = Known(forecast.Communications),
+            BusiestNode = busiest?.Load,
+            BusiestNodeId = busiest?.Node,
+            TimeWithoutOverlap = busiest is null ? null : Known(new EventTimingModel(setup.Definition, setup.Machines with { Overlap = false }).At(forecast.Time)),
             Threshold = Known(Forecasts.Threshold(setup)),
             PlannedThreshold = Known(Forecasts.PlannedThreshold(setup)),
             UniformOverOptimal = Known(Forecasts.PlanRatio(setup, told, stop)),
@@ -101,6 +113,8 @@ internal sealed record ForecastFacts
         if (StableBatchRate is { } most) table.Line("stable step", NumberFormat.Number(most));
         if (Time is { } time)
             table.Line($"to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}", $"time {NumberFormat.Number(time)}, {Display.Count((long)Gradients!)} gradients, {Display.Count((long)Communications!)} exchanges");
+        if (BusiestNode is { } load) table.Line("busiest node", $"{new BusiestNode(BusiestNodeId!.Value, load)}");
+        if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
         if (Threshold is { } threshold)
             table.Line("diverges", threshold == 0 ? "not even at 1% of the edges' rates" : $"if edges fire at less than {threshold:P0} of their rates".Replace(" %", "%", StringComparison.Ordinal));
         if (PlannedThreshold is > 0 and var planned)

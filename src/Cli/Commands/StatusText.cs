@@ -17,6 +17,7 @@ internal static class StatusText
         if (status.Processes.IsEmpty) Line(text, "the cluster's state is unknown");
         else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}, membership {status.Epoch}");
         if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}, unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
+        if (status is { BusiestNode: { } load, BusiestNodeId: { } node, GradientSeconds: { } gradient }) Line(text, $"busiest node: {new BusiestNode(node, load)}; a gradient takes {NumberFormat.Number(gradient * 1e3)} ms");
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");
         if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
         Table(text, ["process", "nodes", "unit", "margin", "checkpoint", "state"], status.Processes.Select(p =>

@@ -1,8 +1,10 @@
 using System.Diagnostics;
+using Gossip.Core;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;
+using Gossip.Topology;
 
 namespace Gossip.Experiments.Outside;
 
@@ -55,6 +57,33 @@ public sealed class ClusterInspector : IAsyncDisposable
         return ClusterStatus.Of(first, second, rates, _lanes);
     }
 
+    /// <summary>How long exchanges take between all pairs of nodes, and the links in force.</summary>
+    /// <exception cref="InputException">The run has no edges, nodes are missing, or too little is measured yet.</exception>
+    public async Task<MeasuredLinks> MeasureLinks(CancellationToken stop = default)
+    {
+        IReadOnlyList<ProcessReport> reports = await Ask(allRows: false, stop).ConfigureAwait(false);
+        if (reports.Any(r => r.Server is not null)) throw InputException.At("the cluster", "a run with a server", "nodes that gossip on a graph: only they have links");
+        int all = reports.Select(r => r.AllNodes).DefaultIfEmpty().Max();
+        string missing = NodeList.Text(Enumerable.Range(0, all).Except(reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)));
+        if (missing.Length > 0) throw InputException.At("the cluster", $"that nodes {missing} do not take part", $"all {all} nodes: links are designed for all ('gossip status' says more)");
+        return MeasuredLinks.Of(reports) ?? throw InputException.At("the cluster", "too few measured gradients and exchanges", "a run that has made progress with its present members; try again later");
+    }
+
+    /// <summary>Has the members go over to other links between the same nodes, and waits for that. False where they were not seen to in time.</summary>
+    /// <exception cref="InputException">They refuse the links, such as for rates that are too low.</exception>
+    public async Task<bool> SwitchLinks(RatedGraph links, CancellationToken stop = default)
+    {
+        if (!await Tell(OperatorCommand.Rate(RateOrder.OfLinks(links, "links")), stop).ConfigureAwait(false)) return false;
+        HashSet<(Edge, double)> ordered = [.. links.Graph.Edges.Zip(links.Rates).Where(link => link.Second > 0)];
+        for (long began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < EndPatience; await Task.Delay(Pause, stop).ConfigureAwait(false))
+        {
+            IReadOnlyList<ProcessReport> reports = await Ask(allRows: false, stop).ConfigureAwait(false);
+            if (reports.DistinctBy(r => r.Epoch).Count() == 1
+                && ordered.SetEquals(reports.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Where(e => e.Rate > 0).Select(e => (Edge.Between(n.Node, e.Peer), e.Rate))))) return true;
+        }
+        return false;
+    }
+
     /// <summary>Has all processes save the mean of their models, leave and end; those that were not seen to, by name, or by address where they have never answered.</summary>
     public async Task<IReadOnlyList<string>> Stop(CancellationToken stop = default)
     {
@@ -70,7 +99,7 @@ public sealed class ClusterInspector : IAsyncDisposable
     }
 
     /// <summary>Gives an order to the cluster; false where no process answers.</summary>
-    /// <exception cref="Core.InputException">They refuse it.</exception>
+    /// <exception cref="InputException">They refuse it.</exception>
     public async Task<bool> Tell(OperatorCommand order, CancellationToken stop = default)
     {
         bool isTold = false;

@@ -58,6 +58,15 @@ public sealed record ClusterStatus
     [JsonPropertyName("stability_margin")]
     public required double Margin { get; init; }
 
+    /// <summary>How long a gradient takes on the slowest node; null where <see cref="BusiestNode"/> is.</summary>
+    public double? GradientSeconds { get; init; }
+
+    /// <summary>B of <see cref="Running.BusiestNode"/>, as measured; null where there are no edges, or too little is known.</summary>
+    public double? BusiestNode { get; init; }
+
+    /// <summary>The number of that node.</summary>
+    public int? BusiestNodeId { get; init; }
+
     /// <summary>Gradients of the nodes that take part, in their present lives.</summary>
     public required long Gradients { get; init; }
 
@@ -100,8 +109,12 @@ public sealed record ClusterStatus
         ProcessReport[] inIt = [.. living.Where(r => r.Epoch == epoch)];
         ProcessReport? holder = inIt.Where(r => r.Server is not null).MaxBy(r => r.Server!.Term);
         double time = inIt.Select(r => r.Time).DefaultIfEmpty().Max(), before = first.Where(r => r.Epoch == epoch && epoch != 0).Select(r => r.Time).DefaultIfEmpty(time).Max();
+        MeasuredLinks? links = MeasuredLinks.Of(inIt);
         ClusterStatus status = new()
         {
+            GradientSeconds = links?.GradientSeconds,
+            BusiestNode = links?.Busiest.Load,
+            BusiestNodeId = links?.Busiest.Node,
             Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
             Epsilon = second.Max(r => r.Epsilon),
             Problems = [],
@@ -124,8 +137,9 @@ public sealed record ClusterStatus
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
+        string[] ordered = [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded];
         bool isHeld = second.Any(r => r.IsHeld);
-        return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. excluded] : [.. excluded] };
+        return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }
 
     /// <summary>As one JSON object.</summary>

@@ -31,7 +31,7 @@ internal static class ClusterRules
         if (experiment.Clocks is { } clocks) throw InputException.At(root.Place("replay-events"), $"'{clocks}'", "no replay-events: a run in real time has its own events");
         if (experiment.Method is Dadao { Chi1: not null }) throw InputException.At(root.Place("method") + ".chi1", "a value", "no chi1: a cluster computes it from its members");
         if (experiment.Nodes.Speed is not null) _ = SimulatedMachines.Speeds(experiment, Networks.Graphs(experiment)[0].Graph);
-        if (experiment.HasSimulatedMachines) RefuseSimulated(root, "only nodes.speed");
+        if (experiment.HasSimulatedMachines) RefuseSimulated(root, "only nodes.speed and nodes.overlap");
     }
 
     /// <summary>How many processes the nodes are divided over; at most one for each node.</summary>

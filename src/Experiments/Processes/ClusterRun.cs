@@ -92,6 +92,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Why = _why,
             Missing = Missing(),
             Cluster = Facts(alive, shortfall.Lost.Count),
+            Busiest = Outside.MeasuredLinks.Of(reports)?.Busiest,
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
             Warnings = [.. Warnings(), .. notes],
         };

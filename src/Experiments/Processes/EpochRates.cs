@@ -9,7 +9,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>
-/// The rates of an epoch: those of the experiment, or those of a plan that was ordered, while all nodes are there. For what is left of the
+/// The rates of an epoch: those of the experiment, or those of a plan or of links that were ordered, while all nodes are there. For what is left of the
 /// graph when some are missing: optimal ones where they are to be optimal, else uniform ones, as far above or below the smallest that are proven
 /// as those of all.
 /// </summary>
@@ -17,7 +17,8 @@ namespace Gossip.Experiments.Processes;
 /// <param name="whole">Its rates for all nodes.</param>
 /// <param name="kappa">The χ₁χ₂ that rates are planned for.</param>
 /// <param name="most">The largest χ₁χ₂ that its method allows.</param>
-internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double kappa, double most)
+/// <param name="ownCosts">The costs or times that these were planned for, if any.</param>
+internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double kappa, double most, ImmutableArray<double> ownCosts = default)
 {
     /// <summary>How many times the smallest uniform rates an order may ask for: processes that drown in exchanges hear no other order.</summary>
     private const double MostTimes = 1000;
@@ -31,19 +32,21 @@ internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double
     {
         bool isWhole = graph.Nodes == whole.Graph.Nodes && graph.Edges.SequenceEqual(whole.Graph.Edges);
         if (order == RateOrder.Uniform) return UniformRates.Smallest(graph, kappa);
-        if (order == RateOrder.Optimal) return Planned(graph, experiment.Rates.Plan ?? Cheapest, costs);
-        if (order.IsPlan) return isWhole ? Given(order) : Above(graph, 1);
-        if (costs.IsDefault && isWhole) return whole;
-        return experiment.Rates.Plan is { } settings ? Planned(graph, settings, costs) : Above(graph, _factor);
+        if (order == RateOrder.Optimal) return Planned(graph, experiment.Rates.Plan ?? Cheapest, costs.IsDefault && isWhole ? ownCosts : costs);
+        if (order.HasLinks) return order.On(graph) is not null ? Given(order, graph) : Left(graph, default);
+        if (order.IsPlan) return isWhole ? Given(order, whole.Graph) : Above(graph, 1);
+        return costs.IsDefault && isWhole ? whole : Left(graph, costs);
     }
 
-    private RatedGraph Given(RateOrder order)
+    private RatedGraph Left(Graph graph, ImmutableArray<double> costs) => experiment.Rates.Plan is { } settings ? Planned(graph, settings, costs) : Above(graph, _factor);
+
+    private RatedGraph Given(RateOrder order, Graph graph)
     {
-        RatedGraph given = order.On(whole.Graph) ?? throw InputException.At("rates", "a plan for another graph", $"a rate for each edge of {whole.Graph.Name} ({whole.Graph.Nodes} nodes, {whole.Graph.Edges.Length} edges)");
-        RateValidator.Require(TimeVaryingGraph.Constant(given), most);
-        double limit = MostTimes * UniformRates.Smallest(whole.Graph, kappa).TotalRate;
-        return given.TotalRate <= limit ? given
-            : throw InputException.At("rates", FormattableString.Invariant($"a total rate of {given.TotalRate:G6}"), FormattableString.Invariant($"at most {limit:G6}, {MostTimes:G} times the uniform rates' total"));
+        RatedGraph rated = order.On(graph) ?? throw InputException.At("rates", "a plan for another graph", $"a rate for each edge of {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
+        RateValidator.Require(TimeVaryingGraph.Constant(rated), most);
+        double limit = MostTimes * UniformRates.Smallest(graph, kappa).TotalRate;
+        return rated.TotalRate <= limit ? rated
+            : throw InputException.At("rates", FormattableString.Invariant($"a total rate of {rated.TotalRate:G6}"), FormattableString.Invariant($"at most {limit:G6}, {MostTimes:G} times the uniform rates' total"));
     }
 
     private RatedGraph Above(Graph graph, double factor)

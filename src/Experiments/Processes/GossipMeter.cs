@@ -46,7 +46,7 @@ internal sealed class GossipMeter : ClusterMeter
         "; the proven bound ends where the first node was missing",
         _setup.KnowsOptimum ? "the error refers to the others and their own optimum" : "the loss refers to the others' models");
 
-    public override IEnumerable<string> Doubts => _hasOtherRates ? ["rates changed during the run; the proven bound ends there"] : [];
+    public override IEnumerable<string> Doubts => _hasOtherRates ? ["rates or links changed during the run; the proven bound ends there"] : [];
 
     public override Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters)
     {

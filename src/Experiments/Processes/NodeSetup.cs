@@ -127,11 +127,12 @@ public sealed class NodeSetup
             return new(null, all, nodesHere, notes);
         }
         RatedGraph rated = schedule.Graphs[0];
-        EpochRates rates = new(experiment, rated, double.IsFinite(product) ? product : RateValidator.Kappa, product);
+        EpochRates rates = new(experiment, rated, double.IsFinite(product) ? product : RateValidator.Kappa, product, optimal?.Plans[0].Program.Costs ?? default);
         LiveRun definition = new()
         {
             Graph = rated.Graph,
             Rate = rates.Of,
+            Overlap = experiment.Overlaps,
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             Dimension = problem.Dimension,

@@ -12,11 +12,12 @@ internal static class StragglerDetector
     public static IEnumerable<string> Of(IReadOnlyList<ProcessReport> reports)
     {
         NodeReport[] nodes = [.. reports.SelectMany(r => r.Nodes).DistinctBy(n => n.Node).Where(n => n.Time > 0)];
+        bool keptRates = reports.All(r => r.Rates.Length == 0);
         (NodeReport Node, EdgeReport Edge, double Share)[] edges =
         [
             .. from node in nodes
                from edge in node.Edges
-               where edge.Rate * node.Time >= FewExpected
+               where keptRates && edge.Rate * node.Time >= FewExpected
                select (node, edge, edge.Exchanges / (edge.Rate * node.Time)),
         ];
         if (edges.Length > 0 && edges.MinBy(e => e.Share) is { Share: < Slow } slowest)

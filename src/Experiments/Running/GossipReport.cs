@@ -26,6 +26,7 @@ internal static class GossipReport
         new("μ, L", $"{Display.Number(summary.Mu)}, {Display.Number(summary.L)}", "strong convexity and smoothness of the nodes' objectives"),
         new("χ₁, χ₂", $"{Display.Number(summary.Chi1)}, {Display.Number(summary.Chi2)}", "of the edge rates"),
         new("total rate", Display.Number(summary.TotalRate), "expected exchanges per unit of time"),
+        .. summary is { BusiestNode: { } load, BusiestNodeId: { } node } ? [new("busiest node", Display.Number(load), $"B: the time that node {setup.Schedule.Graphs[0].Graph.NameOf(node)} spends on exchanges for each gradient{(summary.Cluster is null ? "" : ", as measured")}")] : (ReportEntry[])[],
         .. setup.Plans.Select(Summaries.OfPlan),
         new("nodes, edges, dimension", $"{Display.Count(summary.Nodes)}, {Display.Count(summary.Edges)}, {Display.Count(summary.Dimension)}"),
         new("optimum's residual", Display.Number(summary.OptimumResidual), setup.Problem.Term is null ? "|∇F(x*)|" : "of a proximal gradient step at x*"),

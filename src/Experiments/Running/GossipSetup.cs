@@ -61,6 +61,9 @@ public sealed class GossipSetup : Setup
     /// <summary>The machines that the run is imagined on.</summary>
     public Machines Machines { get; }
 
+    /// <summary>The busiest node of these machines; null where the method runs in rounds or takes no gradients.</summary>
+    public BusiestNode? Busiest => _definition is { Method.TakesGradients: true } ? BusiestNode.Of(Machines.Loads(Schedule)) : null;
+
     /// <summary>The time that it would take there, from the start on.</summary>
     public TimingModel Wall() => Rounds is null ? new EventTimingModel(Definition, Machines) : new RoundTimingModel(Rounds, Machines);
 
@@ -249,8 +252,11 @@ public sealed class GossipSetup : Setup
         string[] slow = run.Reason is StopReason.Diverged or StopReason.LostQuorum ? [] : Aside.Try(() => SlowdownAnalysis.Of(this, run, summary.ConvergenceRate, nodeErrors).ToArray(), _ => []);
         Dispatch? dispatch = state is null ? null : Dispatch.Of(this, state, nodes);
         slow = [.. slow, .. Terms.Shortfall(Experiment, summary), .. dispatch?.Shortfall() ?? []];
+        BusiestNode? busiest = run.Cluster is null ? Busiest : run.Busiest;
         return summary with
         {
+            BusiestNode = busiest?.Load,
+            BusiestNodeId = busiest?.Node,
             Edges = Schedule.Union.Edges.Length,
             ProvenRate = Summary.Known(Theory.Rate),
             ForecastRate = Summary.Known(Forecast?.Rates.Rate ?? double.NaN),

@@ -32,6 +32,9 @@ internal sealed record Outcome
     /// <summary>Where it ran in several processes.</summary>
     public ClusterFacts? Cluster { get; init; }
 
+    /// <summary>The busiest node at its end, as measured; null where that is not known.</summary>
+    public BusiestNode? Busiest { get; init; }
+
     /// <summary>Bytes that went from process to process, in real time.</summary>
     public long? BytesSent { get; init; }
 

@@ -127,6 +127,14 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public double? ForecastRate { get; init; }
 
+    /// <summary>B of <see cref="Running.BusiestNode"/>, as measured on a cluster in real time; absent for methods in rounds or without gradients.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? BusiestNode { get; init; }
+
+    /// <summary>The number of that node.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public int? BusiestNodeId { get; init; }
+
     /// <summary>Why the run was slower than predicted, a sentence each; absent where it was not.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? SlowdownCauses { get; init; }

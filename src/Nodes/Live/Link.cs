@@ -51,6 +51,12 @@ internal sealed unsafe class Link : IDisposable
 
     public RoundTrip RoundTrip;
 
+    /// <summary>At the initiator: when it tells its peer the round trip again, in seconds of the wall clock.</summary>
+    public double ShareAt { get; set; }
+
+    /// <summary>At its peer: the round trip that it was told, in seconds; 0 before.</summary>
+    public double Shared { get; set; }
+
     /// <summary>The w that was applied last; the peer of the initiator answers it again to whoever repeats the offer.</summary>
     public double* W { get; }
 

@@ -28,9 +28,10 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _own) = (definition, own);
+        Units.Overlap = definition.Overlap;
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(SharesRoundTrips: !definition.Overlap)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -114,7 +115,7 @@ public sealed class LiveHost : ProcessHost
     private protected override void Try(RateOrder rates)
     {
         // what is planned for whoever takes part cannot fail, and may take long
-        if (rates.IsPlan) _definition.Rate(_definition.Graph, default, rates);
+        if (rates.IsPlan) _definition.Rate(rates.LinksOn(_definition.Graph), default, rates);
     }
 
     private protected override Props Populate(ActorSystem system)

@@ -23,6 +23,7 @@ namespace Gossip.Nodes.Live;
 internal sealed unsafe class LiveNode : IDisposable
 {
     private const int MostBacklog = 256;
+    private const double ShareEvery = 0.25, Microsecond = 1e-6;
     private readonly IMessageSender _post;
     private readonly LiveOptions _options;
     private readonly Dictionary<int, Link> _links = [];
@@ -89,9 +90,15 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Length d of a row.</summary>
     public int Dimension => Kernel.Dimension;
 
+    /// <summary>The seconds that its exchanges take in a unit of time, one after another, as far as they are measured and shared.</summary>
+    public double Busy => _links.Values.Sum(link => Rate(link) * (link.Initiates ? link.RoundTrip.Measured : link.Shared));
+
     private Wariness Wary => field ??= new(Id, Kernel.Method.Distrust, Screen, Dimension);
 
     private LinearKernel Kernel => Epoch.Kernel;
+
+    /// <summary>The planned exchanges of a link in a unit of time; 0 where the epoch does not use it.</summary>
+    public double Rate(Link link) => Epoch.Rated.Graph.IndexOf(Id, link.Peer) is >= 0 and var edge ? Epoch.Rated.Rates[edge] : 0;
 
     /// <summary>One of the node's rows, length d.</summary>
     public Span<double> Row(int row) => new(_rows + row * Kernel.Stride, Kernel.Dimension);
@@ -193,12 +200,15 @@ internal sealed unsafe class LiveNode : IDisposable
             case EdgeMessageKind.Refuse when link.IsInFlight && header.Sequence == link.Sequence:
                 link.ResendAt = Math.Min(link.ResendAt, now + link.RoundTrip.Mean);
                 break;
+            case EdgeMessageKind.RoundTrip when header.Sequence >= 0:
+                link.Shared = header.Sequence * Microsecond;
+                break;
         }
     }
 
     /// <summary>
     /// Goes over to another epoch at a time. With other members, or other lives of them, it begins an era; where only rates
-    /// are others the method takes its new constants and goes on.
+    /// or edges are others the method takes its new constants and goes on. A dropped edge keeps its link, which finishes the exchange under way.
     /// </summary>
     public void Switch(MembershipView epoch, double time)
     {
@@ -210,6 +220,7 @@ internal sealed unsafe class LiveNode : IDisposable
             link.Dispose();
         }
         Epoch = epoch;
+        foreach (Link link in _links.Values.Where(l => Rate(l) == 0)) link.Backlog = 0;
         _entries.Dispose();
         _entries = Entries(epoch);
         Enter(epoch);
@@ -314,6 +325,11 @@ internal sealed unsafe class LiveNode : IDisposable
         Applied?.Invoke(this, link);
         if (link.Resends == 0) link.RoundTrip.Learn(now - link.SentAt);
         else link.RoundTrip.Answered(now - link.SentAt);
+        if (_options.SharesRoundTrips && now >= link.ShareAt)
+        {
+            link.ShareAt = now + ShareEvery;
+            _post.Send(Header(EdgeMessageKind.RoundTrip, link, Epoch.Id) with { Sequence = (long)(link.RoundTrip.Measured / Microsecond) }, []);
+        }
         if (link.Backlog == 0) return;
         link.Backlog--;
         Begin(link, time, now);

@@ -3,4 +3,5 @@ namespace Gossip.Nodes.Live;
 /// <summary>How patient a node is.</summary>
 /// <param name="FirstRoundTrip">What an exchange is taken to last before one has been measured, seconds.</param>
 /// <param name="LeastDeadline">No offer is repeated earlier than this, seconds.</param>
-internal sealed record LiveOptions(double FirstRoundTrip = 0.02, double LeastDeadline = 0.02);
+/// <param name="SharesRoundTrips">Whether both ends of an edge have to know how long its exchanges take.</param>
+internal sealed record LiveOptions(double FirstRoundTrip = 0.02, double LeastDeadline = 0.02, bool SharesRoundTrips = false);

@@ -20,6 +20,9 @@ public sealed record LiveRun
     /// <summary>Whether rates follow what exchanges are measured to cost.</summary>
     public bool MeasuresCosts { get; init; }
 
+    /// <summary>Whether exchanges take no time from gradients. Else a unit of time lasts a gradient and the exchanges of the busiest node.</summary>
+    public bool Overlap { get; init; } = true;
+
     /// <summary>d.</summary>
     public required int Dimension { get; init; }
 

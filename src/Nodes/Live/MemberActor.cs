@@ -9,15 +9,15 @@ internal sealed class MemberActor : MembershipListener
 {
     private readonly LiveHost _host;
     private readonly EdgeCostEstimator? _costs;
-    private readonly SlowUnits _slow = new();
+    private readonly SlowUnits _slow;
     private ImmutableArray<uint> _planned = [];
     private CostTable _plannedFor = CostTable.None;
-    private string _plannedAs = "";
+    private RateOrder _plannedAs = RateOrder.Own;
     private bool _isPlanning;
 
     public MemberActor(LiveHost host) : base(host)
     {
-        _host = host;
+        (_host, _slow) = (host, new(tellsAll: !host.Units.Overlap));
         if (host.MeasuresCosts) _costs = new(host, Cluster, Context.System, Self);
     }
 
@@ -41,7 +41,7 @@ internal sealed class MemberActor : MembershipListener
 
     protected override void Beat()
     {
-        if (_host.Epoch is { } epoch) _costs?.Beat(epoch.Rated.Graph);
+        if (_host.Epoch is { } epoch && !_plannedAs.HasLinks) _costs?.Beat(epoch.Rated.Graph);
         _host.Units.OfOthers = _slow.Asked;
         if (_slow.Beat(_host.PausedBecause is null ? _host.Units.OfWork : 0) is not { } line) return;
         foreach (Member member in Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Address != Cluster.SelfAddress))
@@ -56,8 +56,9 @@ internal sealed class MemberActor : MembershipListener
         ImmutableArray<uint> incarnations = [.. owners.Select((m, node) => m is null || excluded.Contains(node) ? 0 : MemberRoles.Of(m)!.Incarnation)];
         CostTable table = _costs?.Table ?? CostTable.None;
         string rates = _host.Orders.Rates;
-        if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs)) return;
-        (_planned, _plannedFor, _plannedAs, _isPlanning) = (incarnations, table, rates, true);
-        Task.Run(() => _host.Planner.Of(incarnations, table, RateOrder.Parse(rates))).PipeTo(Self);
+        if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs.ToString())) return;
+        RateOrder order = RateOrder.Parse(rates);
+        (_planned, _plannedFor, _plannedAs, _isPlanning) = (incarnations, table, order, true);
+        Task.Run(() => _host.Planner.Of(incarnations, table, order)).PipeTo(Self);
     }
 }

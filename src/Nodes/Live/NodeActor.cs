@@ -66,7 +66,7 @@ internal sealed class NodeActor : UntypedActor
             case CheckTimeouts check:
                 _node.Unit = _around.Units.Asked;
                 _lag += (check.Take() - _lag) / 16;
-                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
+                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag, _around.Units.Overlap ? 0 : _node.Busy);
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -104,17 +104,11 @@ internal sealed class NodeActor : UntypedActor
     private EdgeReport Edge(Link link)
     {
         long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, Rate(link), finished, finished > 0 ? link.RoundTrip.Measured : 0, link.Backlog)
+        return new(link.Peer, _node.Rate(link), finished, finished > 0 ? link.RoundTrip.Measured : 0, link.Backlog)
         {
             Deadline = link.RoundTrip.Deadline,
             Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
         };
-    }
-
-    private double Rate(Link link)
-    {
-        int edge = _node.Epoch.Rated.Graph.IndexOf(_node.Id, link.Peer);
-        return edge < 0 ? 0 : _node.Epoch.Rated.Rates[edge];
     }
 
     /// <summary>
@@ -127,10 +121,11 @@ internal sealed class NodeActor : UntypedActor
         double longest = 0, rate = 0;
         foreach (Link link in _node.Links)
         {
-            rate += Rate(link);
+            double own = _node.Rate(link);
+            rate += own;
             // the first exchange of a long vector may take seconds, and the run must not race ahead of it
             double seconds = link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
-            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, seconds * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
+            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, seconds * Math.Max(1, 2 * own / TimeScaleController.PerRoundTrip));
         }
         return longest * Math.Min(1, rate);
     }

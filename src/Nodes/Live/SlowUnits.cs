@@ -6,7 +6,8 @@ namespace Gossip.Nodes.Live;
 /// Where a unit of time is long, exchanges are too rare to spread it: the others would speed up in between. A process that needs such a unit
 /// tells all members once a second, and they keep to it until it stops.
 /// </summary>
-internal sealed class SlowUnits
+/// <param name="tellsAll">Whether short units are told too, so that all keep exactly the same pace.</param>
+internal sealed class SlowUnits(bool tellsAll = false)
 {
     private const string Word = "unit ";
     private const double Long = 0.1;
@@ -21,7 +22,7 @@ internal sealed class SlowUnits
     public string? Beat(double own)
     {
         _heard[++_beats % Lasts] = 0;
-        return own > Long && _beats % Again == 0 ? string.Create(CultureInfo.InvariantCulture, $"{Word}{own}") : null;
+        return own > (tellsAll ? 0 : Long) && _beats % Again == 0 ? string.Create(CultureInfo.InvariantCulture, $"{Word}{own}") : null;
     }
 
     /// <summary>Takes such a line; false for any other.</summary>

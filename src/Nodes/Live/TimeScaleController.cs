@@ -6,11 +6,15 @@ namespace Gossip.Nodes.Live;
 /// Keeps the unit of time long enough: ten one-way delays of an exchange, one gradient with room to spare, and long
 /// against the lateness of the clocks and mailboxes. Every message says what its sender asks for: the most of what it needs itself and of
 /// what it has heard others ask, the latter a little faded. So a need spreads at once, and dies away when nobody has it.
+/// Without <see cref="Overlap"/>, the unit is as long as a gradient and the exchanges of the busiest node, one after another.
 /// </summary>
 internal sealed class TimeScaleController : IDisposable
 {
     /// <summary>A unit is at least so many round trips: ten one-way delays.</summary>
     public const double PerRoundTrip = 5;
+
+    /// <summary>The same without overlap, where the loads of the nodes keep most exchanges far shorter.</summary>
+    public const double PerRoundTripInTurn = 2;
 
     /// <summary>A unit is at least so many gradients.</summary>
     public const double PerGradient = 1.25;
@@ -22,7 +26,7 @@ internal sealed class TimeScaleController : IDisposable
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
     private readonly Timer _timer;
-    private double _gradient, _roundTrip, _lag, _heard, _waiting;
+    private double _gradient, _roundTrip, _inTurn, _lag, _heard, _waiting;
     private bool _isOutside;
 
     public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
@@ -30,6 +34,9 @@ internal sealed class TimeScaleController : IDisposable
         (_clock, _clocks, _options, _notice) = (clock, clocks, options, notice);
         _timer = new Timer(_ => Adapt(), null, Period, Period);
     }
+
+    /// <summary>Whether nodes are taken to exchange with all neighbours while they compute.</summary>
+    public bool Overlap { get; set; } = true;
 
     /// <summary>The unit over the shortest that is safe here.</summary>
     public double Margin { get; private set; } = 1;
@@ -43,9 +50,10 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The same of the slowest other process, see <see cref="SlowUnits"/>.</summary>
     public double OfOthers { get; set; }
 
-    /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed.</summary>
-    public void Learn(double gradientSeconds, double roundTrip, double lag)
+    /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed; and <see cref="LiveNode.Busy"/>.</summary>
+    public void Learn(double gradientSeconds, double roundTrip, double lag, double busy = 0)
     {
+        AtomicMax.To(ref _inTurn, gradientSeconds + busy);
         AtomicMax.To(ref _lag, lag);
         AtomicMax.To(ref _gradient, gradientSeconds);
         AtomicMax.To(ref _roundTrip, roundTrip);
@@ -76,16 +84,16 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        OfWork = Math.Max(PerRoundTrip * _roundTrip, PerGradient * _gradient);
+        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : Math.Max(_inTurn, PerRoundTripInTurn * _roundTrip), PerGradient * _gradient);
         double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
         double unit = _clock.Unit;
         Margin = unit / need;
         Asked = Math.Min(Longest, Math.Max(Math.Max(need, OfOthers), Echo * _heard));
-        if (Asked > unit || Asked < 0.9 * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
+        if (Asked > unit || Asked < (Overlap ? 0.9 : 1) * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
         bool isOutside = Margin < 0.5;
         if (isOutside && !_isOutside)
             _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:G3} ms, but {need * 1e3:G3} ms are needed (exchange {_roundTrip * 1e3:G3} ms, gradient {_gradient * 1e3:G3} ms, clocks {late * 1e3:G3} ms late); slowing down"));
         _isOutside = isOutside;
-        (_gradient, _roundTrip, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _lag, 0);
+        (_gradient, _roundTrip, _inTurn, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _lag, 0);
     }
 }

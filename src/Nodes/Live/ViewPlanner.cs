@@ -30,27 +30,30 @@ internal sealed class ViewPlanner
     /// <summary>The whole graph.</summary>
     public Graph Graph => _graph;
 
-    /// <summary>The epoch of the given incarnations, one per node, 0 where a node is absent, under measured costs if there are any, with other rates if they were ordered.</summary>
+    /// <summary>The epoch of the given incarnations, one per node, 0 where a node is absent, under measured costs if there are any, with other rates or links if they were ordered.</summary>
     public MembershipView Of(ImmutableArray<uint> incarnations, CostTable? table = null, RateOrder? order = null)
     {
-        ulong id = Id(incarnations, table ?? CostTable.None, order ?? RateOrder.Own);
+        order ??= RateOrder.Own;
+        // tables are about the experiment's edges
+        if (table is null || order.HasLinks) table = CostTable.None;
+        ulong id = Id(incarnations, table, order);
         int[] members = [.. Enumerable.Range(0, _graph.Nodes).Where(i => incarnations[i] != 0)];
-        Graph whole = SurvivingSubgraph.Of(_graph, i => incarnations[i] != 0);
+        Graph whole = SurvivingSubgraph.Of(order.LinksOn(_graph), i => incarnations[i] != 0);
         if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), _method(1, 1), _dimension);
 
         // rates are a matter of the members alone: absent nodes would make the graph look unconnected
         int[] place = new int[_graph.Nodes];
         for (int k = 0; k < members.Length; k++) place[members[k]] = k;
-        RatedGraph dense = _rate(new(members.Length, whole.Edges.Select(e => Edge.Between(place[e.I], place[e.J])), _graph.Name), Costs(whole, table), order ?? RateOrder.Own);
+        RatedGraph dense = _rate(new(members.Length, whole.Edges.Select(e => Edge.Between(place[e.I], place[e.J])), _graph.Name), Costs(whole, table), order);
         RatedGraph rated = new(whole, dense.Rates);
         Spectrum spectrum = Spectrum.Of(dense);
         return new(id, incarnations, rated, _method(spectrum.Chi1, spectrum.Chi2), _dimension);
     }
 
     /// <summary>The costs of a graph's edges; one that mends the graph costs what the dearest other does.</summary>
-    private ImmutableArray<double> Costs(Graph graph, CostTable? table)
+    private ImmutableArray<double> Costs(Graph graph, CostTable table)
     {
-        if (table is null || table.Version == 0) return default;
+        if (table.Version == 0) return default;
         ImmutableArray<double> costs = table.Costs;
         double dearest = costs.Max();
         return [.. graph.Edges.Select(edge => _graph.IndexOf(edge.I, edge.J) is >= 0 and var e ? costs[e] : dearest)];

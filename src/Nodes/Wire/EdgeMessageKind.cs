@@ -53,4 +53,7 @@ public enum EdgeMessageKind : byte
 
     /// <summary>A client's answer to it.</summary>
     SecureAnswer = 17,
+
+    /// <summary>How long the exchanges of an edge take, told by its initiator; the sequence is in microseconds.</summary>
+    RoundTrip = 18,
 }

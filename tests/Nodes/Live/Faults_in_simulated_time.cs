@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Live;
+using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;
 
@@ -73,6 +74,26 @@ public class Faults_in_simulated_time
         run.Join(gone, 2);
         run.Run(run.Now + 1500);
         run.Error().ShouldBeLessThan(1e-9);
+    });
+
+    [Fact]
+    public void On_other_links_exchanges_under_way_are_applied_once_and_all_reach_the_exact_optimum_also_after_a_death() => Seeds(40, seed =>
+    {
+        using Simulation run = new("ring:8", Storm with { MeanDelay = 0.1 }, seed);
+        foreach (string links in (string[])["star:8", "barbell:8", "path:8", "hypercube:3"])
+        {
+            run.Run(run.Now + 3);
+            run.Relink(UniformRates.Smallest(GraphSpec.Parse(links, seed)));
+        }
+        run.Run(run.Now + 30);
+        if (seed % 2 == 0) run.Kill(7);
+        run.Run(run.Now + 1500);
+        run.Error().ShouldBeLessThan(1e-9);
+        run.Nodes[0]!.Links.Where(link => run.Nodes[0]!.Rate(link) > 0).Select(link => link.Peer).Order().ShouldBe([1, 2, 4]);
+        run.Nodes[0]!.Era.ShouldBe(seed % 2 == 0 ? 1UL : 0);
+        run.Settle();
+        run.BothEndsAgree();
+        run.Imbalance().ShouldBeLessThan(1e-11);
     });
 
     [Theory]

@@ -15,6 +15,7 @@ internal sealed record Weather
     public double Reordered { get; init; }
     public double MeanDelay { get; init; } = 0.01;
     public double MostDelay { get; init; } = 0.3;
+    public Func<int, int, double>? Delay { get; init; }
     public double GradientTime { get; init; }
     public bool Float32 { get; init; }
 }
@@ -33,6 +34,7 @@ internal sealed class Simulation : IDisposable
     private readonly PriorityQueue<Action, (double, long)> _agenda = new();
     private readonly Dictionary<(int Node, uint Life, int Peer, ulong Era), long> _applied = [];
     private Draws _draws;
+    private RateOrder _ordered = RateOrder.Own;
     private long _order;
     private bool _isQuiet;
 
@@ -45,10 +47,10 @@ internal sealed class Simulation : IDisposable
     public Simulation(Graph graph, Func<double, Methods.Linear.LinearMethod> method, IObjective[] objectives, double[][] starts, Weather weather, ulong seed)
     {
         (Graph, _weather, _objectives, _starts) = (graph, weather, objectives, starts);
-        _planner = new(Graph, (g, _, _) => UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension);
+        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension);
         _draws = new CounterStream(seed, RandomStreamId.Solver, 77).From();
         Incarnations = [.. Enumerable.Repeat(1u, Graph.Nodes)];
-        MembershipView epoch = _planner.Of(Incarnations);
+        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         Nodes = [.. Enumerable.Range(0, Graph.Nodes).Select(i => Make(i, epoch))];
         for (int i = 0; i < Nodes.Length; i++) Wind(i);
         Every(0.05);
@@ -99,8 +101,15 @@ internal sealed class Simulation : IDisposable
     public void Join(int node, uint incarnation)
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
-        Nodes[node] = Make(node, _planner.Of(Incarnations));
+        Nodes[node] = Make(node, _planner.Of(Incarnations, order: _ordered));
         Wind(node);
+        Announce();
+    }
+
+    /// <summary>Other links are ordered; the nodes learn of them one by one.</summary>
+    public void Relink(RatedGraph links)
+    {
+        _ordered = RateOrder.OfLinks(links, "links");
         Announce();
     }
 
@@ -167,7 +176,7 @@ internal sealed class Simulation : IDisposable
 
     private void Announce()
     {
-        MembershipView epoch = _planner.Of(Incarnations);
+        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         for (int i = 0; i < Nodes.Length; i++)
         {
             int node = i;
@@ -175,7 +184,7 @@ internal sealed class Simulation : IDisposable
             At(Now + 0.5 * _draws.Uniform(), () =>
             {
                 // news may come late: an older epoch after a newer one is not news
-                if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations).Id || life.Epoch.Id == epoch.Id) return;
+                if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations, order: _ordered).Id || life.Epoch.Id == epoch.Id) return;
                 life.Switch(epoch, Now);
                 WindEdges(life);
             });
@@ -232,7 +241,7 @@ internal sealed class Simulation : IDisposable
         int copies = _draws.Uniform() < _weather.Doubled ? 2 : 1;
         for (int k = 0; k < copies; k++)
         {
-            double delay = Math.Min(_weather.MostDelay, Exponential(_weather.MeanDelay));
+            double delay = _weather.Delay?.Invoke(header.From, header.To) ?? Math.Min(_weather.MostDelay, Exponential(_weather.MeanDelay));
             if (_draws.Uniform() < _weather.Reordered) delay = _weather.MostDelay * _draws.Uniform();
             At(Now + delay, () => Nodes[header.To]?.Receive(header, vector, Now, Now));
         }

@@ -1,0 +1,17 @@
+namespace Gossip.Experiments.Running;
+
+/// <summary>The node that spends most time on exchanges.</summary>
+/// <param name="Node">Its number.</param>
+/// <param name="Load">B: the time of its exchanges in a unit of time, over the time of a gradient.</param>
+public sealed record BusiestNode(int Node, double Load)
+{
+    /// <summary>The first of the nodes with the largest load; rounding does not decide.</summary>
+    internal static BusiestNode Of(double[] loads)
+    {
+        double most = loads.Max();
+        return new(Array.FindIndex(loads, load => load >= most * (1 - 1e-9)), most);
+    }
+
+    /// <summary>In words.</summary>
+    public override string ToString() => $"{NumberFormat.Number(Load)} on exchanges for each gradient, at node {Node}";
+}

@@ -1,0 +1,77 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+using Gossip.Experiments.Outside;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>
+/// A star whose hub lives behind a slow cable and only answers. Gradients sleep. The smallest rates of a star are 1, so B is three round trips over a gradient.
+/// </summary>
+public sealed class The_busiest_node_sets_the_pace : IDisposable
+{
+    private const double Gradient = 0.2, RoundTrip = 0.2, B = 3 * RoundTrip / Gradient, Units = 20;
+    private const string Secret = "slow and steady";
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    [FullFact]
+    public async Task A_unit_lasts_a_gradient_and_its_exchanges_and_status_has_measured_them()
+    {
+        if (!OperatingSystem.IsLinux()) Assert.Skip("it needs several addresses on the loopback device");
+        CancellationToken ended = TestContext.Current.CancellationToken;
+        _lab.Write("model.py", FormattableString.Invariant($"""
+            import time, numpy as np, gossip
+            class Slow:
+                mu = l = 1
+                def __init__(self, node):
+                    self.node = node
+                def start(self):
+                    return np.ones(3)
+                def gradient(self, x, draw):
+                    time.sleep({Gradient})
+                    return x - self.node
+                def measure(self, x):
+                    return ((x - self.node) ** 2).sum() / 2
+            gossip.serve(Slow)
+            """));
+        _lab.Write("star.edges", "0 3\n1 3\n2 3\n");
+        _lab.Write("slow.yaml", $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: star.edges\nnodes: {{ overlap: false }}\nstop: {{ time: 1000000 }}");
+        List<SlowCable> cables = [];
+        try
+        {
+            string seed = JsonNode.Parse(Node("0-2", "127.0.1.1", "127.0.2.1").Prints("^{"))!["address"]!.GetValue<string>();
+            Node("3", "127.0.1.2", "127.0.2.2", "--seeds", seed).Tells("4 of 4 nodes");
+            await using ClusterInspector visit = (await ClusterInspector.Begin("test", [PeerAddress.Parse(seed, "seed")], new ClusterSecurity(Secret, null), Effort.Patience(30), ended)).ShouldNotBeNull();
+
+            // the first units are short, until something is measured
+            await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 15 && e.Waiting < 3) == 3);
+            (double from, long began) = (await Time(), Stopwatch.GetTimestamp());
+            double to = from;
+            while (to < from + Units) to = await Time();
+            double unit = Stopwatch.GetElapsedTime(began).TotalSeconds / (to - from);
+            TestContext.Current.SendDiagnosticMessage("a unit lasts {0:F3} s", unit);
+            (unit / (Gradient * (1 + B))).ShouldBe(1, 0.1);
+
+            JsonNode status = JsonNode.Parse(InProcess.Gossip(_lab.Folder, new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret }, "status", "--seeds", seed, "--json").Out)!;
+            status["busiest_node_id"]!.GetValue<int>().ShouldBe(3);
+            status["busiest_node"]!.GetValue<double>().ShouldBe(B, 0.2 * B);
+
+            async Task<double> Time() => (await visit.Ask(false, ended)).Max(r => r.Time);
+        }
+        finally
+        {
+            foreach (SlowCable cable in cables) cable.Dispose();
+        }
+
+        // whichever process dials, the connection passes one cable
+        Running Node(string nodes, string inside, string outside, params string[] more)
+        {
+            cables.AddRange(new(outside, inside, TimeSpan.Zero), new(outside, inside, TimeSpan.FromSeconds(RoundTrip / 2)));
+            return _lab.Start(new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret },
+                ["node", "slow.yaml", "--nodes", nodes, "--host", inside, "--public-host", outside, "--port", $"{cables[^2].Port}", "--data-port", $"{cables[^1].Port}", .. more]);
+        }
+    }
+}
