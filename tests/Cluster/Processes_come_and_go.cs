@@ -1,6 +1,10 @@
 using System.Net;
 using System.Text.Json.Nodes;
+using Gossip.Core;
+using Gossip.Experiments.Outside;
 using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+using Gossip.Topology;
 
 namespace Gossip.Cluster.Tests;
 
@@ -27,6 +31,7 @@ public sealed class Processes_come_and_go : IDisposable
         Finished early = Ask("status");
         early.Code.ShouldBe(1, early.Error);
         early.Out.ShouldContain("problem: first: waiting for nodes 3, 4, 5, 6, 7");
+        Ask("design").Error.ShouldContain("do not take part, expected all 8 nodes");
 
         // the one by environment, the other by options; both with a secret that is on no command line
         Running second = _lab.Start(new Dictionary<string, string>(_secret) { ["GOSSIP_NODES"] = "3-5", ["GOSSIP_SEEDS"] = seed, ["GOSSIP_NAME"] = "second" }, "node", "lab.yaml");
@@ -61,11 +66,16 @@ public sealed class Processes_come_and_go : IDisposable
         first.HasEnded.ShouldBeFalse();
         foreach (Running running in (Running[])[first, second, third]) running.Error.ShouldNotContain(line => line.StartsWith("error", StringComparison.Ordinal), running.Said);
 
+        status["busiest_node"]!.GetValue<double>().ShouldBePositive();
+        await GoesOverToOtherLinks(seed);
+        await Observer.ShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
+
         // who leaves in good order is not missed, and the others go on
         second.Signal(Running.Interrupt);
         second.Code().ShouldBe(130, second.Said);
         first.Tells("5 of 8 nodes");
         await Observer.ShouldReachOptimum(client, lane, [0, 1, 2, 6, 7]);
+        first.Tells("5 of 8 nodes, 10 edges"); // of the complete graph, not of the experiment's
 
         Finished stop = Ask("stop");
         stop.Code.ShouldBe(0, stop.Error);
@@ -77,6 +87,26 @@ public sealed class Processes_come_and_go : IDisposable
         nobody.Error.ShouldStartWith($"error: no process answers at {seed}");
 
         Finished Ask(string command, params string[] arguments) => InProcess.Gossip(_lab.Folder, _secret, [command, .. arguments, "--seeds", seed]);
+    }
+
+    /// <summary>A star is so bad that any design is better, whatever times are measured.</summary>
+    private async Task GoesOverToOtherLinks(string seed)
+    {
+        CancellationToken ended = TestContext.Current.CancellationToken;
+        await using ClusterInspector visit = (await ClusterInspector.Begin("test", [PeerAddress.Parse(seed, "seed")], new("right", null), Effort.Patience(30), ended)).ShouldNotBeNull();
+        (await Should.ThrowAsync<InputException>(() => visit.SwitchLinks(Smallest("ring:7"), ended))).Message.ShouldContain("all 8 nodes");
+        (await Should.ThrowAsync<InputException>(() => visit.SwitchLinks(Smallest("ring:8").Scale(0.5), ended))).Message.ShouldContain("chi1*chi2 = 2");
+        (await visit.SwitchLinks(Smallest("star:8"), ended)).ShouldBeTrue();
+        Design("--dry-run").Error.ShouldContain("keeps its links (--dry-run)");
+        (await visit.MeasureLinks(ended)).InForce.Graph.Degree(0).ShouldBe(7);
+        Finished design = Design("--json");
+        design.Error.ShouldContain("has switched");
+        (await visit.MeasureLinks(ended)).InForce.Graph.Edges.ShouldBe(JsonNode.Parse(design.Out)!["edges"]!.AsArray()
+            .Where(link => link!["rate"]!.GetValue<double>() > 0).Select(link => new Edge(link!["i"]!.GetValue<int>(), link["j"]!.GetValue<int>())));
+        (await visit.SwitchLinks(Smallest("complete:8"), ended)).ShouldBeTrue();
+
+        static RatedGraph Smallest(string graph) => UniformRates.Smallest(GraphSpec.Parse(graph, 0));
+        Finished Design(string option) => InProcess.Gossip(_lab.Folder, _secret, "design", "--seeds", seed, "--links", "12", "--steps", "300", option);
     }
 
     /// <summary>Others come with one mistake each. A wrong secret and a second owner of a node are tried on hosts inside one process.</summary>

@@ -7,11 +7,11 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Cluster.Tests;
 
 /// <summary>
-/// A star whose hub lives behind a slow cable and only answers. Gradients sleep. The smallest rates of a star are 1, so B is three round trips over a gradient.
+/// A star whose hub lives behind a slow cable and only answers. Gradients sleep. The smallest rates of a star are 1, so B is two round trips over a gradient.
 /// </summary>
 public sealed class The_busiest_node_sets_the_pace : IDisposable
 {
-    private const double Gradient = 0.2, RoundTrip = 0.2, B = 3 * RoundTrip / Gradient, Units = 20;
+    private const double Gradient = 0.2, RoundTrip = 0.2, B = 2 * RoundTrip / Gradient, Units = 20;
     private const string Secret = "slow and steady";
     private readonly Lab _lab = new();
 
@@ -37,17 +37,17 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
                     return ((x - self.node) ** 2).sum() / 2
             gossip.serve(Slow)
             """));
-        _lab.Write("star.edges", "0 3\n1 3\n2 3\n");
+        _lab.Write("star.edges", "0 2\n1 2\n");
         _lab.Write("slow.yaml", $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: star.edges\nnodes: {{ overlap: false }}\nstop: {{ time: 1000000 }}");
         List<SlowCable> cables = [];
         try
         {
-            string seed = JsonNode.Parse(Node("0-2", "127.0.1.1", "127.0.2.1").Prints("^{"))!["address"]!.GetValue<string>();
-            Node("3", "127.0.1.2", "127.0.2.2", "--seeds", seed).Tells("4 of 4 nodes");
+            string seed = JsonNode.Parse(Node("0,1", "127.0.1.1", "127.0.2.1").Prints("^{"))!["address"]!.GetValue<string>();
+            Node("2", "127.0.1.2", "127.0.2.2", "--seeds", seed).Tells("3 of 3 nodes");
             await using ClusterInspector visit = (await ClusterInspector.Begin("test", [PeerAddress.Parse(seed, "seed")], new ClusterSecurity(Secret, null), Effort.Patience(30), ended)).ShouldNotBeNull();
 
             // the first units are short, until something is measured
-            await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 15 && e.Waiting < 3) == 3);
+            await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 15 && e.Waiting < 3) == 2);
             (double from, long began) = (await Time(), Stopwatch.GetTimestamp());
             double to = from;
             while (to < from + Units) to = await Time();
@@ -56,7 +56,7 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
             (unit / (Gradient * (1 + B))).ShouldBe(1, 0.1);
 
             JsonNode status = JsonNode.Parse(InProcess.Gossip(_lab.Folder, new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret }, "status", "--seeds", seed, "--json").Out)!;
-            status["busiest_node_id"]!.GetValue<int>().ShouldBe(3);
+            status["busiest_node_id"]!.GetValue<int>().ShouldBe(2);
             status["busiest_node"]!.GetValue<double>().ShouldBe(B, 0.2 * B);
 
             async Task<double> Time() => (await visit.Ask(false, ended)).Max(r => r.Time);

@@ -8,7 +8,7 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip design</c>.</summary>
 internal static class DesignCommand
 {
-    private static readonly Argument<string> Graph = new("GRAPH") { Description = "A number of nodes, a table of places (x,y or lat,lon), candidate links, or a network: any generator or graph file." };
+    private static readonly Argument<string?> Graph = new("GRAPH") { Description = "A number of nodes, a table of places (x,y or lat,lon), candidate links, or a network: any generator or graph file. Leave it out with --seeds.", Arity = ArgumentArity.ZeroOrOne };
 
     private static readonly Option<string?> Effort = new("--effort") { Description = "About how long one core would search; default 30s.", HelpName = "TIME" };
 
@@ -27,18 +27,26 @@ internal static class DesignCommand
     public static Command Create()
     {
         Command command = new("design", "Choose which links to build, and their rates, with a proof.") { Graph };
-        foreach (Option option in (Option[])[.. DesignLimits.All, DesignQuestion.Among, .. TimeOptions.All, Effort, Steps, Options.Seed, Out, Proof, Svg, Curve, Sweep, Options.Json, .. Options.Reading]) command.Add(option);
+        foreach (Option option in (Option[])[.. DesignLimits.All, DesignQuestion.Among, .. TimeOptions.All, Effort, Steps, Options.Seed, Out, Proof, Svg, Curve, Sweep, Options.Json, .. Options.Reading, .. ClusterDesign.All]) command.Add(option);
         command.SetAction(Run);
         return command;
     }
 
     private static int Run(ParseResult parsed)
     {
+        if (parsed.GetValue(Graph) is not { } spec) return ClusterDesign.Run(parsed, question => Answer(parsed, () => question));
+        ClusterDesign.Refuse(parsed, ClusterDesign.All, "GRAPH as well", "either GRAPH, or --seeds of a running cluster");
+        return Answer(parsed, () => DesignQuestion.Of(parsed, spec)) is null ? ExitCode.Interrupted : ExitCode.Done;
+    }
+
+    /// <summary>Designs, writes and prints; null where it was interrupted.</summary>
+    private static LinkDesign? Answer(ParseResult parsed, Func<DesignQuestion> ask)
+    {
         (OutputFile? links, OutputFile? proof, OutputFile? drawn, OutputFile? curve, OutputFile? sweep) =
             (OutputFile.Of(parsed, Out), OutputFile.Of(parsed, Proof), OutputFile.Of(parsed, Svg), OutputFile.Of(parsed, Curve), OutputFile.Of(parsed, Sweep));
         (int? steps, double? effort) = (Options.Whole(parsed, Steps), TimeOptions.Milliseconds(parsed, Effort, unit: 1000) / 1000);
         if (steps is not null && effort is not null) throw InputException.At(Steps.Name, $"{Effort.Name} as well", "one of them");
-        DesignQuestion question = ProgressView.Watch("design", "reading", (_, _) => DesignQuestion.Of(parsed, parsed.GetValue(Graph)!));
+        DesignQuestion question = ProgressView.Watch("design", "reading", (_, _) => ask());
         Options.Tell(question.Notes);
         DesignProblem problem = question.Problem;
 
@@ -57,6 +65,6 @@ internal static class DesignCommand
         sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates));
         DesignFacts facts = DesignFacts.Of(problem, design, options, smaller);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, ((Option<string?>[])[Out, Proof, Svg, Curve, Sweep]).Select(parsed.GetValue).OfType<string>()));
-        return isStopped ? ExitCode.Interrupted : ExitCode.Done;
+        return isStopped ? null : design;
     }
 }

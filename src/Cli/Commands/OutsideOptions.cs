@@ -15,11 +15,16 @@ internal static class OutsideOptions
     private static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Processes of the cluster to contact, as in their own --seeds; one that answers is enough.");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whom to ask, and what lets a command in.</summary>
+    public static IEnumerable<Option> Access => ((NodeOption[])[Seeds, NodeOptions.Secret, NodeOptions.SecretFile, NodeOptions.Certificate, NodeOptions.CertificateKey, NodeOptions.CertificatePassword, NodeOptions.Authority]).Select(option => option.Option);
+
+    /// <summary>Whether seeds were given, also by the environment.</summary>
+    public static bool HasSeeds(ParseResult parsed) => Seeds.Of(parsed) is not null;
+
     /// <summary>Adds the options to a command.</summary>
     public static void AddTo(Command command)
     {
-        command.Add(Seeds.Option);
-        foreach (NodeOption option in (NodeOption[])[NodeOptions.Secret, NodeOptions.SecretFile, NodeOptions.Certificate, NodeOptions.CertificateKey, NodeOptions.CertificatePassword, NodeOptions.Authority]) command.Add(option.Option);
+        foreach (Option option in Access) command.Add(option);
         command.Add(Json);
     }
 

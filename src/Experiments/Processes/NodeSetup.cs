@@ -133,6 +133,7 @@ public sealed class NodeSetup
             Graph = rated.Graph,
             Rate = rates.Of,
             Overlap = experiment.Overlaps,
+            IsAccelerated = ((GossipOptions)experiment.Method).Is(Traits.UsesBothChi),
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             Dimension = problem.Dimension,

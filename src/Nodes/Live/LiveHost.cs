@@ -28,7 +28,7 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _own) = (definition, own);
-        Units.Overlap = definition.Overlap;
+        (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(SharesRoundTrips: !definition.Overlap)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];

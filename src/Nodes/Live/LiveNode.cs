@@ -90,9 +90,6 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Length d of a row.</summary>
     public int Dimension => Kernel.Dimension;
 
-    /// <summary>The seconds that its exchanges take in a unit of time, one after another, as far as they are measured and shared.</summary>
-    public double Busy => _links.Values.Sum(link => Rate(link) * (link.Initiates ? link.RoundTrip.Measured : link.Shared));
-
     private Wariness Wary => field ??= new(Id, Kernel.Method.Distrust, Screen, Dimension);
 
     private LinearKernel Kernel => Epoch.Kernel;

@@ -66,7 +66,8 @@ internal sealed class NodeActor : UntypedActor
             case CheckTimeouts check:
                 _node.Unit = _around.Units.Asked;
                 _lag += (check.Take() - _lag) / 16;
-                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag, _around.Units.Overlap ? 0 : _node.Busy);
+                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
+                if (!_around.Units.Overlap) _around.Units.Learn(_gradientSeconds, Load(now));
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -123,10 +124,14 @@ internal sealed class NodeActor : UntypedActor
         {
             double own = _node.Rate(link);
             rate += own;
-            // the first exchange of a long vector may take seconds, and the run must not race ahead of it
-            double seconds = link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
-            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, seconds * Math.Max(1, 2 * own / TimeScaleController.PerRoundTrip));
+            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, Seconds(link, now) * Math.Max(1, 2 * own / TimeScaleController.PerRoundTrip));
         }
         return longest * Math.Min(1, rate);
     }
+
+    private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(), (load, link) => load.With(_node.Rate(link) * Seconds(link, now)));
+
+    /// <summary>How long an exchange takes; 0 while that is not known. The first one of a long vector may take seconds, and the run must not race ahead of it.</summary>
+    private double Seconds(Link link, double now) => !link.Initiates ? link.Shared
+        : link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
 }

@@ -13,9 +13,6 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>A unit is at least so many round trips: ten one-way delays.</summary>
     public const double PerRoundTrip = 5;
 
-    /// <summary>The same without overlap, where the loads of the nodes keep most exchanges far shorter.</summary>
-    public const double PerRoundTripInTurn = 2;
-
     /// <summary>A unit is at least so many gradients.</summary>
     public const double PerGradient = 1.25;
 
@@ -26,8 +23,8 @@ internal sealed class TimeScaleController : IDisposable
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
     private readonly Timer _timer;
-    private double _gradient, _roundTrip, _inTurn, _lag, _heard, _waiting;
-    private bool _isOutside;
+    private double _gradient, _roundTrip, _inTurn, _stable, _lag, _heard, _waiting;
+    private bool _isOutside, _hasExplained;
 
     public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
     {
@@ -37,6 +34,9 @@ internal sealed class TimeScaleController : IDisposable
 
     /// <summary>Whether nodes are taken to exchange with all neighbours while they compute.</summary>
     public bool Overlap { get; set; } = true;
+
+    /// <summary>Whether the method needs <see cref="NodeLoad.Stable"/>.</summary>
+    public bool IsAccelerated { get; set; }
 
     /// <summary>The unit over the shortest that is safe here.</summary>
     public double Margin { get; private set; } = 1;
@@ -50,13 +50,19 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The same of the slowest other process, see <see cref="SlowUnits"/>.</summary>
     public double OfOthers { get; set; }
 
-    /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed; and <see cref="LiveNode.Busy"/>.</summary>
-    public void Learn(double gradientSeconds, double roundTrip, double lag, double busy = 0)
+    /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed.</summary>
+    public void Learn(double gradientSeconds, double roundTrip, double lag)
     {
-        AtomicMax.To(ref _inTurn, gradientSeconds + busy);
         AtomicMax.To(ref _lag, lag);
         AtomicMax.To(ref _gradient, gradientSeconds);
         AtomicMax.To(ref _roundTrip, roundTrip);
+    }
+
+    /// <summary>Without overlap: the seconds of a node's gradient, and of its exchanges in a unit.</summary>
+    public void Learn(double gradientSeconds, NodeLoad load)
+    {
+        AtomicMax.To(ref _inTurn, gradientSeconds + load.Sum);
+        if (IsAccelerated) AtomicMax.To(ref _stable, load.Stable);
     }
 
     /// <summary>The unit that the sender of a message asks for.</summary>
@@ -84,7 +90,7 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : Math.Max(_inTurn, PerRoundTripInTurn * _roundTrip), PerGradient * _gradient);
+        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : Math.Max(_inTurn, _stable), PerGradient * _gradient);
         double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
         double unit = _clock.Unit;
         Margin = unit / need;
@@ -94,6 +100,11 @@ internal sealed class TimeScaleController : IDisposable
         if (isOutside && !_isOutside)
             _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:G3} ms, but {need * 1e3:G3} ms are needed (exchange {_roundTrip * 1e3:G3} ms, gradient {_gradient * 1e3:G3} ms, clocks {late * 1e3:G3} ms late); slowing down"));
         _isOutside = isOutside;
-        (_gradient, _roundTrip, _inTurn, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _lag, 0);
+        if (!_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
+        {
+            _hasExplained = true;
+            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:G3} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:G3} ms"));
+        }
+        (_gradient, _roundTrip, _inTurn, _stable, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _stable, 0.5 * _lag, 0);
     }
 }

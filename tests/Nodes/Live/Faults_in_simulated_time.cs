@@ -32,6 +32,29 @@ public class Faults_in_simulated_time
         run.Nodes[0]!.TotalResends.ShouldBeLessThan(6);
     }
 
+    /// <summary>Gradients take no time, and L/μ is 10⁶: the method makes no progress in so short a run, but shows whether it is stable.</summary>
+    [FullTheory]
+    [InlineData("ring:48", false)]
+    [InlineData("star:16", false)]
+    [InlineData("complete:16", true)]
+    [InlineData("torus:8x8", true)]
+    [InlineData("regular:64,d=3", true)]
+    [InlineData("exponential:64", true)]
+    public void Without_overlap_the_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
+    {
+        RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(spec, 1));
+        NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(), (sum, other) => sum.With(rated.Rates[other.Edge]));
+        Error(Math.Max(load.Sum, load.Stable)).ShouldBeLessThan(3);
+        (Error(load.Sum) < 3).ShouldBe(!needsMore);
+
+        double Error(double roundTrips)
+        {
+            using Simulation run = new(rated.Graph, chi1 => Methods.Linear.Dadao.Create(0.5, 5e5, chi1), [.. Swarms.Dadao(spec).Objectives], [], new() { MeanDelay = 1e9, MostDelay = 0.5 / roundTrips }, 1);
+            run.Run(Effort.Of(400, 3000));
+            return run.Error();
+        }
+    }
+
     [Fact]
     public void Hosts_begin_with_a_deadline_that_can_double() => new LiveOptions().ShouldSatisfyAllConditions(usual => new RoundTrip(usual.FirstRoundTrip, usual.LeastDeadline).Deadline.ShouldBePositive());
 

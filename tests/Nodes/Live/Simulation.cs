@@ -15,7 +15,6 @@ internal sealed record Weather
     public double Reordered { get; init; }
     public double MeanDelay { get; init; } = 0.01;
     public double MostDelay { get; init; } = 0.3;
-    public Func<int, int, double>? Delay { get; init; }
     public double GradientTime { get; init; }
     public bool Float32 { get; init; }
 }
@@ -241,7 +240,7 @@ internal sealed class Simulation : IDisposable
         int copies = _draws.Uniform() < _weather.Doubled ? 2 : 1;
         for (int k = 0; k < copies; k++)
         {
-            double delay = _weather.Delay?.Invoke(header.From, header.To) ?? Math.Min(_weather.MostDelay, Exponential(_weather.MeanDelay));
+            double delay = Math.Min(_weather.MostDelay, Exponential(_weather.MeanDelay));
             if (_draws.Uniform() < _weather.Reordered) delay = _weather.MostDelay * _draws.Uniform();
             At(Now + delay, () => Nodes[header.To]?.Receive(header, vector, Now, Now));
         }

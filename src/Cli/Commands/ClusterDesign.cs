@@ -1,0 +1,60 @@
+using System.CommandLine;
+using Gossip.Core;
+using Gossip.Experiments.Outside;
+using Gossip.Experiments.Running;
+using Gossip.Sdp;
+using Gossip.Topology;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary><c>gossip design --seeds</c>: links for the times that a running cluster has measured, to which its members then go over.</summary>
+internal static class ClusterDesign
+{
+    /// <summary>Measured times are no more exact than this.</summary>
+    private const double LeastGain = 0.05;
+
+    private static readonly Option<bool> DryRun = new("--dry-run") { Description = "With --seeds: print the design, but leave the cluster's links as they are." };
+
+    /// <summary>The options that only a cluster has.</summary>
+    public static IEnumerable<Option> All => [.. OutsideOptions.Access, DryRun];
+
+    /// <summary>Refuses the first of some options that was given.</summary>
+    public static void Refuse(ParseResult parsed, IEnumerable<Option> options, string found, string expected)
+    {
+        if (options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given) throw InputException.At(given.Name, found, expected);
+    }
+
+    /// <summary>Measures, has <paramref name="answer"/> design and print, and switches. The answer is null where it was interrupted.</summary>
+    public static int Run(ParseResult parsed, Func<DesignQuestion, LinkDesign?> answer)
+    {
+        if (!OutsideOptions.HasSeeds(parsed)) throw InputException.At("GRAPH", "nothing", "a number of nodes, a generator or a file; or --seeds of a running cluster");
+        Refuse(parsed, [DesignQuestion.Among, DesignLimits.Keep, DesignLimits.Price, DesignLimits.Objective, .. TimeOptions.All, .. Options.Reading], "--seeds as well", "one of them: a cluster is designed for its measured times and its busiest node");
+        return OutsideOptions.Visit(parsed, null, async (visit, stop) =>
+        {
+            MeasuredLinks measured = await visit.MeasureLinks(stop).ConfigureAwait(false);
+            Graph today = measured.InForce.Graph, among = parsed.GetValue(DesignLimits.Remove) is null ? GraphSpec.Parse($"complete:{today.Nodes}", 0) : today;
+            if (answer(new(DesignLimits.Of(parsed, new(among, measured.TimesOf(among)), today.Edges, []), "the cluster's measurements", [])) is not { } design) return ExitCode.Interrupted;
+
+            // the experiment may need, or want, other rates than χ₁χ₂ = ½
+            RatedGraph links = design.Plan.AtKappa.Scale(Math.Sqrt(Product(design.Plan.AtKappa) / Product(measured.InForce)));
+            (double before, double after) = (measured.Busiest.Load, Load.Busiest(links, measured.TimesOf(links.Graph)));
+            string change = $"the busiest node's load of {NumberFormat.Number(before)} to {NumberFormat.Number(after)}";
+            if (after > (1 - LeastGain) * before) return Said($"the cluster keeps its links: the design would only change {change}");
+            if (parsed.GetValue(DryRun)) return Said($"the cluster keeps its links (--dry-run): the design would lower {change}");
+            return await visit.SwitchLinks(links, stop).ConfigureAwait(false) ? Said($"the cluster has switched to these links, which lower {change}")
+                : Said("error: not all processes confirmed the new links; 'gossip status' shows the links in force", ExitCode.Failed);
+        });
+    }
+
+    private static double Product(RatedGraph rated)
+    {
+        Spectrum spectrum = Spectrum.Of(rated);
+        return spectrum.Chi1 * spectrum.Chi2;
+    }
+
+    private static int Said(string line, int code = ExitCode.Done)
+    {
+        Console.Error.WriteLine(line);
+        return code;
+    }
+}
