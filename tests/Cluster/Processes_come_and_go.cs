@@ -93,7 +93,7 @@ public sealed class Processes_come_and_go : IDisposable
     private async Task GoesOverToOtherLinks(string seed)
     {
         CancellationToken ended = TestContext.Current.CancellationToken;
-        await using ClusterInspector visit = (await ClusterInspector.Begin("test", [PeerAddress.Parse(seed, "seed")], new("right", null), Effort.Patience(30), ended)).ShouldNotBeNull();
+        await using ClusterInspector visit = (await ClusterInspector.Begin("designer", [PeerAddress.Parse(seed, "seed")], new("right", null), Effort.Patience(30), ended)).ShouldNotBeNull();
         (await Should.ThrowAsync<InputException>(() => visit.SwitchLinks(Smallest("ring:7"), ended))).Message.ShouldContain("all 8 nodes");
         (await Should.ThrowAsync<InputException>(() => visit.SwitchLinks(Smallest("ring:8").Scale(0.5), ended))).Message.ShouldContain("chi1*chi2 = 2");
         (await visit.SwitchLinks(Smallest("star:8"), ended)).ShouldBeTrue();

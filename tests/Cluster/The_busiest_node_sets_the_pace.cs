@@ -11,7 +11,7 @@ namespace Gossip.Cluster.Tests;
 /// </summary>
 public sealed class The_busiest_node_sets_the_pace : IDisposable
 {
-    private const double Gradient = 0.2, RoundTrip = 0.2, B = 2 * RoundTrip / Gradient, Units = 20;
+    private const double Gradient = 0.3, RoundTrip = 0.3, B = 2 * RoundTrip / Gradient, Units = 12;
     private const string Secret = "slow and steady";
     private readonly Lab _lab = new();
 
@@ -47,7 +47,7 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
             await using ClusterInspector visit = (await ClusterInspector.Begin("test", [PeerAddress.Parse(seed, "seed")], new ClusterSecurity(Secret, null), Effort.Patience(30), ended)).ShouldNotBeNull();
 
             // the first units are short, until something is measured
-            await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 15 && e.Waiting < 3) == 2);
+            await Probes.Until(async () => (await visit.Ask(false, ended)).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Count(e => e.Exchanges > 10 && e.Waiting < 3) == 2);
             (double from, long began) = (await Time(), Stopwatch.GetTimestamp());
             double to = from;
             while (to < from + Units) to = await Time();

@@ -42,7 +42,8 @@ public sealed class MeasuredLinks
     public static MeasuredLinks? Of(IReadOnlyList<ProcessReport> reports)
     {
         ProcessReport[] living = [.. reports.Where(r => r.Epoch != 0 && r.Nodes.Length > 0)];
-        if (living.Length == 0 || living.Any(r => r.Epoch != living[0].Epoch) || living.Sum(r => r.Nodes.Length) != living[0].Members || living.All(r => r.Nodes.All(n => n.Edges.Length == 0))) return null;
+        if (!living.Any(r => r.Nodes.Any(n => n.Edges.Length > 0))) return null;
+        if (living.Any(r => r.Epoch != living[0].Epoch || r.AllNodes < r.Members) || living.Sum(r => r.Nodes.Length) != living[0].Members) return null;
         MeasuredLinks links = new(living);
         return links.GradientSeconds > 0 && links._between.Cast<double>().All(double.IsFinite) && links.TimesOf(links.InForce.Graph).All(double.IsFinite) ? links : null;
     }

@@ -72,7 +72,7 @@ internal sealed class TimeScaleController : IDisposable
     }
 
     /// <summary>
-    /// Members have changed. Exchanges with who has come are slow at first, over connections that are being made, and nobody has measured
+    /// Members or links have come. Their exchanges are slow at first, over connections that are being made, and nobody has measured
     /// them yet: the unit is at least the one that a run begins with, and shrinks from there.
     /// </summary>
     public void BeginAnew()
