@@ -6,6 +6,7 @@ namespace Gossip.Nodes.Live;
 /// Keeps the unit of time long enough: ten one-way delays of an exchange, one gradient with room to spare, and long
 /// against the lateness of the clocks and mailboxes. Every message says what its sender asks for: the most of what it needs itself and of
 /// what it has heard others ask, the latter a little faded. So a need spreads at once, and dies away when nobody has it.
+/// Without <see cref="Overlap"/>, the unit is as long as a gradient and the exchanges of the busiest node, one after another.
 /// </summary>
 internal sealed class TimeScaleController : IDisposable
 {
@@ -22,14 +23,20 @@ internal sealed class TimeScaleController : IDisposable
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
     private readonly Timer _timer;
-    private double _gradient, _roundTrip, _lag, _heard, _waiting;
-    private bool _isOutside;
+    private double _gradient, _roundTrip, _inTurn, _stable, _lag, _heard, _waiting;
+    private bool _isOutside, _hasExplained;
 
     public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
     {
         (_clock, _clocks, _options, _notice) = (clock, clocks, options, notice);
         _timer = new Timer(_ => Adapt(), null, Period, Period);
     }
+
+    /// <summary>Whether nodes are taken to exchange with all neighbours while they compute.</summary>
+    public bool Overlap { get; set; } = true;
+
+    /// <summary>Whether the method needs <see cref="NodeLoad.Stable"/>.</summary>
+    public bool IsAccelerated { get; set; }
 
     /// <summary>The unit over the shortest that is safe here.</summary>
     public double Margin { get; private set; } = 1;
@@ -51,6 +58,13 @@ internal sealed class TimeScaleController : IDisposable
         AtomicMax.To(ref _roundTrip, roundTrip);
     }
 
+    /// <summary>Without overlap: the seconds of a node's gradient, and of its exchanges in a unit.</summary>
+    public void Learn(double gradientSeconds, NodeLoad load)
+    {
+        AtomicMax.To(ref _inTurn, gradientSeconds + load.Sum);
+        if (IsAccelerated) AtomicMax.To(ref _stable, load.Stable);
+    }
+
     /// <summary>The unit that the sender of a message asks for.</summary>
     public void Hear(double unit)
     {
@@ -58,7 +72,7 @@ internal sealed class TimeScaleController : IDisposable
     }
 
     /// <summary>
-    /// Members have changed. Exchanges with who has come are slow at first, over connections that are being made, and nobody has measured
+    /// Members or links have come. Their exchanges are slow at first, over connections that are being made, and nobody has measured
     /// them yet: the unit is at least the one that a run begins with, and shrinks from there.
     /// </summary>
     public void BeginAnew()
@@ -76,16 +90,21 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        OfWork = Math.Max(PerRoundTrip * _roundTrip, PerGradient * _gradient);
+        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : Math.Max(_inTurn, _stable), PerGradient * _gradient);
         double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
         double unit = _clock.Unit;
         Margin = unit / need;
         Asked = Math.Min(Longest, Math.Max(Math.Max(need, OfOthers), Echo * _heard));
-        if (Asked > unit || Asked < 0.9 * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
+        if (Asked > unit || Asked < (Overlap ? 0.9 : 1) * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
         bool isOutside = Margin < 0.5;
         if (isOutside && !_isOutside)
             _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:G3} ms, but {need * 1e3:G3} ms are needed (exchange {_roundTrip * 1e3:G3} ms, gradient {_gradient * 1e3:G3} ms, clocks {late * 1e3:G3} ms late); slowing down"));
         _isOutside = isOutside;
-        (_gradient, _roundTrip, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _lag, 0);
+        if (!_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
+        {
+            _hasExplained = true;
+            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:G3} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:G3} ms"));
+        }
+        (_gradient, _roundTrip, _inTurn, _stable, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _stable, 0.5 * _lag, 0);
     }
 }
