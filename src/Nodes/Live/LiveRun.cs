@@ -23,7 +23,7 @@ public sealed record LiveRun
     /// <summary>Whether exchanges take no time from gradients. Else a unit of time lasts a gradient and the exchanges of the busiest node.</summary>
     public bool Overlap { get; init; } = true;
 
-    /// <summary>Whether the method has momentum across edges, and so needs longer units without <see cref="Overlap"/>.</summary>
+    /// <summary>Whether the method has momentum across edges, and so needs longer units where nodes have many busy links.</summary>
     public bool IsAccelerated { get; init; } = true;
 
     /// <summary>d.</summary>

@@ -67,7 +67,7 @@ internal sealed class NodeActor : UntypedActor
                 _node.Unit = _around.Units.Asked;
                 _lag += (check.Take() - _lag) / 16;
                 _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
-                if (!_around.Units.Overlap) _around.Units.Learn(_gradientSeconds, Load(now));
+                _around.Units.Learn(_gradientSeconds, Load(now));
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:

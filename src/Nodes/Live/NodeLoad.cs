@@ -12,7 +12,7 @@ internal readonly record struct NodeLoad(double Sum, double Squares)
     /// and its momentum amplifies that. The rule is fitted to simulations with up to 128 nodes and L/μ = 10⁶: rings need one load, cubic graphs 1.6,
     /// tori 3 and exponential graphs 4.3. The bracket is the chance that two exchanges of the node use different links.
     /// </summary>
-    public double Stable => Sum > 0 ? Margin * Math.Pow(1 - Squares / (Sum * Sum), 3) * Sum : 0;
+    public double Stable => Sum > 0 ? Math.Max(1, Margin * Math.Pow(1 - Squares / (Sum * Sum), 3)) * Sum : 0;
 
     /// <summary>With one more link: its rate times the time of an exchange.</summary>
     public NodeLoad With(double link) => new(Sum + link, Squares + link * link);

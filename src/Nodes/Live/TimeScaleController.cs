@@ -58,7 +58,7 @@ internal sealed class TimeScaleController : IDisposable
         AtomicMax.To(ref _roundTrip, roundTrip);
     }
 
-    /// <summary>Without overlap: the seconds of a node's gradient, and of its exchanges in a unit.</summary>
+    /// <summary>The seconds of a node's gradient, and of its exchanges in a unit.</summary>
     public void Learn(double gradientSeconds, NodeLoad load)
     {
         AtomicMax.To(ref _inTurn, gradientSeconds + load.Sum);
@@ -90,7 +90,7 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : Math.Max(_inTurn, _stable), PerGradient * _gradient);
+        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : _inTurn, Math.Max(_stable, PerGradient * _gradient));
         double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
         double unit = _clock.Unit;
         Margin = unit / need;
@@ -100,7 +100,7 @@ internal sealed class TimeScaleController : IDisposable
         if (isOutside && !_isOutside)
             _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:G3} ms, but {need * 1e3:G3} ms are needed (exchange {_roundTrip * 1e3:G3} ms, gradient {_gradient * 1e3:G3} ms, clocks {late * 1e3:G3} ms late); slowing down"));
         _isOutside = isOutside;
-        if (!_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
+        if (!Overlap && !_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
         {
             _hasExplained = true;
             _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:G3} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:G3} ms"));

@@ -37,6 +37,14 @@ public sealed record Machines
     /// <summary>Whether it changes which events happen.</summary>
     public bool ChangesEvents => AwayShare > 0 || Speeds.Any(s => s != 1);
 
+    /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>
+    public double StableUnit(TimeVaryingGraph schedule)
+    {
+        (RatedGraph rated, Graph graph) = (schedule.Graphs[0], schedule.Graphs[0].Graph);
+        return Enumerable.Range(0, graph.Nodes).Max(node => graph.NeighboursOf(node).ToArray().Aggregate(new Live.NodeLoad(),
+            (load, next) => load.With(rated.Rates[next.Edge] * (ExchangeTimes.IsDefault ? 1 : ExchangeTimes[schedule.Union.IndexOf(node, next.Node)]))).Stable);
+    }
+
     /// <summary>The time that each node spends on exchanges in a unit of time; the most in any graph of a schedule.</summary>
     public double[] Loads(TimeVaryingGraph schedule) => schedule.Graphs.Distinct()
         .Select(rated => Load.Of(rated, ExchangeTimes.IsDefault ? default(ImmutableArray<double>) : [.. rated.Graph.Edges.Select(edge => ExchangeTimes[schedule.Union.IndexOf(edge.I, edge.J)])]))

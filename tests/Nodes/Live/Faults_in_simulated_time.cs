@@ -40,11 +40,11 @@ public class Faults_in_simulated_time
     [InlineData("torus:8x8", true)]
     [InlineData("regular:64,d=3", true)]
     [InlineData("exponential:64", true)]
-    public void Without_overlap_the_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
+    public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
     {
         RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(spec, 1));
         NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(), (sum, other) => sum.With(rated.Rates[other.Edge]));
-        Error(Math.Max(load.Sum, load.Stable)).ShouldBeLessThan(3);
+        Error(load.Stable).ShouldBeLessThan(3);
         (Error(load.Sum) < 3).ShouldBe(!needsMore);
 
         double Error(double roundTrips)
