@@ -29,6 +29,18 @@ public static class AlternatingGraphs
         return all.Length == 1 ? all[0] : new(all[0].Nodes, all.SelectMany(graph => graph.Edges).Distinct(), "union") { Names = all[0].Names, Places = all[0].Places };
     }
 
+    /// <summary>One graph for all of them, with the mean of their rates. Without rates, each graph has the same total.</summary>
+    public static GraphFile Mean(GraphFile[] files)
+    {
+        bool hasRates = files.All(file => file.Rates is not null);
+        RatedGraph mean = TimeVaryingGraph.Mean([.. files.Select(file => hasRates ? new(file.Graph, file.Rates!.Value) : RatedGraph.Uniform(file.Graph))]);
+        return new(mean.Graph, mean.Rates, Of(file => file.Costs)) { HasMeanRates = !hasRates, Notes = [.. files.SelectMany(file => file.Notes).Distinct()] };
+
+        // an edge has the number of the first graph that has the edge
+        ImmutableArray<double>? Of(Func<GraphFile, ImmutableArray<double>?> column) => files.Any(file => column(file) is null) ? null
+            : [.. mean.Graph.Edges.Select(edge => files.Select(file => (Numbers: column(file)!.Value, Edge: file.Graph.IndexOf(edge.I, edge.J))).First(found => found.Edge >= 0)).Select(found => found.Numbers[found.Edge])];
+    }
+
     private static GraphFile[] Renumbered(GraphFile[] files)
     {
         string[] names = [.. files.SelectMany(file => Enumerable.Range(0, file.Graph.Nodes).Select(file.Graph.NameOf)).Distinct()];

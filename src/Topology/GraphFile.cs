@@ -25,6 +25,12 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>How long links are, in kilometres; likewise.</summary>
     internal ImmutableArray<double>? Lengths { get; init; }
 
+    /// <summary>Rounds with given weights, whose union the graph is; null for a plain graph.</summary>
+    public MixingRounds? Rounds { get; init; }
+
+    /// <summary>Whether the rates are means over rounds. They are then proportions, and a run scales them.</summary>
+    public bool HasMeanRates { get; init; }
+
     /// <summary>What was done with the file's network to make a graph of it, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
@@ -65,11 +71,14 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
         return times.Any(double.IsNaN) ? null : [.. times];
     }
 
+    /// <summary>The same graph as the union of some rounds, with their mean rates.</summary>
+    internal GraphFile With(MixingRounds rounds) => this with { Rates = rounds.MeanRates(Graph), Rounds = rounds, HasMeanRates = true };
+
     private static GraphFile Read(GraphText text, GraphReading reading, bool isPart)
     {
         GraphDraft draft = new(text);
         GraphFormat.Of(text).Read(text, draft);
-        GraphFile file = new DraftRules(draft, reading).Apply();
+        GraphFile file = draft.Rounds.IsEmpty ? new DraftRules(draft, reading).Apply() : draft.Rounds.Apply(draft, reading);
         if (reading.Part == GraphPart.Largest) return file.Largest();
         if (!isPart) Connectivity.Require(file.Graph, text.Name, "a connected graph, or 'part: largest'");
         return file;

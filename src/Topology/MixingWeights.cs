@@ -12,6 +12,14 @@ public sealed class MixingWeights
     /// <summary>The weights of a graph.</summary>
     public MixingWeights(Graph graph) => _rows = [.. Enumerable.Range(0, graph.Nodes).Select(i => Row(graph, i))];
 
+    /// <summary>Given weights instead: W = I − Λ of one of some <see cref="MixingRounds"/>.</summary>
+    public MixingWeights(Laplacian round) => _rows = [.. Enumerable.Range(0, round.Nodes).Select(i =>
+    {
+        (int[] nodes, double[] weights) = ([i, .. round.Columns(i)], [1 - round.Degrees[i], .. round.Rates(i)]);
+        Array.Sort(nodes, weights);
+        return (nodes, weights);
+    })];
+
     /// <summary>n.</summary>
     public int Nodes => _rows.Length;
 

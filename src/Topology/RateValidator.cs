@@ -29,21 +29,6 @@ public static class RateValidator
             "exchanges per unit of time; use 'edge-rates: uniform', or set graph.weight if the numbers in the graph's file are not rates");
     }
 
-    /// <summary>
-    /// Throws <see cref="InputException"/> where only all graphs together connect the nodes and they take turns so slowly that an accelerated method
-    /// oscillates with them. Its fastest oscillation has ω² = λ_max/(2λ₂), of the mean rates; a period of up to (2 − G/32)/ω, of G graphs, left
-    /// DADAO as fast as the mean rates on stars, trees, rings, cubes and random matchings, and 1/ω does for any number of graphs.
-    /// </summary>
-    public static void RequireFastSwitching(TimeVaryingGraph schedule, string place)
-    {
-        if (schedule.IsConnected) return;
-        int turns = schedule.Graphs.Length;
-        double most = Math.Max(1, 2 - turns / 32.0) * Math.Sqrt(2 * LaplacianRange.Of(schedule.Shown).Gap) / turns;
-        if (schedule.Every > most)
-            throw InputException.At(place, FormattableString.Invariant($"{schedule.Every} for each of {turns} disconnected graphs"),
-                FormattableString.Invariant($"at most {Math.Floor(1000 * most) / 1000:G3}: the method may diverge if they alternate more slowly"));
-    }
-
     /// <summary>Throws <see cref="InputException"/> where rates are so high that no run would come forward.</summary>
     public static void RequireTimeToPass(TimeVaryingGraph schedule, string place = "rates")
     {

@@ -33,6 +33,9 @@ public sealed class TimeVaryingGraph
     /// <summary>How long each is held; +∞ where there is one only.</summary>
     public double Every { get; }
 
+    /// <summary>Given weights for methods in rounds, which replace those of the one graph, their union; null for none.</summary>
+    public MixingRounds? Rounds { get; init; }
+
     /// <summary>Number of nodes n, the same in all graphs.</summary>
     public int Nodes => Graphs[0].Graph.Nodes;
 

@@ -76,7 +76,7 @@ internal sealed partial class EdgeList : GraphFormat
     }
 
     /// <summary>NumPy and pandas may write 1.0 for node 1.</summary>
-    private static string Id(string cell) =>
+    internal static string Id(string cell) =>
         cell.Contains('.') && GraphText.Number(cell) is >= 0 and <= int.MaxValue and var number && number == Math.Floor(number) ? number.ToString(CultureInfo.InvariantCulture) : cell;
 
     private static void Unnamed(GraphText file, GraphDraft to, LinkWeight weight, string cell)

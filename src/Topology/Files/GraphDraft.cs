@@ -34,6 +34,9 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Whether links lead one way.</summary>
     public bool IsDirected { get; set; }
 
+    /// <summary>The weights of rounds, if the file has these instead of links.</summary>
+    internal RoundDraft Rounds { get; } = new();
+
     /// <summary>The line that is read, where the format has lines.</summary>
     public int Line { get; set; }
 

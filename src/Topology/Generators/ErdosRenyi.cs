@@ -6,14 +6,20 @@ namespace Gossip.Topology.Generators;
 /// G(n, p): each pair of nodes is an edge with probability p. Redrawn up to 20 times until connected; then parts of
 /// the last drawing are joined by random edges. Pairs are skipped by geometric jumps, O(n + m) (Batagelj and Brandes, 2005).
 /// </summary>
-internal static class ErdosRenyi
+[Choice("erdos-renyi", "each pair joined with probability p")]
+internal sealed class ErdosRenyi : GraphGenerator
 {
-    public static IEnumerable<Edge> Of(int n, double p, ulong seed) => RandomGraphs.Connected(n, seed,
+    public override IReadOnlyList<string> Examples => ["erdos-renyi:16,p=0.3", "erdos-renyi:64,p=0.1"];
+
+    public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(2, n => Of(n, given.Number("p", 1), given.Seed), ",p=0.1");
+
+    private static IEnumerable<Edge> Of(int n, double p, ulong seed) => RandomGraphs.Connected(n, seed,
         (ref Draws draws) => Draw(n, p, ref draws), RandomGraphs.Join(n));
 
-    private static List<Edge> Draw(int n, double p, ref Draws draws)
+    /// <summary>One drawing, connected or not.</summary>
+    public static List<Edge> Draw(int n, double p, ref Draws draws)
     {
-        if (p == 1) return [.. Classics.Complete(n)];
+        if (p == 1) return [.. Complete.Of(0, n)];
         List<Edge> edges = [];
         double scale = 1 / Math.Log(1 - p);
         long i = -1;

@@ -6,9 +6,14 @@ namespace Gossip.Topology.Generators;
 /// n random points of the unit square, joined where no further apart than r. Redrawn up to 20 times until connected;
 /// then the last drawing gets the longer edges of its points' minimum spanning tree: the shortest links that connect it.
 /// </summary>
-internal static class Geometric
+[Choice("geometric", "random points of the unit square, joined up to distance r")]
+internal sealed class Geometric : GraphGenerator
 {
-    public static IEnumerable<Edge> Of(int n, double r, ulong seed)
+    public override IReadOnlyList<string> Examples => ["geometric:16,r=0.4", "geometric:64,r=0.25"];
+
+    public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(2, n => Of(n, given.Number("r", 2), given.Seed), ",r=0.25");
+
+    private static IEnumerable<Edge> Of(int n, double r, ulong seed)
     {
         double[] x = new double[n], y = new double[n];
         return RandomGraphs.Connected(n, seed,

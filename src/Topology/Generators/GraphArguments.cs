@@ -5,17 +5,18 @@ namespace Gossip.Topology.Generators;
 
 /// <summary>
 /// What a generator is given: <c>name:size,key=value,…</c> taken apart, the seed, and the place to name in messages.
-/// A generator asks for what it knows; <see cref="Finish"/> then refuses the rest.
+/// Values without keys belong to the parameters in the order in which the generator asks for them. A generator asks for what it knows; <see cref="Finish"/> then refuses the rest.
 /// </summary>
 public sealed class GraphArguments
 {
     private readonly Dictionary<string, string> _given = [];
-    private readonly List<string> _known = [];
+    private readonly List<string> _known = [], _unnamed = [];
     private readonly string? _size;
+    private readonly string _folder;
 
-    internal GraphArguments(string text, ulong seed, string place)
+    internal GraphArguments(string text, ulong seed, string place, string folder)
     {
-        (Text, Seed, Place) = (text, seed, place);
+        (Text, Seed, Place, _folder) = (text, seed, place, folder);
         string[] parts = text.Split(',', StringSplitOptions.TrimEntries);
         int colon = parts[0].IndexOf(':', StringComparison.Ordinal);
         Name = colon < 0 ? parts[0] : parts[0][..colon].TrimEnd();
@@ -23,9 +24,9 @@ public sealed class GraphArguments
         foreach (string part in parts.Skip(1))
         {
             string[] pair = part.Split('=', StringSplitOptions.TrimEntries);
-            if (pair.Length != 2 || pair[0].Length == 0 || pair[1].Length == 0)
-                throw Wrong($"'{part}'", "key=value");
-            if (!_given.TryAdd(pair[0], pair[1])) throw Wrong($"'{pair[0]}' twice", "each parameter once");
+            if (pair.Length > 2 || pair.Contains("")) throw Wrong($"'{part}'", "key=value");
+            if (pair.Length == 1) _unnamed.Add(part);
+            else if (!_given.TryAdd(pair[0], pair[1])) throw Wrong($"'{pair[0]}' twice", "each parameter once");
         }
     }
 
@@ -75,12 +76,20 @@ public sealed class GraphArguments
     }
 
     /// <summary>A whole-number parameter.</summary>
-    public int Whole(string key, int least, int most)
+    public int Whole(string key, int least, int most) => Whole(key, Take(key), least, most);
+
+    /// <summary>A whole-number parameter that may be left out.</summary>
+    public int Whole(string key, int least, int most, int usual) => Find(key) is null ? usual : Whole(key, least, most);
+
+    /// <summary>A parameter in (0, most], or [0, most], that may be left out.</summary>
+    public double Number(string key, double most, double usual, bool zero = false) => Find(key) is null ? usual : Number(key, most, zero);
+
+    /// <summary>Whether a word is given, alone or as <c>word=true</c>. Ask for it before other parameters.</summary>
+    public bool Flag(string key)
     {
-        string text = Take(key);
-        if (!TryWhole(text, out int value) || value < least || value > most)
-            throw Wrong($"{key}={text}", $"a whole number from {least} to {most}");
-        return value;
+        if (_unnamed.Remove(key)) _given[key] = "true";
+        if (!_known.Contains(key)) _known.Add(key);
+        return _given.GetValueOrDefault(key) switch { null or "false" => false, "true" => true, var text => throw Wrong($"{key}={text}", "true or false") };
     }
 
     /// <summary>A parameter in (0, most], or [0, most].</summary>
@@ -99,18 +108,74 @@ public sealed class GraphArguments
         if (_size is not null) throw WrongSize($"{Name} without a size");
     }
 
+    /// <summary>The size as the number of nodes, with their edges.</summary>
+    internal (int Nodes, IEnumerable<Edge> Edges) Sized(int least, Func<int, IEnumerable<Edge>> edges, string parameters = "")
+    {
+        int n = Size(least, $"{Name}:16{parameters}");
+        return (n, edges(n));
+    }
+
+    /// <summary>The size as two numbers, such as 4x8.</summary>
+    internal (int First, int Second) Pair(int leastFirst, int leastSecond, string expected) =>
+        Sides() is [int first, int second] && first >= leastFirst && second >= leastSecond ? (first, second) : throw WrongSize(expected);
+
+    /// <summary>The side of a square, given as 4 or 4x4.</summary>
+    internal int Square() => (_size ?? "").Split('x', StringSplitOptions.TrimEntries) is { Length: <= 2 } sides && sides[0] == sides[^1] && TryWhole(sides[0], out int side) && side is >= 2 and <= 30_000
+        ? side : throw WrongSize($"a square such as {Name}:4x4");
+
+    /// <summary>The size as a power, such as 2^4.</summary>
+    internal (int Base, int Exponent) Power() => (_size ?? "").Split('^', StringSplitOptions.TrimEntries) is [var first, var second] && TryWhole(first, out int p) && TryWhole(second, out int t)
+        && p > 1 && t > 0 && Math.Pow(p, t) <= int.MaxValue ? (p, t) : throw WrongSize($"a power such as {Name}:2^4");
+
+    /// <summary>The size as a prime of some kind.</summary>
+    internal int Prime(Func<int, bool> fits, string kind)
+    {
+        int size = Size(2, $"{Name}:17");
+        return Fits(size) ? size : throw WrongSize($"{kind}, such as {Name}:{Enumerable.Range(2, size - 1).Reverse().FirstOrDefault(Fits, 5)}");
+
+        bool Fits(int n) => fits(n) && Enumerable.Range(2, (int)Math.Sqrt(n) - 1).All(factor => n % factor != 0);
+    }
+
+    /// <summary>Whole numbers with plus signs between them; null if they are not given.</summary>
+    internal int[]? Wholes(string key, int least, int most)
+    {
+        if (_unnamed is [var first, ..] && first.Contains('+')) _ = Find(key);
+        else _known.Add(key);
+        return _given.GetValueOrDefault(key)?.Split('+').Select(text => Whole(key, text, least, most)).ToArray();
+    }
+
+    /// <summary>The size as a share up to 1, and all the rest as another generator or a file.</summary>
+    internal (double Share, GraphFile Graph) ShareOfGraph()
+    {
+        if (Text.Split(',', 2) is not [_, var rest] || Files.GraphText.Number(_size) is not (>= 0.001 and <= 1 and var share))
+            throw WrongSize($"a share from 0.001 to 1 and a graph, such as {Name}:0.5,torus:4x4");
+        _given.Clear();
+        _unnamed.Clear();
+        return (share, GraphSpec.Resolve(rest, Seed, _folder, Place));
+    }
+
     /// <summary>Refuses parameters that nobody asked for.</summary>
     internal void Finish()
     {
+        if (_unnamed is [var part, ..]) throw Wrong($"'{part}'", "key=value");
         foreach (string key in _given.Keys.Where(key => !_known.Contains(key)))
             throw Wrong($"unknown parameter '{key}'",
                 (_known.Count == 0 ? "no parameters" : string.Join(", ", _known.Select(k => k + "=…"))) + Nearest.Hint(key, _known));
     }
 
+    private int Whole(string key, string text, int least, int most) =>
+        TryWhole(text, out int value) && value >= least && value <= most ? value : throw Wrong($"{key}={text}", $"a whole number from {least} to {most}");
+
+    private string? Find(string key)
+    {
+        if (!_known.Contains(key)) _known.Add(key);
+        if (_unnamed is [var first, ..] && _given.TryAdd(key, first)) _unnamed.RemoveAt(0);
+        return _given.GetValueOrDefault(key);
+    }
+
     private string Take(string key)
     {
-        _known.Add(key);
-        if (_given.TryGetValue(key, out string? text)) return text;
+        if (Find(key) is { } text) return text;
         string? typed = Nearest.Of(key, _given.Keys);
         throw typed is null ? WrongSize($"a parameter {key}=…") : Wrong($"unknown parameter '{typed}'", $"{key}=… (did you mean '{key}'?)");
     }

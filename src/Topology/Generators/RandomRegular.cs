@@ -7,8 +7,20 @@ namespace Gossip.Topology.Generators;
 /// pairs that make a simple graph, start over when stuck; the complement of such a graph where d is more than half of n). Redrawn up to 20 times until connected; then parts of the last
 /// drawing are merged by exchanging the ends of two edges, which leaves every degree as it is.
 /// </summary>
-internal static class RandomRegular
+[Choice("regular", "random, with d neighbours for every node")]
+internal sealed class RandomRegular : GraphGenerator
 {
+    public override IReadOnlyList<string> Examples => ["regular:16,d=3", "regular:64,d=3"];
+
+    public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(3, n => Of(n, Degree(given, n), given.Seed), ",d=3");
+
+    /// <summary>The parameter d, which all of n nodes can have.</summary>
+    public static int Degree(GraphArguments given, int n)
+    {
+        int d = given.Whole("d", 2, n - 1);
+        return (long)n * d % 2 == 0 ? d : throw given.Wrong($"d={d}", "an even product of size and d");
+    }
+
     public static IEnumerable<Edge> Of(int n, int d, ulong seed) => RandomGraphs.Connected(n, seed,
         (ref Draws draws) => Draw(n, d, ref draws), (List<Edge> edges, ref Draws _) => Merge(n, edges));
 
@@ -17,7 +29,7 @@ internal static class RandomRegular
         if (d > n / 2)
         {
             HashSet<Edge> missing = [.. Draw(n, n - 1 - d, ref draws)];
-            return [.. Classics.Complete(n).Where(e => !missing.Contains(e))];
+            return [.. Complete.Of(0, n).Where(e => !missing.Contains(e))];
         }
         while (true)
         {

@@ -3,9 +3,14 @@ using Gossip.Core;
 namespace Gossip.Topology.Generators;
 
 /// <summary>A tree drawn evenly from all n^(n−2) labelled trees, by its Prüfer sequence.</summary>
-internal static class RandomTree
+[Choice("random-tree", "a tree, uniform over all labelled trees")]
+internal sealed class RandomTree : GraphGenerator
 {
-    public static IEnumerable<Edge> Of(int n, ulong seed)
+    public override IReadOnlyList<string> Examples => ["random-tree:16", "random-tree:64"];
+
+    public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(2, n => Of(n, given.Seed));
+
+    private static IEnumerable<Edge> Of(int n, ulong seed)
     {
         Draws draws = new CounterStream(seed, RandomStreamId.Graph).From();
         int[] sequence = new int[Math.Max(n - 2, 0)], degree = new int[n];

@@ -36,6 +36,19 @@ public sealed class Laplacian
         (_column, _rate) = ([.. column], [.. rate]);
     }
 
+    /// <summary>Λ = I − W of one round, which need not be symmetric. The shares are sorted by receiver, then by sender.</summary>
+    internal Laplacian(int nodes, List<Share> shares)
+    {
+        (Nodes, _first, _degree) = (nodes, new int[nodes + 1], new double[nodes]);
+        (_column, _rate) = ([.. shares.Select(share => share.From)], [.. shares.Select(share => share.Weight)]);
+        foreach (Share share in shares)
+        {
+            _first[share.To + 1]++;
+            _degree[share.To] += share.Weight;
+        }
+        for (int i = 0; i < nodes; i++) _first[i + 1] += _first[i];
+    }
+
     /// <summary>Number of nodes n.</summary>
     public int Nodes { get; }
 
