@@ -62,12 +62,7 @@ public sealed class MixingRounds
     public bool IsDirected => Enumerable.Range(0, Count).Any(t => !Shares(t).SequenceEqual(Sorted(Reversed(t))));
 
     /// <summary>The messages of a round, by receiver and then by sender.</summary>
-    public IEnumerable<Share> Shares(int round)
-    {
-        Laplacian weights = Laplacians[round];
-        for (int i = 0; i < Nodes; i++)
-            for (int k = 0; k < weights.Columns(i).Length; k++) yield return new(weights.Columns(i)[k], i, weights.Rates(i)[k]);
-    }
+    public IEnumerable<Share> Shares(int round) => Laplacians[round].Shares();
 
     /// <summary>The pairs of nodes with a message between them in a round, in one direction or both.</summary>
     public IEnumerable<Edge> Pairs(int round) => Shares(round).Select(share => Edge.Between(share.From, share.To)).Distinct();

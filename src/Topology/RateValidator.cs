@@ -19,6 +19,13 @@ public static class RateValidator
     /// <summary>How many times the smallest rates are that χ₁χ₂ ≤ κ allows in their proportions.</summary>
     public static double Excess(TimeVaryingGraph schedule) => Math.Sqrt(Kappa / (schedule.Chi1 * schedule.Chi2));
 
+    /// <summary>Rates in the same proportions with χ₁χ₂ = κ.</summary>
+    public static RatedGraph Smallest(RatedGraph rated, double kappa = Kappa)
+    {
+        Spectrum spectrum = Spectrum.Of(rated);
+        return rated.Scale(Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / kappa));
+    }
+
     /// <summary>Throws <see cref="InputException"/> where rates are so far beyond what a method needs that they must be something else.</summary>
     public static void RequireRates(TimeVaryingGraph schedule, string place)
     {

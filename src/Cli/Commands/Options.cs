@@ -8,7 +8,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>What the commands' options share.</summary>
 internal static class Options
 {
-    public static readonly Argument<string> Graph = new("GRAPH") { Description = "A generator such as ring:16 or geometric:64,r=0.25, or a file: an edge list, GraphML, GML, GEXF, DOT, a matrix and others." };
+    public static readonly Argument<string> Graph = new("GRAPH") { Description = "A generator such as ring:16 or geometric:64,r=0.25 (gossip list graphs), or a file: an edge list, GraphML, GML, GEXF, DOT, a matrix and others." };
 
     public static readonly Option<string> Seed = new("--seed")
     {

@@ -16,11 +16,12 @@ public static class ListText
     /// <summary>Everything, or what goes by a name. Throws <see cref="InputException"/> where nothing does.</summary>
     public static string Of(string? name)
     {
+        if (name == GraphGallery.Name) return GraphGallery.Text();
         StringBuilder text = new();
         if (name is null)
         {
             foreach (Group group in Group.All) Add(text, group);
-            return text.Append(CultureInfo.InvariantCulture, $"Sections of an experiment file: {string.Join(", ", Sections.Where(section => !section.Contains('.')))}.\n'gossip list NAME' shows the keys of each.\n").ToString();
+            return text.Append(CultureInfo.InvariantCulture, $"Sections of an experiment file: {string.Join(", ", Sections.Where(section => !section.Contains('.')))}.\n'gossip list NAME' shows the keys of each, and 'gossip list graphs' the graph families.\n").ToString();
         }
         foreach (Group group in Group.All)
         {
@@ -56,7 +57,7 @@ public static class ListText
 
     private static InputException Unknown(string name)
     {
-        string[] all = [.. Group.All.SelectMany(group => group.Choices.Select(choice => choice.Name).Append(group.Path)), .. Sections];
+        string[] all = [.. Group.All.SelectMany(group => group.Choices.Select(choice => choice.Name).Append(group.Path)), .. Sections, GraphGallery.Name];
         return new($"list: found '{name}', an unknown name{Nearest.Hint(name, all)}; 'gossip list' shows all names");
     }
 }

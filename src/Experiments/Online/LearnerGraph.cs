@@ -37,11 +37,13 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
         if (isOnClocks && method.Deviation == Deviation.Shared) throw Refused("method", "deviation", "'shared'", $"own: with schedule: asynchronous, nodes have no common rounds");
         if (isOnClocks && method.Mixing == Sharing.CombineThenAdapt) throw Refused("method", "mixing", "'combine-then-adapt'", $"adapt-then-combine or gradient-tracking: asynchronous exchanges happen between rounds");
         GraphFile[] files = Networks.Graphs(experiment);
+        if (files[0].Rounds?.Laplacians.Any(round => round.Shares().Any(share => share.Weight < 0 || round.Degrees[share.To] > 1 + 1e-6)) == true)
+            throw InputException.At(experiment.Source.Root.Place("graph"), "negative weights", "weights of at least 0: a learner must stay in its domain");
         OptimalRates? optimal = isOnClocks && experiment.Rates.Plan is not null ? new(experiment, options) : null;
         if (optimal is not null && experiment.Rates.Plan!.MeasuresCosts && !experiment.Runtime.IsReal) throw Refused("edge-rates", "costs", $"'{PlanSettings.Measured}'", "a file: in virtual time, exchanges take no time");
         TimeVaryingGraph schedule = isOnClocks
             ? Networks.Rate(experiment, files, double.PositiveInfinity, optimal)
-            : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity);
+            : new([RatedGraph.Uniform(files[0].Graph, files[0].Graph.Edges.Length)], double.PositiveInfinity) { Rounds = files[0].Rounds };
         NetworkMixing mixing = method.Mixing switch
         {
             Sharing.GradientTracking => NetworkMixing.Tracked,

@@ -4,8 +4,6 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Measures;
-using Gossip.Topology;
-using Gossip.Topology.Generators;
 
 namespace Gossip.Experiments.Plugins;
 
@@ -69,6 +67,5 @@ public sealed record Plugin(string Path, string Hash)
     /// <summary>Whether a name is a word of the program itself where such a type may be chosen. Names of other choices are those of the <see cref="Catalogue"/>.</summary>
     private static bool IsTaken(Type type, string name) =>
         typeof(Measure).IsAssignableFrom(type) && Measure.All.All(measure => measure.Name != name) && Column.IsKnown(name.Replace('-', '_'))
-        || typeof(GraphGenerator).IsAssignableFrom(type) && GraphSpec.Generators.Contains(name)
         || KnownKey.All.Any(known => known.Key.Type.IsAssignableFrom(type) && known.Key.Facts.Words?.Split(" | ").Contains(name) == true);
 }

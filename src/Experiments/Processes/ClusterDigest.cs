@@ -25,6 +25,7 @@ public static class ClusterDigest
         using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         sha.AppendData("virtual time\n"u8);
         foreach (RatedGraph graph in schedule.Graphs) sha.AppendData(Of(experiment, graph, mu, l, dimension));
+        sha.AppendData(schedule.Rounds?.Digest() ?? []);
         return sha.GetHashAndReset();
     }
 

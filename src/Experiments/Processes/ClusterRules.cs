@@ -27,7 +27,7 @@ internal static class ClusterRules
             CheckServer(experiment, root);
             return;
         }
-        if (experiment.Graph.Specs.Count > 1) throw InputException.At(root.Place("graph"), $"{experiment.Graph.Specs.Count} alternating graphs", "one graph: a cluster in real time has no common clock");
+        if (experiment.Graph.Specs.Count > 1 && Networks.Graphs(experiment).Length > 1) throw InputException.At(root.Place("graph"), $"{experiment.Graph.Specs.Count} alternating graphs", "one graph: a cluster in real time has no common clock");
         if (experiment.Clocks is { } clocks) throw InputException.At(root.Place("replay-events"), $"'{clocks}'", "no replay-events: a run in real time has its own events");
         if (experiment.Method is Dadao { Chi1: not null }) throw InputException.At(root.Place("method") + ".chi1", "a value", "no chi1: a cluster computes it from its members");
         if (experiment.Nodes.Speed is not null) _ = SimulatedMachines.Speeds(experiment, Networks.Graphs(experiment)[0].Graph);

@@ -156,7 +156,7 @@ public sealed class NodeSetup
         RoundRunDefinition part = RoundMethods.Of(experiment, problem.Curvature, objectives, schedule);
         using RoundState start = RoundState.Start(part, points);
         byte[] digest = ClusterDigest.OfVirtual(experiment, schedule, problem.Mu, problem.L, problem.Dimension);
-        return new(null, VirtualRounds.Of(part, digest), [.. own.Select((node, k) => new HostedNode(node, objectives[k], Rows(start, k)))], [.. problem.Notes, .. optimal?.Notes ?? []]);
+        return new(null, VirtualRounds.Of(part, digest), [.. own.Select((node, k) => new HostedNode(node, objectives[k], Rows(start, k)))], [.. part.Notes, .. problem.Notes, .. optimal?.Notes ?? []]);
     }
 
     private static NodeSetup OfLearners(Experiment experiment, OwnOf ownOf, SetupOptions? options)

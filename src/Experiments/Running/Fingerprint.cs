@@ -43,6 +43,7 @@ public sealed record Fingerprint(string Data, string Start, string Graph, string
             sha.AppendData(MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()));
             sha.AppendData(MemoryMarshal.AsBytes(graph.Rates.AsSpan()));
         }
+        sha.AppendData(schedule.Rounds?.Digest() ?? []);
     });
 
     /// <summary>

@@ -83,6 +83,7 @@ public static class Forecasts
         if (Constraints.Terms.KeyOf(experiment) is { } key) return (experiment.Source.PlaceOf(key), "a proximal step", $"no {key.Split('.')[1]}: predictions cover only smooth problems");
         if (experiment.Problem.IsDispatch) return (experiment.Place("problem", "loss"), "'dispatch'", "another loss: predictions do not cover the limits of generators");
         if (experiment.Method is Nids { LargestStepSize: not null }) return (experiment.Place("method", "largest-step-size"), "a number", "no largest-step-size: predictions assume one step size");
+        if (schedule.Rounds is not null) return (experiment.Source.Root.Place("graph"), "rounds with given weights", "a fixed graph, or a method with clocks: predictions assume one symmetric matrix");
         if (schedule.Graphs.Length > 1) return (experiment.Source.Root.Place("graph"), "a time-varying graph", "one graph: predictions assume constant rates");
         if (experiment.Clocks is not null) return (experiment.Source.Root.Place("replay-events"), "recorded events", "no replay-events: predictions average over random events");
         if (experiment.Messages is not null) return (experiment.Source.Root.Place("messages"), experiment.Source.Found("messages"), "no messages: predictions assume uncompressed messages");

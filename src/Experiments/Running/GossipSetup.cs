@@ -38,7 +38,7 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. graphs.SelectMany(graph => graph.Notes).Distinct(), .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
+        Warnings = [.. experiment.Choices, .. graphs.SelectMany(graph => graph.Notes).Distinct(), .. rounds?.Notes ?? [], .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }

@@ -1,7 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
-using Gossip.Methods.Linear;
+using Gossip.Methods.Online;
+using Gossip.Methods.Rounds;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Running;
@@ -17,12 +18,19 @@ internal static class Networks
         throw InputException.At(place, $"node {name}", $"{known}: the graph has {graph.Nodes} nodes{Nearest.Hint(name, graph.Names)}");
     }
 
-    /// <summary>The experiment's graphs, with rates and costs where their files have some.</summary>
+    /// <summary>
+    /// The experiment's graphs, with rates and costs where their files have some. Rounds with given weights stay only for methods that go in step.
+    /// Graphs that are connected only together become their union, unless the method takes them in turns.
+    /// </summary>
     public static GraphFile[] Graphs(Experiment experiment)
     {
         string place = experiment.Source.Root.Place("graph");
         GraphFile[] files = [.. experiment.Graph.Specs.Select(spec => GraphSpec.Resolve(spec, experiment.Seed, experiment.Folder, place, experiment.Graph.Reading, isPart: experiment.Graph.Specs.Count > 1))];
-        return files.Length == 1 ? files : AlternatingGraphs.OnSameNodes(files, place);
+        if (files is [var only]) return [only.Rounds is null || experiment.Method is RoundOptions or LearnerOptions { Pace: not LearnerSchedule.Asynchronous } ? only : WithoutRounds(only, experiment.Method)];
+        files = AlternatingGraphs.OnSameNodes([.. files.Select(file => file.Rounds is null ? file : WithoutRounds(file, null) with { Rates = null, HasMeanRates = false })], place);
+        if (experiment.Method is RoundOptions inTurns && !inTurns.Is(Traits.NeedsConnected) || files.All(file => file.Graph.IsConnected())) return files;
+        GraphFile union = AlternatingGraphs.Mean(files);
+        return [union with { Notes = [.. union.Notes, $"the graphs of the schedule are connected only together: {experiment.Method.Name} uses their union with mean rates, and graph.every has no effect"] }];
     }
 
     /// <summary>Gives the graphs their rates, and refuses those with χ₁χ₂ above <paramref name="product"/>.</summary>
@@ -32,23 +40,34 @@ internal static class Networks
         string place = experiment.Source.Root.Place("edge-rates");
         double kappa = double.IsFinite(product) ? product : RateValidator.Kappa;
         Graph[] graphs = [.. files.Select(file => file.Graph)];
+        if (files[0].Rounds is not null && settings != new RateSettings())
+            throw experiment.Refusal("edge-rates", $"no edge-rates: {experiment.Method.Name} uses the given weights of {graphs[0].Name}");
         RatedGraph[] rated = settings.Kind switch
         {
+            RateSettings.Auto when files is [{ HasMeanRates: true, Rates: { } mean }] => [RateValidator.Smallest(new(graphs[0], mean), kappa)],
             RateSettings.Auto when files.All(file => file.Rates is not null) => [.. files.Select(file => new RatedGraph(file.Graph, file.Rates!.Value))],
             RateSettings.Auto or RateSettings.Uniform => UniformRates.Smallest(graphs, kappa),
             RateSettings.Optimal => optimal!.Of(files, kappa),
             string file => [FromFile(file, experiment, graphs, place)],
         };
         if (settings.TotalFor(graphs[0].Nodes) is { } total) rated = [.. rated.Select(g => g.Scale(total / g.TotalRate))];
-        TimeVaryingGraph schedule = new(rated, experiment.Graph.Every ?? double.PositiveInfinity);
+        TimeVaryingGraph schedule = new(rated, files.Length < experiment.Graph.Specs.Count ? double.PositiveInfinity : experiment.Graph.Every ?? double.PositiveInfinity) { Rounds = files[0].Rounds };
         RateValidator.RequireTimeToPass(schedule, place);
-        if (experiment.Method is EventOptions accelerated && accelerated.Is(Traits.UsesBothChi)) RateValidator.RequireFastSwitching(schedule, experiment.Source.PlaceOf("graph.every"));
-        if (experiment.Method is GossipOptions method && method.Is(Traits.NeedsConnected) && !schedule.IsConnected)
-            throw InputException.At(experiment.Source.Root.Place("graph"), "disconnected graphs", $"connected graphs, which {method.Name} needs; dgd and gradient-tracking do not");
         if (experiment.Method is not GossipOptions { TakesGradients: false }) RateValidator.RequireRates(schedule, place);
         if (double.IsFinite(product)) RateValidator.Require(schedule, product, place);
         return schedule;
     }
+
+    private static GraphFile WithoutRounds(GraphFile file, MethodOptions? method) => file with
+    {
+        Rounds = null,
+        Notes = [.. file.Notes, $"{file.Graph.Name} has rounds with given weights: " + method switch
+        {
+            null => "a schedule uses only their union",
+            ServerOptions => "servers use their union with Metropolis weights",
+            _ => $"{method.Name} has clocks, and uses their union with mean rates unless edge-rates says otherwise",
+        }],
+    };
 
     private static RatedGraph FromFile(string file, Experiment experiment, Graph[] graphs, string place)
     {

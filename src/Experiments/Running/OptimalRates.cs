@@ -32,7 +32,7 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options, 
         if (files.Length > 1 && ((_settings.MeasuresCosts ? null : _settings.Costs) ?? _settings.Caps ?? _settings.Budgets) is { } file)
             throw InputException.At(experiment.Source.Root.Place("edge-rates"), $"one file ({file}) for {files.Length} graphs", "costs, caps and budgets with one graph only");
         if (files.Length > 1 && !files.All(f => f.Graph.IsConnected()))
-            throw InputException.At(experiment.Source.Root.Place("edge-rates"), "'optimal' for disconnected graphs", "uniform, or graph files with rates");
+            throw InputException.At(experiment.Source.Root.Place("edge-rates"), "'optimal' for disconnected graphs", "uniform, or a method with clocks, which uses their union");
         RateProgram[] programs = [.. files.Select(f => Program(f, kappa))];
         RateProgram[] different = [.. programs.DistinctBy(p => PlanCache.KeyOf(p, _settings.Gap))];
         Dictionary<string, Plan> found = [];

@@ -1,3 +1,4 @@
+using Gossip.Methods;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes.Rounds;
 using Gossip.Objectives;
@@ -12,14 +13,26 @@ internal static class RoundMethods
     public static RoundRunDefinition Of(Experiment experiment, Curvature curvature, IReadOnlyList<IObjective> objectives, TimeVaryingGraph schedule)
     {
         RoundOptions options = (RoundOptions)experiment.Method;
-        TimeVaryingGraph weights = GossipWeighting.Of(options.Weights, schedule);
+        TimeVaryingGraph weights = schedule.Rounds is null ? GossipWeighting.Of(options.Weights, schedule) : schedule;
+        GossipFacts facts = new(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights);
+        FittedRounds? fitted = schedule.Rounds is { } given ? Fitted(experiment, options, facts, given) : null;
         return new()
         {
-            Method = options.Build(new GossipFacts(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights)).Checked() with { Schedule = experiment.StepSchedule, Distrust = experiment.Distrust },
+            Method = (fitted?.Method ?? options.Build(facts)).Checked() with { Schedule = experiment.StepSchedule, Distrust = experiment.Distrust },
             Objectives = objectives,
-            Weights = weights,
+            Weights = fitted is null ? weights : new(weights.Graphs, weights.Every) { Rounds = fitted.Rounds },
             Seed = experiment.Seed,
             Outbox = experiment.Outbox,
+            Notes = fitted?.Note is { } note ? [note] : [],
         };
+    }
+
+    private static FittedRounds Fitted(Experiment experiment, RoundOptions options, IGossipFacts facts, MixingRounds given)
+    {
+        FittedRounds fitted = FittedRounds.Of(options, facts, given, experiment.Source.Root.Place("graph"));
+        if (fitted.Hops == 1) return fitted;
+        string why = $"on this graph, a gossip step of {options.Name} takes {fitted.Hops} rounds of messages";
+        if (experiment.Exchange.Bits is not null) throw experiment.Refusal("exchange.bits", $"no bits, or a fixed graph: {why}");
+        return fitted.Method.Smoothness is null ? fitted : throw experiment.Refusal("method.largest-step-size", $"one step size for all nodes, or a fixed graph: {why}");
     }
 }

@@ -40,8 +40,11 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>Coefficients against the weight of a regulariser.</summary>
     public const string PathPlot = "path.svg";
 
+    /// <summary>Bytes against simulated time to the target.</summary>
+    public const string TradeOffPlot = "trade-off.svg";
+
     private const string Cells = "cells";
-    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, BarPlot, MapPlot, PathPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
+    private static readonly string[] s_files = [Sweep, Inputs, Results, ResultsParquet, Curves, Paired, CurvePlot, AccuracyPlot, BarPlot, MapPlot, PathPlot, TradeOffPlot, RunFolder.Coefficients, RunFolder.Summary, RunFolder.Report];
     private readonly RunFolder _folder = new(path, stop);
 
     /// <summary>The folder.</summary>

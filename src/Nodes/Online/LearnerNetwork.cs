@@ -32,7 +32,10 @@ public abstract class LearnerNetwork : LearnerGroup, IDisposable
     public int VectorsSent => Mixing == NetworkMixing.Tracked ? 2 : 1;
 
     /// <summary>Bytes of numbers sent.</summary>
-    public long BytesSent => Exchanges * 2 * VectorsSent * Outbox.Bytes(Outbox, Streams.Dimension);
+    public long BytesSent => Messages * VectorsSent * Outbox.Bytes(Outbox, Streams.Dimension);
+
+    /// <summary>Messages so far, those of both directions.</summary>
+    private protected virtual long Messages => 2 * Exchanges;
 
     /// <summary>Whether all nodes have played all their rounds.</summary>
     public bool IsOver => Learners.All(node => node.Rounds >= Streams.Length);

@@ -12,10 +12,11 @@ namespace Gossip.Nodes.Online;
 public sealed class OnlineNetwork : LearnerNetwork
 {
     private readonly OnlineNode[] _nodes;
-    private readonly MixingWeights _weights;
+    private readonly MixingWeights[] _weights;
+    private readonly (int Pairs, long Messages)[] _traffic;
     private readonly AlignedBuffer _memory;
     private readonly double[] _mean;
-    private readonly int _length, _edges;
+    private readonly int _length;
     private double _spread;
 
     /// <summary>Learners before their first round.</summary>
@@ -30,7 +31,7 @@ public sealed class OnlineNetwork : LearnerNetwork
         : base(streams, method, mixing, comparators, outbox)
     {
         if (streams.Parts.Count != graph.Nodes) throw new ArgumentException($"{streams.Parts.Count} streams for {graph.Nodes} nodes", nameof(streams));
-        (_weights, _edges, _length) = (new(graph), graph.Edges.Length, Padding.Of(streams.Dimension));
+        (_weights, _traffic, _length) = ([new(graph)], [(graph.Edges.Length, 2L * graph.Edges.Length)], Padding.Of(streams.Dimension));
         _nodes = new OnlineNode[graph.Nodes];
         for (int i = 0; i < Nodes; i++) _nodes[i] = new(streams.Parts[i], streams.IsLookedThrough ? streams : null, method, start);
         _memory = new(2L * Nodes * _length);
@@ -39,6 +40,16 @@ public sealed class OnlineNetwork : LearnerNetwork
 
     /// <summary>Whether all steps are by one V, the mean over nodes, as if a number were summed over the whole graph every round.</summary>
     public bool SharesDeviation { get; init; }
+
+    /// <summary>Given weights that take turns, instead of the graph's own; null for none.</summary>
+    public MixingRounds? Given
+    {
+        get;
+        init
+        {
+            if ((field = value) is { } given) (_weights, _traffic) = ([.. given.Laplacians.Select(round => new MixingWeights(round))], [.. given.Laplacians.Select(round => round.Traffic())]);
+        }
+    }
 
     /// <inheritdoc/>
     public override string Name => "sequential";
@@ -50,12 +61,14 @@ public sealed class OnlineNetwork : LearnerNetwork
     public long Rounds { get; private set; }
 
     /// <inheritdoc/>
-    public override long Exchanges => Rounds * _edges;
+    public override long Exchanges => SoFar(round => round.Pairs);
 
     /// <summary>(1/T) Σ_t (1/n) Σ_i |x_t,i − x̄_t|².</summary>
     public double Consensus => Rounds > 0 ? _spread / Rounds : 0;
 
     private protected override IReadOnlyList<OnlineNode> Learners => _nodes;
+
+    private protected override long Messages => SoFar(round => round.Messages);
 
     /// <inheritdoc/>
     public override void Advance(double until)
@@ -91,6 +104,8 @@ public sealed class OnlineNetwork : LearnerNetwork
         if (disposing) _memory.Dispose();
         base.Dispose(disposing);
     }
+
+    private long SoFar(Func<(int Pairs, long Messages), long> count) => Rounds / _traffic.Length * _traffic.Sum(count) + _traffic.Take((int)(Rounds % _traffic.Length)).Sum(count);
 
     /// <summary>y of a node.</summary>
     private Span<double> Along(int i) => _memory.Slice((long)i * _length, _length);
@@ -146,8 +161,9 @@ public sealed class OnlineNetwork : LearnerNetwork
     {
         Span<double> to = Mixed(i);
         to.Clear();
-        ReadOnlySpan<int> nodes = _weights.Of(i);
-        ReadOnlySpan<double> weights = _weights.For(i);
+        MixingWeights now = _weights[Rounds % _weights.Length];
+        ReadOnlySpan<int> nodes = now.Of(i);
+        ReadOnlySpan<double> weights = now.For(i);
         for (int k = 0; k < nodes.Length; k++) Vectors.Add(weights[k], isTracked ? Along(nodes[k]) : _nodes[nodes[k]].Learner.Anchored, to);
     }
 }

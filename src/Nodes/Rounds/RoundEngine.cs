@@ -15,7 +15,7 @@ internal sealed unsafe class RoundEngine : IDisposable
     private readonly RoundRunDefinition _definition;
     private readonly RoundProgram _program;
     private readonly Laplacian[] _laplacians;
-    private readonly int[] _edges;
+    private readonly (int Pairs, long Messages)[] _traffic;
     private readonly AlignedBuffer _messages, _mean;
     private long _until;
     private int _parity;
@@ -27,8 +27,8 @@ internal sealed unsafe class RoundEngine : IDisposable
         (_definition, State) = (definition, state);
         Padded = Padding.Of(state.Dimension);
         _program = new(definition.Method, Padded, state.Stride);
-        _laplacians = [.. definition.Weights.Graphs.Select(graph => new Laplacian(graph))];
-        _edges = [.. definition.Weights.Graphs.Select(graph => graph.Rates.Count(rate => rate > 0))];
+        _laplacians = definition.Laplacians();
+        _traffic = [.. _laplacians.Select(weights => weights.Traffic())];
         _messages = new AlignedBuffer(2L * definition.Nodes * MessageSize);
         _mean = new AlignedBuffer(Padded);
     }
@@ -102,9 +102,9 @@ internal sealed unsafe class RoundEngine : IDisposable
         {
             RoundProgram.Step sent = round.Steps[round.Sends[Part]];
             averages = sent.Kind == StepKind.Average;
-            long communications = averages ? State.Nodes - 1 : _edges[GraphOf(Part)];
-            Communications += communications;
-            VectorsSent += 2 * communications * sent.Messages;
+            (int pairs, long messages) = averages ? (State.Nodes - 1, 2L * (State.Nodes - 1)) : _traffic[GraphOf(Part)];
+            Communications += pairs;
+            VectorsSent += messages * sent.Messages;
         }
         _parity = 1 - _parity;
         if (averages) Average();

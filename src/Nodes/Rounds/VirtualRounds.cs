@@ -54,6 +54,7 @@ public sealed record VirtualRounds : VirtualRun
             hash.AppendData(MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()));
             Add([.. graph.Rates]);
         }
+        hash.AppendData(Weights.Rounds?.Digest() ?? []);
         foreach (RoundStep step in Steps)
         {
             double[] factors = new double[8 * RoundKernel.Count(step)];

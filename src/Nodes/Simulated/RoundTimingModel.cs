@@ -10,12 +10,12 @@ namespace Gossip.Nodes.Simulated;
 /// Rounds: a node takes its gradient when it is there and has all that the step before needs; a gossip step waits for the messages of
 /// all neighbours, an average for those of all nodes, up a tree and down again. Node i is done at Tᵢ: gradient Tᵢ += ξ/sᵢ, gossip
 /// Tᵢ = max(Tᵢ, maxⱼ Tⱼ + ℓᵢⱼ), average T = max Tⱼ + 2⌈log₂ n⌉ max ℓ. Without <see cref="Machines.Overlap"/>, a node's exchanges of a step follow
-/// each other: Tᵢ = max(Tᵢ, maxⱼ Tⱼ) + Σⱼ 2ℓᵢⱼ, where 2ℓ is the time of an exchange.
+/// each other: Tᵢ = max(Tᵢ, maxⱼ Tⱼ) + Σⱼ 2ℓᵢⱼ, where 2ℓ is the time of an exchange; a message in one direction takes ℓ at both ends.
 /// </summary>
 public sealed class RoundTimingModel : TimingModel
 {
     private readonly RoundRunDefinition _definition;
-    private readonly (int I, int J, double Latency)[][] _edges;
+    private readonly (int From, int To, double Latency)[][] _messages;
     private readonly ClientDurations _times;
     private readonly OutageModel _spells;
     private readonly ulong _seed;
@@ -31,8 +31,7 @@ public sealed class RoundTimingModel : TimingModel
         (_definition, _seed, _overlap) = (definition, machines.Seed, machines.Overlap);
         Graph union = definition.Weights.Union;
         ImmutableArray<double> latency = _overlap ? machines.Latency : [.. union.Edges.Select((_, e) => (machines.ExchangeTimes.IsDefault ? 1 : machines.ExchangeTimes[e]) / 2)];
-        _edges = [.. definition.Weights.Graphs.Select(graph => graph.Graph.Edges.Index().Where(e => graph.Rates[e.Index] > 0)
-            .Select(e => (e.Item.I, e.Item.J, latency[union.IndexOf(e.Item.I, e.Item.J)])).ToArray())];
+        _messages = [.. definition.Laplacians().Select(weights => weights.Shares().Select(share => (share.From, share.To, latency[union.IndexOf(share.From, share.To)])).ToArray())];
         _times = new([.. machines.Speeds.Select(s => 1 / s)], machines.Law);
         _spells = new(machines, definition.Nodes);
         _tree = 2 * Math.Ceiling(Math.Log2(definition.Nodes)) * latency.DefaultIfEmpty(0).Max();
@@ -58,19 +57,15 @@ public sealed class RoundTimingModel : TimingModel
             }
             int graph = _definition.GraphOf(_round, sent++, sends);
             if (step.Kind == StepKind.Average) Array.Fill(_done, _done.Max() + _tree);
-            else Exchange(_edges[graph]);
+            else Exchange(_messages[graph]);
         }
     }
 
-    private void Exchange((int I, int J, double Latency)[] edges)
+    private void Exchange((int From, int To, double Latency)[] messages)
     {
         _done.CopyTo(_next, 0);
-        foreach ((int i, int j, double latency) in edges)
-        {
-            _next[i] = Math.Max(_next[i], _done[j] + (_overlap ? latency : 0));
-            _next[j] = Math.Max(_next[j], _done[i] + (_overlap ? latency : 0));
-        }
-        foreach ((int i, int j, double latency) in _overlap ? [] : edges) (_next[i], _next[j]) = (_next[i] + 2 * latency, _next[j] + 2 * latency);
+        foreach ((int from, int to, double latency) in messages) _next[to] = Math.Max(_next[to], _done[from] + (_overlap ? latency : 0));
+        foreach ((int from, int to, double latency) in _overlap ? [] : messages) (_next[from], _next[to]) = (_next[from] + latency, _next[to] + latency);
         (_done, _next) = (_next, _done);
     }
 }

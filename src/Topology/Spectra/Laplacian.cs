@@ -61,6 +61,17 @@ public sealed class Laplacian
     /// <summary>The rates to these neighbours.</summary>
     public ReadOnlySpan<double> Rates(int i) => _rate.AsSpan(_first[i], _first[i + 1] - _first[i]);
 
+    /// <summary>The messages that a product with Λ takes, by receiver and then by sender.</summary>
+    public IEnumerable<Share> Shares()
+    {
+        for (int i = 0; i < Nodes; i++)
+            for (int k = _first[i]; k < _first[i + 1]; k++)
+                if (_rate[k] != 0) yield return new(_column[k], i, _rate[k]);
+    }
+
+    /// <summary>How many pairs of nodes have a message between them, and how many messages there are.</summary>
+    public (int Pairs, long Messages) Traffic() => (Shares().Count(share => share.From < share.To || Columns(share.From).BinarySearch(share.To) < 0), Shares().LongCount());
+
     /// <summary>y = Λx, in the form Σ λ_ij (x_i − x_j), which is exactly zero on constants.</summary>
     public void Multiply(ReadOnlySpan<double> x, Span<double> y)
     {

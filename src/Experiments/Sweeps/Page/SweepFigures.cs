@@ -15,6 +15,8 @@ internal static class SweepFigures
         WriteOne(SweepFolder.BarPlot, panels.Bars(), 2, []);
         WriteOne(SweepFolder.MapPlot, panels.Maps(), 1, []);
         WriteOne(SweepFolder.PathPlot, PathPanel.Of(report), 1, []);
+        TradeOff tradeOff = new(report, plan);
+        WriteOne(SweepFolder.TradeOffPlot, tradeOff.Panels, 1, tradeOff.Legend);
 
         void WriteOne(string file, IEnumerable<Panel> drawings, int columns, IReadOnlyList<(string, string)> legend)
         {

@@ -24,6 +24,7 @@ internal static class SweepPage
         page.Add($"<main>");
         Failures(page, report);
         Paths(page, report);
+        BytesAndTime(page, new(report, plan));
         // many plots are for looking up what the map has shown
         if (plan.Pictures.Count > FewPictures) Maps(page, report, panels);
         Convergence(page, report, plan, panels);
@@ -77,12 +78,22 @@ internal static class SweepPage
         page.Add($"</figure></section>");
     }
 
+    private static void BytesAndTime(Markup page, TradeOff tradeOff)
+    {
+        if (tradeOff.Panels.Count == 0) return;
+        page.Add($"<section aria-labelledby=\"trade-off\"><h2 id=\"trade-off\">Bytes against time</h2><p>Lower and further left is better. A dashed line joins the combinations that no other beats in both.</p>");
+        Legend(page, tradeOff.Legend);
+        page.Add($"<figure class=\"wide\">");
+        Draw(page, tradeOff.Panels);
+        page.Add($"</figure></section>");
+    }
+
     private static void Convergence(Markup page, SweepReport report, PagePlan plan, SweepPanels panels)
     {
         page.Add($"<section aria-labelledby=\"convergence\"><h2 id=\"convergence\">{(plan.Measure.IsLog ? "Convergence" : $"Course of the {plan.Measure.Title}")}</h2>");
         string band = report.Summary.Seeds.Count == 1 ? "" : $" Lines are {(report.Sweep.IsOfMeans ? plan.Measure.IsLog ? "geometric means" : "means" : "medians")} over the seeds, bands {(report.Sweep.IsOfMeans ? $"{NumberFormat.Number(100 * report.Sweep.Confidence)} % t-intervals" : $"the middle {NumberFormat.Number(100 * Sweep.MiddleShare)} % of the runs")}; a line ends where more than half of its runs have ended.";
         page.Add($"<p>The {plan.Measure.Title} of each combination.{band}{LeftOut(plan)}</p>");
-        Legend(page, plan);
+        Legend(page, panels.Legend());
         page.Add($"<figure class=\"plots\">");
         Draw(page, panels.Curves());
         page.Add($"</figure>");
@@ -91,7 +102,7 @@ internal static class SweepPage
         Panel[] accuracies = [.. panels.Accuracies()];
         if (accuracies.Length == 0) return;
         page.Add($"<section aria-labelledby=\"accuracy\"><h2 id=\"accuracy\">Accuracy over time</h2><p>The share of correctly classified rows: of the test set if there is one, otherwise of the nodes' rows.</p>");
-        Legend(page, plan);
+        Legend(page, panels.Legend());
         page.Add($"<figure class=\"plots\">");
         Draw(page, accuracies);
         page.Add($"</figure>");
@@ -176,12 +187,12 @@ internal static class SweepPage
         page.Add($"</tbody></table></div></details></section>");
     }
 
-    private static void Legend(Markup page, PagePlan plan)
+    private static void Legend(Markup page, IReadOnlyList<(string Name, string Style)> curves)
     {
-        if (plan.Curves.Count < 2) return;
+        if (curves.Count == 0) return;
         page.Add($"<ul class=\"legend\">");
-        for (int k = 0; k < Math.Min(plan.Curves.Count, PagePlan.MostCurves); k++)
-            page.Add($"<li><svg class=\"figure\" viewBox=\"0 0 24 10\" aria-hidden=\"true\"><path class=\"curve {PagePlan.StyleOf(k)}\" d=\"M1 5H23\"/></svg>{plan.Curves[k]}</li>");
+        foreach ((string name, string style) in curves)
+            page.Add($"<li><svg class=\"figure\" viewBox=\"0 0 24 10\" aria-hidden=\"true\"><path class=\"curve {style}\" d=\"M1 5H23\"/></svg>{name}</li>");
         page.Add($"</ul>");
     }
 

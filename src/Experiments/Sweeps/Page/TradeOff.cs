@@ -1,0 +1,35 @@
+using Gossip.Experiments.Report;
+
+namespace Gossip.Experiments.Sweeps.Page;
+
+/// <summary>Bytes against simulated time to the target, one point for each combination. The axis with most values names the points, and the others colour them.</summary>
+internal sealed class TradeOff
+{
+    private const int MostPoints = 64, MostColours = PagePlan.MostCurves / 2;
+
+    public TradeOff(SweepReport report, PagePlan plan)
+    {
+        IReadOnlyList<Axis> axes = report.Sweep.Axes;
+        SweepGroup[] reached = [.. report.Groups.Where(g => Time(g) is > 0 and < double.PositiveInfinity && Bytes(g) > 0)];
+        if (reached.Length is < 2 or > MostPoints || !plan.Quantities.Any(q => q.Name == "simulated_time")) return;
+        int[] all = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)], naming = [all.MaxBy(a => axes[a].Values.Count)], others = [.. all.Except(naming)];
+        List<string> colours = [.. reached.Select(g => g.NameBy(axes, others)).Distinct()];
+        if (colours.Count > MostColours) (naming, others, colours) = (all, [], [""]);
+        Legend = colours is [""] ? [] : [.. colours.Select((name, k) => (name, PagePlan.StyleOf(k)))];
+        string target = reached.Select(g => g.Target).Distinct().ToArray() is [var one] && !double.IsNaN(one) ? $"{plan.Measure.Title} {Display.Number(one)}" : "the target";
+        string[] missing = [.. report.Groups.Except(reached).Select(g => g.NameBy(axes, all))];
+        Panels = [new ScatterPanel($"Bytes and time to {target}", SweepPanels.XName(Quantity.All.First(q => q.Name == "simulated_time")), "bytes sent, all nodes together",
+            [.. reached.Select(g => new ScatterPanel.Mark(Picture.Short(g.NameBy(axes, naming), 40), PagePlan.StyleOf(colours.IndexOf(g.NameBy(axes, others))), Time(g), Bytes(g)))],
+            missing.Length == 0 ? "" : $"Not reached by {missing.Length}: {string.Join("; ", missing)}").Draw()];
+
+        static double Time(SweepGroup g) => g.Needed["simulated_time"].Center;
+
+        static double Bytes(SweepGroup g) => g.Needed["bytes"].Center;
+    }
+
+    /// <summary>The drawing; none without a target, bytes or a simulated time.</summary>
+    public IReadOnlyList<Panel> Panels { get; } = [];
+
+    /// <summary>What its colours stand for.</summary>
+    public IReadOnlyList<(string Name, string Style)> Legend { get; } = [];
+}

@@ -1,0 +1,74 @@
+using Gossip.Methods.Predictions;
+using Gossip.Topology;
+
+namespace Gossip.Methods.Rounds;
+
+/// <summary>A method made for rounds with given weights.</summary>
+/// <param name="Method">The method.</param>
+/// <param name="Rounds">The weights of its gossip steps, in turn.</param>
+/// <param name="Hops">How many rounds of messages each gossip step of the published method takes.</param>
+/// <param name="Note">What the user should know; null for nothing.</param>
+public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int Hops, string? Note)
+{
+    /// <summary>A default step size is stable even if it is so many times as large.</summary>
+    private const double Margin = 1.5;
+
+    private const int MostHalvings = 30;
+
+    /// <summary>
+    /// A method that bears changing graphs takes one round for each gossip step, and its default step size is halved until it is stable.
+    /// A method that needs one symmetric matrix takes the product of a cycle.
+    /// </summary>
+    /// <exception cref="Core.InputException">the rounds reach no consensus</exception>
+    public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place)
+    {
+        MixingRounds cycle = CycleProduct.Contracting(rounds, place);
+        bool needsOne = (options.Traits & (Traits.OneGraph | Traits.NeedsConnected | Traits.SendsDifferences)) != 0;
+        if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle);
+        Facts first = new(facts, new(1, 1), 1);
+        RoundMethod method = options.Build(first).Checked();
+        if (!first.HasChosenStep || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
+        double share = 1;
+        for (int k = 0; k < MostHalvings && StabilityProbe.Grows(With(Margin * share), cycle, 1 / facts.Step(1)); k++) share /= 2;
+        return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} takes 1/{1 / share:0} of its usual step size, which may diverge with these weights"));
+
+        RoundMethod With(double factor) => options.Build(new Facts(facts, first.Range, factor));
+    }
+
+    private static FittedRounds OnProduct(RoundOptions options, IGossipFacts facts, MixingRounds cycle)
+    {
+        bool isSymmetric = CycleProduct.IsSymmetric(cycle);
+        if (!isSymmetric) cycle = cycle.ThereAndBack();
+        LaplacianRange range = CycleProduct.Range(cycle);
+        double scale = options.Weights == GossipWeights.Rates ? 1 / range.Greatest : 1;
+        RoundMethod method = options.Build(new Facts(facts, new(scale * range.Least, scale * range.Greatest), 1)).Checked();
+        return new(WholeCycles.Of(method, cycle.Count, scale), cycle, cycle.Count, cycle.Count == 1 ? null
+            : $"{options.Name} needs one symmetric matrix, so each of its gossip steps takes {cycle.Count} rounds of messages: {(isSymmetric ? "a whole cycle" : "a cycle forwards and backwards")}");
+    }
+
+    /// <summary>The facts with other eigenvalues, and a factor on step sizes.</summary>
+    private sealed class Facts(IGossipFacts others, LaplacianRange range, double factor) : IGossipFacts
+    {
+        public bool HasChosenStep { get; private set; }
+
+        public double Mu => others.Mu;
+
+        public double L => others.L;
+
+        public double Chi1 => others.Chi1;
+
+        public double Chi2 => others.Chi2;
+
+        public double Haste => others.Haste;
+
+        public LaplacianRange Range => range;
+
+        public double Step(double share)
+        {
+            HasChosenStep = true;
+            return factor * others.Step(share);
+        }
+
+        public double Accelerated(double tolerance) => others.Accelerated(tolerance);
+    }
+}
