@@ -34,7 +34,12 @@ public static class AlternatingGraphs
     {
         bool hasRates = files.All(file => file.Rates is not null);
         RatedGraph mean = TimeVaryingGraph.Mean([.. files.Select(file => hasRates ? new(file.Graph, file.Rates!.Value) : RatedGraph.Uniform(file.Graph))]);
-        return new(mean.Graph, mean.Rates, Of(file => file.Costs)) { HasMeanRates = !hasRates, Notes = [.. files.SelectMany(file => file.Notes).Distinct()] };
+        return new(mean.Graph, mean.Rates, Of(file => file.Costs))
+        {
+            Times = Of(file => file.Times),
+            HasMeanRates = !hasRates,
+            Notes = [.. files.SelectMany(file => file.Notes).Distinct()],
+        };
 
         // an edge has the number of the first graph that has the edge
         ImmutableArray<double>? Of(Func<GraphFile, ImmutableArray<double>?> column) => files.Any(file => column(file) is null) ? null

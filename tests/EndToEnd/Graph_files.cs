@@ -52,15 +52,19 @@ public sealed class Graph_files : IDisposable
     }
 
     [Fact]
-    public void Graphs_that_are_connected_only_together_take_turns()
+    public void Graphs_that_are_connected_only_together_run_as_their_union()
     {
         _shell.Write("rows.csv", Rows);
         for (int turn = 0; turn < 3; turn++)
             _shell.Write($"turn{turn}.edges", string.Concat(Enumerable.Range(0, 8).Where(i => (i >> turn & 1) == 0).Select(i => $"{i} {i ^ (1 << turn)}\n")));
         _shell.Write("run.yaml", "problem: { loss: least-squares, data: rows.csv, l2: 0.5 }\ngraph: { schedule: [turn0.edges, turn1.edges, turn2.edges], every: 0.5 }\nstop: { error: 1.0e-3, time: 3000 }\n");
         JsonNode.Parse(_shell.Inside(["run", "run.yaml", "--json"]).Out)!["stop_reason"]!.GetValue<string>().ShouldBe("error");
-        Finished slow = _shell.Inside(["run", "run.yaml", "--set", "graph.every=2"]);
-        (slow.Code, slow.Messages.Split('\n')[0]).ShouldBe((2, "error: --set graph.every: found 2 for each of 3 disconnected graphs, expected at most 0.518: the method may diverge if they alternate more slowly"));
+        foreach (string change in (string[])["graph.every=20", "edge-rates=optimal", "method=adom-plus"])
+        {
+            Finished union = _shell.Inside(["run", "run.yaml", "--set", change, "--json"]);
+            union.Error.ShouldContain("connected only together");
+            JsonNode.Parse(union.Out)!["stop_reason"]!.GetValue<string>().ShouldBe("error");
+        }
     }
 
     [Fact]

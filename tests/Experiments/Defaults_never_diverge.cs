@@ -32,6 +32,10 @@ public sealed class Defaults_never_diverge
     [InlineData("allreduce-nesterov")]
     public void On_a_graph(string method) => Diverging(seed => OnGraph(method, seed)).ShouldBeEmpty();
 
+    [Theory]
+    [InlineData("dgd"), InlineData("gradient-tracking"), InlineData("extra"), InlineData("nids"), InlineData("lead"), InlineData("choco"), InlineData("adom-plus")]
+    public void In_rounds_with_given_weights(string method) => Diverging(seed => OnGraph(method, seed, GivenWeights)).ShouldBeEmpty();
+
     /// <summary>The steps that exact gradients bear, on two nodes with the same rows one at a time.</summary>
     [Fact]
     public void Steps_for_exact_gradients_would() =>
@@ -66,7 +70,24 @@ public sealed class Defaults_never_diverge
 
     private static int[] Diverging(Func<int, StopReason> run) => [.. Enumerable.Range(0, s_many).Where(seed => run(seed) == StopReason.Diverged)];
 
-    private static StopReason OnGraph(string method, int seed, params string[] forExactGradients)
+    private static StopReason OnGraph(string method, int seed, params string[] forExactGradients) => OnGraph(method, seed, null, forExactGradients);
+
+    /// <summary>A family, or a file of random permutations with heavy weights.</summary>
+    private static string GivenWeights(Random draw, int n, TempFolder temp)
+    {
+        StringBuilder text = new("round,from,to,weight\n");
+        for (int round = draw.Next(3); round >= 0; round--)
+        {
+            int[] order = [.. Enumerable.Range(0, n).OrderBy(_ => draw.Next())];
+            string weight = Text(0.05 + 0.9 * draw.NextDouble());
+            for (int k = 0; k < n; k++) text.Append(CultureInfo.InvariantCulture, $"{round},{order[k]},{order[(k + 1) % n]},{weight}\n");
+        }
+        File.WriteAllText(temp["weights.csv"], text.ToString());
+        string[] graphs = ["weights.csv", "weights.csv", $"base:{n},1", $"one-peer-exponential:{n}", $"equidyn:{n},eta=1", $"equidyn:{n},directed,rounds=2", $"equistatic:{n},m=1,directed", $"equistatic:{n}", $"matcha:0.3,star:{n}"];
+        return graphs[draw.Next(graphs.Length)];
+    }
+
+    private static StopReason OnGraph(string method, int seed, Func<Random, int, TempFolder, string>? graph, params string[] forExactGradients)
     {
         using TempFolder temp = new();
         Random draw = new(seed);
@@ -75,7 +96,7 @@ public sealed class Defaults_never_diverge
         string text = $$"""
             seed: {{seed}}
             problem: { {{Problem(draw, temp, nodes, needsMu: method.Split('\n')[0] is "dadao" or "adom-plus" or "allreduce-nesterov")}}{{(draw.Next(4) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
-            graph: {{graphs[draw.Next(graphs.Length)]}}
+            graph: {{graph?.Invoke(draw, nodes, temp) ?? graphs[draw.Next(graphs.Length)]}}
             method: {{method}}
             stop: { time: 400 }
             """;

@@ -30,6 +30,14 @@ public class Rounds_over_processes
         lanes.Sum(lane => lane.Lost).ShouldBeGreaterThan(5);
     }
 
+    [Fact]
+    public async Task Take_directed_rounds_with_given_weights()
+    {
+        GraphFile file = GraphSpec.Resolve("one-peer-exponential:6", 1, "");
+        TimeVaryingGraph weights = new([new(file.Graph, file.Rates!.Value)], double.PositiveInfinity) { Rounds = file.Rounds };
+        await Agree(Definition(GradientTracking.Create(0.02), weights) with { Weights = weights }, [0, 1, 2, 0, 1, 2], new(1));
+    }
+
     private static Task Agree(RoundMethod method, string graph, int processes, int threads)
     {
         RoundRunDefinition definition = Definition(method, TimeVaryingGraph.Constant(UniformRates.Smallest(GraphSpec.Parse(graph, 1))));

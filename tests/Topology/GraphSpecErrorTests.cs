@@ -31,6 +31,12 @@ public class GraphSpecErrorTests
     [InlineData("small-world:64,k=3,p=0.1", "graph: found k=3 in 'small-world:64,k=3,p=0.1', expected an even number of neighbours")]
     [InlineData("small-world:8,k=8,p=0.1", "graph: found k=8 in 'small-world:8,k=8,p=0.1', expected a whole number from 2 to 7")]
     [InlineData("regular:9,d=3", "graph: found d=3 in 'regular:9,d=3', expected an even product of size and d")]
+    [InlineData("ring:8,1", "graph: found '1' in 'ring:8,1', expected key=value")]
+    [InlineData("paley:19", "graph: found 'paley:19', expected a prime that is 1 modulo 4, such as paley:17")]
+    [InlineData("cuboid:10,2", "graph: found 'cuboid:10,2', expected a size without prime factors above k + 1 = 3, or base:10,k=2, which takes any size")]
+    [InlineData("de-bruijn:16", "graph: found 'de-bruijn:16', expected a power such as de-bruijn:2^4")]
+    [InlineData("equistatic:8,shifts=2+4", "graph: found 2 separate parts of 4 and 4 nodes (node 0 cannot reach node 1), expected a connected graph")]
+    [InlineData("matcha:0.5", "graph: found 'matcha:0.5', expected a share from 0.001 to 1 and a graph, such as matcha:0.5,torus:4x4")]
     public void A_mistake_ends_in_one_line(string text, string message) =>
         Should.Throw<InputException>(() => GraphSpec.Parse(text, 1)).Message.ShouldBe(message);
 
@@ -38,7 +44,7 @@ public class GraphSpecErrorTests
     [InlineData("rign:16", "ring"), InlineData("hypercub:4", "hypercube"), InlineData("erdos-reny:64,p=0.1", "erdos-renyi")]
     public void A_typo_names_the_nearest_generator(string text, string nearest) =>
         Should.Throw<InputException>(() => GraphSpec.Parse(text, 1, "run.yaml, graph")).Message.ShouldSatisfyAllConditions(
-            m => m.ShouldStartWith($"run.yaml, graph: found unknown generator '{text.Split(':')[0]}', expected one of barbell bipartite complete"),
+            m => m.ShouldStartWith($"run.yaml, graph: found unknown generator '{text.Split(':')[0]}', expected one of barbell base bipartite"),
             m => m.ShouldEndWith($"(did you mean '{nearest}'?)"));
 
     [FullFact]

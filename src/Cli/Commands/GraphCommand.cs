@@ -24,9 +24,11 @@ internal static class GraphCommand
 
     private static readonly Option<string?> Dot = new("--dot") { Description = "Write the graph for Graphviz.", HelpName = "FILE" };
 
+    private static readonly Option<string?> Weights = new("--weights") { Description = "Write the weights of its rounds as a table, if it has rounds.", HelpName = "FILE" };
+
     public static Command Create()
     {
-        Command command = new("graph", "Show the properties of a graph: spectrum, resistances, and the smallest rates that converge.") { Options.Graph, Options.Seed, Rates, Svg, Map, GraphMl, Dot, Options.Json };
+        Command command = new("graph", "Show the properties of a graph: spectrum, resistances, and the smallest rates that converge.") { Options.Graph, Options.Seed, Rates, Svg, Map, GraphMl, Dot, Weights, Options.Json };
         foreach (Option<string?> option in Options.Reading.Concat(TimeOptions.All)) command.Add(option);
         command.SetAction(Run);
         return command;
@@ -34,15 +36,16 @@ internal static class GraphCommand
 
     private static int Run(ParseResult parsed)
     {
-        OutputFile? drawn = OutputFile.Of(parsed, Svg), map = OutputFile.Of(parsed, Map), graphMl = OutputFile.Of(parsed, GraphMl), dot = OutputFile.Of(parsed, Dot);
+        OutputFile? drawn = OutputFile.Of(parsed, Svg), map = OutputFile.Of(parsed, Map), graphMl = OutputFile.Of(parsed, GraphMl), dot = OutputFile.Of(parsed, Dot), weights = OutputFile.Of(parsed, Weights);
         (GraphFile file, RatedGraph rated, GraphFacts facts, string svg, string places) = ProgressView.Watch("graph", "building the graph", (told, _) =>
         {
             GraphFile made = Options.Resolve(parsed);
             if (map is not null && made.Graph.Places.IsEmpty) throw InputException.At("--map", "a graph without places of its nodes", "a file with latitudes and longitudes, or with x and y");
+            if (weights is not null && made.Rounds is null) throw InputException.At("--weights", "a graph without rounds", "rounds with given weights, such as base:16,1");
             told("setting the rates");
             RatedGraph own = Rate(made, parsed.GetValue(Rates));
             told("computing the spectrum");
-            GraphFacts known = GraphFacts.Of(own, TimeOptions.Of(parsed, made));
+            GraphFacts known = GraphFacts.Of(own, TimeOptions.Of(parsed, made)) with { Rounds = made.Rounds is { } rounds ? RoundFacts.Of(rounds) : null };
             told("drawing");
             return (made, own, known, drawn is null ? "" : GraphDrawing.Svg(own), map is null ? "" : GraphDrawing.Map(own));
         });
@@ -51,6 +54,7 @@ internal static class GraphCommand
         map?.Write(places);
         graphMl?.Write(GraphExport.GraphMl(rated, file.Costs));
         dot?.Write(GraphExport.Dot(rated, file.Costs));
+        weights?.Write(GraphExport.Weights(file.Rounds!, file.Graph));
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
         return ExitCode.Done;
     }

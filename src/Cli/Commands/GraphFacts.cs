@@ -22,6 +22,9 @@ internal sealed record GraphFacts
     public required int MaxDegree { get; init; }
     public required double TotalRate { get; init; }
     public required double Lambda2 { get; init; }
+    /// <summary>No graph with as many nodes and these degrees has more at this rate; only for regular graphs with equal rates.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? Lambda2Bound { get; init; }
     public required double Chi1 { get; init; }
     public required double Chi2 { get; init; }
     public required bool Chi2IsExact { get; init; }
@@ -44,6 +47,10 @@ internal sealed record GraphFacts
     [JsonIgnore]
     public string Busiest { get; init; } = "";
 
+    /// <summary>The rounds whose union the graph is; left out for a plain graph.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RoundFacts? Rounds { get; init; }
+
     public static GraphFacts Of(RatedGraph rated, (ImmutableArray<double> Times, string Words) exchanges)
     {
         double[] load = Load.Of(rated, exchanges.Times);
@@ -52,6 +59,7 @@ internal sealed record GraphFacts
         double[] resistances = EffectiveResistances.Of(rated);
         int[] degrees = [.. Enumerable.Range(0, graph.Nodes).Select(graph.Degree)];
         double t = Math.Sqrt(spectrum.Chi1 * spectrum.Chi2) * rated.TotalRate;
+        bool areEqual = rated.Rates.All(rate => rate == rated.Rates[0]);
         return new()
         {
             Graph = graph.Name,
@@ -63,13 +71,14 @@ internal sealed record GraphFacts
             MaxDegree = degrees.Max(),
             TotalRate = rated.TotalRate,
             Lambda2 = spectrum.Lambda2,
+            Lambda2Bound = areEqual && degrees.Min() == degrees.Max() && degrees[0] > 1 ? rated.Rates[0] * DegreeBound.Lambda2(graph.Nodes, degrees[0]) : null,
             Chi1 = spectrum.Chi1,
             Chi2 = spectrum.Chi2,
             Chi2IsExact = spectrum.Chi2IsExact,
             MinResistance = resistances.Min(),
             MaxResistance = resistances.Max(),
             T = t,
-            TUniform = rated.Rates.All(rate => rate == rated.Rates[0]) ? t : UniformT(graph),
+            TUniform = areEqual ? t : UniformT(graph),
             SmallestTotalRate = t / Math.Sqrt(RateValidator.Kappa),
             BusiestNode = load.Max() * Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / RateValidator.Kappa),
             Busiest = $"node {graph.NameOf(Array.IndexOf(load, load.Max()))}; {exchanges.Words}",
@@ -82,14 +91,14 @@ internal sealed record GraphFacts
         .Line("graph", $"{Graph}: {Nodes} nodes, {Edges} {(Edges == 1 ? "edge" : "edges")}")
         .Line("degrees", $"{MinDegree} to {MaxDegree}, mean {Number(MeanDegree)}")
         .Line("total rate", Number(TotalRate))
-        .Line("λ₂", Number(Lambda2))
+        .Line("λ₂", Number(Lambda2) + (Lambda2Bound is { } most ? $"; at most {Number(most)} on any graph of this size and degree" : ""))
         .Line("χ₁ = 1/λ₂", Number(Chi1))
         .Line("χ₂", Number(Chi2) + (Chi2IsExact ? "" : " (an upper bound)"))
         .Line("resistances", $"{Number(MinResistance)} to {Number(MaxResistance)}")
         .Line("T = √(χ₁χ₂)", $"{Number(T)} at unit total rate, {Number(TUniform)} with equal rates")
         .Line("smallest rate", $"{Number(SmallestTotalRate)} in these proportions; lower rates diverge")
         .Line("busiest node", $"B = {Number(BusiestNode)} at the smallest rate, {Busiest}")
-        .ToString();
+        .ToString() + (Rounds is null ? "" : $"\n{Rounds}");
 
     private static string Number(double value) => FactTable.Number(value);
 

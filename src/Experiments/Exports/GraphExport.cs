@@ -11,6 +11,17 @@ public static class GraphExport
 {
     private const string Namespace = "http://graphml.graphdrawing.org/xmlns";
 
+    /// <summary>Rounds with given weights as a table that Gossip reads: a line for each exchange, or for each message if they are directed.</summary>
+    public static string Weights(MixingRounds rounds, Graph graph)
+    {
+        bool isDirected = rounds.IsDirected;
+        StringBuilder text = new(isDirected ? "round,from,to,weight\n" : "round,i,j,w\n");
+        for (int t = 0; t < rounds.Count; t++)
+            foreach (Share share in rounds.Shares(t).Where(share => isDirected || share.From < share.To).OrderBy(share => share.From))
+                text.Append(CultureInfo.InvariantCulture, $"{t + 1},{LineCells.Quoted(graph.NameOf(share.From))},{LineCells.Quoted(graph.NameOf(share.To))},{share.Weight:R}\n");
+        return text.ToString();
+    }
+
     /// <summary>GraphML: for yEd, Gephi, NetworkX, igraph and others.</summary>
     public static string GraphMl(RatedGraph rated, ImmutableArray<double>? costs)
     {

@@ -13,6 +13,8 @@ public static class GraphGallery
 
     private const int Lines = 4, Letters = 8, Width = 250, Middle = 104, Radius = 68, Colours = 4;
 
+    private static readonly int[] s_columnEnds = [42, 90, 150, 196, 236];
+
     /// <summary>A table. Each picture is the adjacency matrix of the first example, in braille dots.</summary>
     public static string Text()
     {
@@ -62,7 +64,7 @@ public static class GraphGallery
         foreach (Point place in places) svg.Add($"<circle class=\"node plain\" cx=\"{place.X}\" cy=\"{place.Y}\" r=\"3.5\"/>");
         foreach ((int row, string[] cells) in samples.Take(2).Select(sample => sample.Numbers).Prepend(GraphSample.Columns).Index())
             foreach ((int column, string cell) in cells.Index())
-                svg.Add($"<text class=\"{(row == 0 ? "tick" : "tick label")}\" text-anchor=\"end\" x=\"{44 + 48 * column}\" y=\"{Middle + Radius + 24 + 15 * row}\">{cell}</text>");
+                svg.Add($"<text class=\"{(row == 0 ? "tick" : "tick label")}\" text-anchor=\"end\" x=\"{s_columnEnds[column]}\" y=\"{Middle + Radius + 24 + 15 * row}\">{cell}</text>");
         return new(Width, Middle + Radius + 62, $"{family.Name}: {family.Meaning}.", svg);
     }
 

@@ -8,7 +8,10 @@ namespace Gossip.Experiments.Report;
 /// <param name="Footnote">What stands below; empty for nothing.</param>
 internal sealed record ScatterPanel(string Title, string XName, string YName, IReadOnlyList<ScatterPanel.Mark> Marks, string Footnote)
 {
-    private const double Width = 820, Left = 92, Right = 800, Top = 40, Bottom = 520;
+    private const double Width = 820, Left = 84, Right = 800, Top = 40, Bottom = 520;
+
+    /// <summary>How the numbers of the upward axis are written.</summary>
+    public Func<double, string> YText { get; init; } = Display.Number;
 
     public Panel Draw()
     {
@@ -17,7 +20,7 @@ internal sealed record ScatterPanel(string Title, string XName, string YName, IR
         foreach (double tick in across.Ticks())
             svg.Add($"<path class=\"grid\" d=\"M{across.At(tick)} {Top}V{Bottom}\"/><text class=\"tick\" text-anchor=\"middle\" x=\"{across.At(tick)}\" y=\"{Bottom + 18}\">{Display.Number(tick)}</text>");
         foreach (double tick in up.Ticks())
-            svg.Add($"<path class=\"grid\" d=\"M{Left} {up.At(tick)}H{Right}\"/><text class=\"tick\" text-anchor=\"end\" x=\"{Left - 8}\" y=\"{up.At(tick) + 4}\">{Display.Number(tick)}</text>");
+            svg.Add($"<path class=\"grid\" d=\"M{Left} {up.At(tick)}H{Right}\"/><text class=\"tick\" text-anchor=\"end\" x=\"{Left - 8}\" y=\"{up.At(tick) + 4}\">{YText(tick)}</text>");
         svg.Add($"<path class=\"axis\" fill=\"none\" d=\"M{Left} {Top}V{Bottom}H{Right}\"/><text class=\"label\" text-anchor=\"middle\" x=\"{(Left + Right) / 2}\" y=\"{Bottom + 40}\">{XName}</text>");
         svg.Add($"<text class=\"label\" text-anchor=\"middle\" transform=\"translate(20 {(Top + Bottom) / 2}) rotate(-90)\">{YName}</text>");
         Mark[] best = [.. Marks.Where(mark => !Marks.Any(other => other.X <= mark.X && other.Y <= mark.Y && (other.X, other.Y) != (mark.X, mark.Y))).OrderBy(mark => mark.X)];
@@ -31,7 +34,7 @@ internal sealed record ScatterPanel(string Title, string XName, string YName, IR
             svg.Add($"<text class=\"label\" text-anchor=\"{anchor}\" x=\"{at}\" y=\"{label.Top + 11}\">{Marks[k].Name}</text>");
         }
         foreach ((Mark mark, Point place) in Marks.Zip(places))
-            svg.Add($"<circle class=\"dot {mark.Style}\" cx=\"{place.X}\" cy=\"{place.Y}\" r=\"5\"><title>{mark.Name}: {Display.Number(mark.X)}, {Display.Number(mark.Y)}</title></circle>");
+            svg.Add($"<circle class=\"dot {mark.Style}\" cx=\"{place.X}\" cy=\"{place.Y}\" r=\"5\"><title>{mark.Name}: {Display.Number(mark.X)}, {YText(mark.Y)}</title></circle>");
         if (Footnote.Length > 0) svg.Add($"<text x=\"{Left}\" y=\"{Bottom + 62}\">{Picture.Short(Footnote, 115)}</text>");
         return new(Width, Bottom + (Footnote.Length > 0 ? 72 : 52), $"{Title}. Nothing beats these in both: {string.Join(", ", best.Select(mark => mark.Name))}.", svg);
     }

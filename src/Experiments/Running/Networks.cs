@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
+using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Topology;

@@ -9,7 +9,7 @@ namespace Gossip.Topology.Generators;
 [Choice("base", "Base-(k+1): exact for every n, with k neighbours at most in a round (Takezawa et al., 2023)")]
 internal sealed class BaseGraph : RoundGenerator
 {
-    public override IReadOnlyList<string> Examples => ["base:16,k=2", "base:64,k=2"];
+    public override IReadOnlyList<string> Examples => ["base:16,k=1", "base:64,k=1"];
 
     public override MixingRounds Rounds(GraphArguments given)
     {

@@ -157,7 +157,7 @@ public sealed class GraphArguments
     /// <summary>Refuses parameters that nobody asked for.</summary>
     internal void Finish()
     {
-        if (_unnamed is [var part, ..]) throw Wrong($"'{part}'", "key=value");
+        RefuseUnnamed();
         foreach (string key in _given.Keys.Where(key => !_known.Contains(key)))
             throw Wrong($"unknown parameter '{key}'",
                 (_known.Count == 0 ? "no parameters" : string.Join(", ", _known.Select(k => k + "=…"))) + Nearest.Hint(key, _known));
@@ -169,15 +169,21 @@ public sealed class GraphArguments
     private string? Find(string key)
     {
         if (!_known.Contains(key)) _known.Add(key);
-        if (_unnamed is [var first, ..] && _given.TryAdd(key, first)) _unnamed.RemoveAt(0);
+        if (_unnamed is [var first, ..] && !char.IsLetter(first[0]) && _given.TryAdd(key, first)) _unnamed.RemoveAt(0);
         return _given.GetValueOrDefault(key);
     }
 
     private string Take(string key)
     {
         if (Find(key) is { } text) return text;
+        RefuseUnnamed();
         string? typed = Nearest.Of(key, _given.Keys);
         throw typed is null ? WrongSize($"a parameter {key}=…") : Wrong($"unknown parameter '{typed}'", $"{key}=… (did you mean '{key}'?)");
+    }
+
+    private void RefuseUnnamed()
+    {
+        if (_unnamed is [var part, ..]) throw Wrong($"'{part}'", "key=value");
     }
 
     private static bool TryWhole(string text, out int value) =>

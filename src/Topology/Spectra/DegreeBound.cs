@@ -1,8 +1,9 @@
 namespace Gossip.Topology;
 
 /// <summary>
-/// The linear programming bound on λ₂ of all graphs with n nodes and degrees up to d, at rate 1 on every edge, in closed form
-/// (Cioabă, Koolen, Nozaki and Vermette, SIAM J. Discrete Math. 30, 2016). Moore graphs and projective planes attain it.
+/// The linear programming bound on λ₂ of all graphs with n nodes and degrees up to d, at rate 1 on every edge. Moore graphs and projective planes attain it.
+/// It is d − θ, with θ the largest root of P_l + sP_(l−1), where P₀ = 1 and P_(i+1) = xP_i − (d − 1)P_(i−1). P₁ = x + 1 gives the bound of Cioabă, Koolen, Nozaki
+/// and Vermette (SIAM J. Discrete Math. 30, 2016). Just above a Moore number their quadrature has a node below −d; P₁ = x fixes it at −d, as in Levenshtein's even bounds.
 /// </summary>
 public static class DegreeBound
 {
@@ -11,23 +12,24 @@ public static class DegreeBound
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(degree, 2);
         ArgumentOutOfRangeException.ThrowIfGreaterThanOrEqual(degree, nodes);
-        // a tree of that degree has full layers around a node, and one that is filled to 1/c
+        // a tree of that degree has full layers around a node, and the rest of the nodes in one more
         (double rest, double layer, int layers) = (nodes - 1, degree, 1);
         for (; rest > layer; layers++) (rest, layer) = (rest - layer, layer * (degree - 1));
-        (double low, double high) = (-degree, degree);
-        for (int k = 0; k < 60; k++) (low, high) = IsAboveRoots((low + high) / 2, degree, layers, layer / rest) ? (low, (low + high) / 2) : ((low + high) / 2, high);
-        return degree - high;
+        double branch = layer / degree;
+        return degree - (rest < branch ? LargestRoot(degree, 0, layers - 1, (branch - rest) / (branch + rest)) : LargestRoot(degree, 1, layers, layer / rest - 1));
     }
 
-    /// <summary>Whether x is above all roots of G_l + (c − 1)G_(l−1), where G₀ = 1, G₁ = x + 1 and G_(i+1) = xG_i − (d − 1)G_(i−1).</summary>
-    private static bool IsAboveRoots(double x, int degree, int layers, double c)
+    /// <summary>By bisection: x is above all roots if all P_i(x) and the sum are positive.</summary>
+    private static double LargestRoot(int degree, double offset, int l, double s)
     {
-        double ratio = x + 1;
-        for (int i = 1; i < layers; i++)
+        (double low, double high) = (-degree, degree);
+        for (int k = 0; k < 60; k++)
         {
-            if (ratio <= 0) return false;
-            ratio = x - (degree - 1) / ratio;
+            double x = (low + high) / 2, ratio = x + offset;
+            int i = 1;
+            for (; i < l && ratio > 0; i++) ratio = x - (degree - 1) / ratio;
+            (low, high) = i == l && ratio + s > 0 ? (low, x) : (x, high);
         }
-        return ratio + c - 1 > 0;
+        return high;
     }
 }

@@ -17,10 +17,11 @@ internal sealed class TradeOff
         if (colours.Count > MostColours) (naming, others, colours) = (all, [], [""]);
         Legend = colours is [""] ? [] : [.. colours.Select((name, k) => (name, PagePlan.StyleOf(k)))];
         string target = reached.Select(g => g.Target).Distinct().ToArray() is [var one] && !double.IsNaN(one) ? $"{plan.Measure.Title} {Display.Number(one)}" : "the target";
+        string method = reached.SelectMany(g => g.Runs).Select(run => run.Summary.Method).Distinct().ToArray() is [var only] ? $", by {only}" : "";
         string[] missing = [.. report.Groups.Except(reached).Select(g => g.NameBy(axes, all))];
-        Panels = [new ScatterPanel($"Bytes and time to {target}", SweepPanels.XName(Quantity.All.First(q => q.Name == "simulated_time")), "bytes sent, all nodes together",
+        Panels = [new ScatterPanel($"Bytes and time to {target}{method}", SweepPanels.XName(Quantity.All.First(q => q.Name == "simulated_time")), "bytes sent, all nodes together",
             [.. reached.Select(g => new ScatterPanel.Mark(Picture.Short(g.NameBy(axes, naming), 40), PagePlan.StyleOf(colours.IndexOf(g.NameBy(axes, others))), Time(g), Bytes(g)))],
-            missing.Length == 0 ? "" : $"Not reached by {missing.Length}: {string.Join("; ", missing)}").Draw()];
+            missing.Length == 0 ? "" : $"Left out, as not reached or at zero: {string.Join("; ", missing)}") { YText = Size }.Draw()];
 
         static double Time(SweepGroup g) => g.Needed["simulated_time"].Center;
 
@@ -32,4 +33,11 @@ internal sealed class TradeOff
 
     /// <summary>What its colours stand for.</summary>
     public IReadOnlyList<(string Name, string Style)> Legend { get; } = [];
+
+    private static string Size(double bytes)
+    {
+        string[] units = ["B", "kB", "MB", "GB", "TB"];
+        int unit = Math.Clamp((int)(Math.Log10(bytes) / 3 + 1e-9), 0, units.Length - 1);
+        return $"{Display.Number(bytes / Math.Pow(1000, unit))} {units[unit]}";
+    }
 }

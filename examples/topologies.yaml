@@ -1,0 +1,35 @@
+# yaml-language-server: $schema=../docs/reference/schema.json
+# Twenty graph families on 64 nodes, by bytes and by time: gossip sweep examples/topologies.yaml writes trade-off.svg
+experiment:
+  problem:
+    loss: least-squares
+    l2: 1
+    data: data/breast_cancer.csv
+    split: sorted                  # each node sees one class only, so the graph matters
+    standardise: true
+  method: msda                     # accelerated, in rounds; dadao runs the same graphs with Poisson clocks
+  nodes: { overlap: false }        # a node computes or exchanges; an exchange takes as long as a gradient
+  stop: { error: 1.0e-6, time: 100000 }
+sweep:
+  graph:
+    - ring:64
+    - star:64
+    - tree:64
+    - complete:64
+    - grid:8x8
+    - torus:8x8
+    - hypercube:6
+    - exponential:64
+    - caveman:8x8
+    - blocks:4x16
+    - geometric:64,0.25
+    - small-world:64,4,0.1
+    - scale-free:64
+    - margulis:8
+    - regular:64,4
+    - designed:64,4
+    - equidyn:64
+    - de-bruijn:2^6
+    - one-peer-exponential:64
+    - base:64,3
+seeds: 3
