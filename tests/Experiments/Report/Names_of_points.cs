@@ -1,6 +1,6 @@
 using Gossip.Experiments.Report;
 
-namespace Gossip.Experiments.Tests;
+namespace Gossip.Experiments.Tests.Report;
 
 public sealed class Names_of_points
 {
