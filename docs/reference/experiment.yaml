@@ -230,7 +230,8 @@ graph:                      # the communication graph. With online learners, eac
   spec: ring:16             # (required, or schedule) a generator, or a graph file such as an edge list of lines `i j [rate] [cost]`, GraphML, GML or
                             #   a matrix (docs/how-to/graphs-and-rates.md): ring:16 path:16 star:16 complete:16 grid:4x4 torus:4x4 hypercube:4
                             #   barbell:16 lollipop:16 tree:15 exponential:16 petersen erdos-renyi:64,p=0.1 geometric:64,r=0.25
-                            #   small-world:64,k=4,p=0.1 regular:64,d=3 (`gossip graph --help`). It determines the number of nodes
+                            #   small-world:64,k=4,p=0.1 regular:64,d=3 designed:64,4, or rounds with given weights such as base:64,1 (`gossip list
+                            #   graphs` shows all). It determines the number of nodes
   schedule: null            # alternating graphs, such as [ring:16, star:16]
   every: null               # (schedule) the duration of each graph, in units of time (1 = one expected gradient per node)
   parallel: null            # (spec | schedule) what becomes of parallel links in a file: one edge (default), or one with the sum of their rates, each
@@ -238,7 +239,8 @@ graph:                      # the communication graph. With online learners, eac
   part: null                # (spec | schedule) the part of a file's network to use: all of it (default), which must be connected, or its largest
                             #   connected part: all | largest
   weight: null              # (spec | schedule) the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in
-                            #   ms, lengths in km; exchanges cost the inverse of a bandwidth: rate | cost | latency | bandwidth | length | ignore
+                            #   ms, lengths in km; exchanges cost the inverse of a bandwidth: rate | cost | latency | bandwidth | length | ignore |
+                            #   time | price
 
 edge-rates:                 # the exchange rates of the edges
   kind: auto                # auto: the rates in the graph's file, or else uniform | uniform: equal rates, the smallest with proven convergence |
@@ -246,7 +248,7 @@ edge-rates:                 # the exchange rates of the edges
                             #   plan
   total: null               # scale all rates to this total
   objective: null           # (kind: optimal) the objective of the rates; except for communications, rates are rescaled: communications | connectivity
-                            #   | resistance; default communications
+                            #   | resistance | time; default communications
   gap: null                 # (kind: optimal) the relative gap to the proven bound at which to stop; default 1E-09
   costs: null               # (kind: optimal) a file of lines `i j cost`, the costs of an exchange; default: as in the graph's file, or 1 | measured:
                             #   exchange times on a cluster in real time
@@ -315,7 +317,7 @@ cluster:                    # options of a cluster in real time
     jump: null              # a vector is reported if it is so many times as long as all earlier ones of its sender; default 1000
     exclude: null           # exclude whoever is reported, without waiting for an operator; default false
 
-nodes:                      # simulated nodes; all keys but speed and attack require virtual time (sequential, actors)
+nodes:                      # simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)
   speed: null               # slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed
   gradient-times: null      # the duration of gradients, for methods in rounds; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
@@ -329,12 +331,15 @@ nodes:                      # simulated nodes; all keys but speed and attack req
                             #   nodes or clients, from 0 on (required)
     factor: null            # inner-product: the part; default 0.1 | little-is-enough: the number of standard deviations; default 1.5 | sign: the
                             #   multiple; default 5 | slow: how many times as long; default 10
+  overlap: null             # true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B
+                            #   gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time
 
 links:                      # simulated links, in virtual time only. Times are in gradients on a node of speed 1
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0
   latencies: null           # or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a
                             #   fibre between the places of its nodes
-  gradient-ms: null         # (latencies: graph | bandwidth) the duration of a gradient on a node of speed 1, in milliseconds; default 1
+  gradient-ms: null         # the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to latencies: graph and
+                            #   bandwidth; by itself, to the graph's exchange times with nodes.overlap: false
   bandwidth: null           # the bandwidth of every link, in Mbit/s; default: unlimited
 
 replay-events:              # replay the events of a file instead of random ones

@@ -59,7 +59,7 @@ public sealed class Rounds_with_given_weights : IDisposable
     }
 
     [Theory]
-    [InlineData("no edge-rates: dgd uses the given weights", "edge-rates=uniform")]
+    [InlineData("does not apply: dgd uses the given weights", "edge-rates=uniform")]
     [InlineData("no bits, or a fixed graph", "method=lead", "exchange.bits=4")]
     [InlineData("one step size for all nodes", "method={ name: nids, largest-step-size: 1 }")]
     [InlineData("weights with which the nodes reach consensus", "graph=turn.csv")]

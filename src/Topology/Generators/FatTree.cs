@@ -15,7 +15,9 @@ internal sealed class FatTree : GraphGenerator
     public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given)
     {
         int h = Half(given), k = 2 * h;
-        return !given.Flag("switches") ? (k * h * h, Complete.Of(0, k * h * h)) : (h * h + k * k,
+        bool isOfHosts = !given.Flag("switches");
+        if (isOfHosts) Capacity.Require((long)k * h * h, GraphFile.NumbersEach / 2L * k * h * h, given.Place);
+        return isOfHosts ? (k * h * h, Complete.Of(0, k * h * h)) : (h * h + k * k,
             from pod in Enumerable.Range(0, k)
             from i in Enumerable.Range(0, h)
             from j in Enumerable.Range(0, h)
