@@ -30,7 +30,7 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         if (!first.HasChosenStep || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
         double share = 1;
         for (int k = 0; k < MostHalvings && StabilityProbe.Grows(With(Margin * share), cycle, 1 / facts.Step(1)); k++) share /= 2;
-        return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} takes 1/{1 / share:0} of its usual step size, which may diverge with these weights"));
+        return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} may diverge with these weights at its usual step size, so it takes 1/{1 / share:0} of that"));
 
         RoundMethod With(double factor) => options.Build(new Facts(facts, first.Range, factor));
     }

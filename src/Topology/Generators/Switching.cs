@@ -30,8 +30,8 @@ internal sealed class Switching
     /// <summary>The best graph of several annealings, the same on every machine.</summary>
     public static Edge[] Best(int n, int degree)
     {
-        // about the same work up to 128 nodes, and a few seconds for the most
-        int starts = Math.Clamp(1_500_000 / (n * n * n), 1, 6), stages = Math.Clamp(10_000 / n, 12, 40);
+        // about the same work up to 128 nodes, and ten seconds for the most
+        int starts = Math.Clamp(1_500_000 / (n * n * n), 1, 6), stages = Math.Min(40, 5120 / n);
         return Enumerable.Range(0, starts).Select(start => new Switching(n, degree, start).Anneal(stages)).MaxBy(found => found.Lambda2).Edges;
     }
 
