@@ -17,6 +17,7 @@ internal sealed class RoundDraft
         if (reading != GraphReading.Usual) throw InputException.At(draft.Name, "weights of rounds", "a plain graph, as parallel, part, weight and files of rates need");
         foreach (Edge edge in _shares.Where(each => each.Share.From != each.Share.To && each.Share.Weight != 0).Select(each => Edge.Between(each.Share.From, each.Share.To)).Distinct()) draft.Link(edge.I, edge.J);
         GraphFile file = new DraftRules(draft, reading).Apply();
+        Connectivity.Require(file.Graph, draft.Name, "rounds that connect all nodes");
         int[] nodes = [.. draft.Names.Select(file.Graph.Find)];
         if (nodes.Contains(-1)) throw InputException.At(draft.Name, $"node {draft.Names[Array.IndexOf(nodes, -1)]} without a message", "rounds that connect all nodes");
         ILookup<int, Share> rounds = _shares.ToLookup(each => each.Round, each => each.Share with { From = nodes[each.Share.From], To = nodes[each.Share.To] });

@@ -13,7 +13,7 @@ internal sealed class ErdosRenyi : GraphGenerator
 
     public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(2, n => Of(n, given.Number("p", 1), given.Seed), ",p=0.1");
 
-    private static IEnumerable<Edge> Of(int n, double p, ulong seed) => RandomGraphs.Connected(n, seed,
+    private static List<Edge> Of(int n, double p, ulong seed) => RandomGraphs.Connected(n, seed,
         (ref Draws draws) => Draw(n, p, ref draws), RandomGraphs.Join(n));
 
     /// <summary>One drawing, connected or not.</summary>

@@ -13,7 +13,7 @@ internal sealed class Geometric : GraphGenerator
 
     public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given) => given.Sized(2, n => Of(n, given.Number("r", 2), given.Seed), ",r=0.25");
 
-    private static IEnumerable<Edge> Of(int n, double r, ulong seed)
+    private static List<Edge> Of(int n, double r, ulong seed)
     {
         double[] x = new double[n], y = new double[n];
         return RandomGraphs.Connected(n, seed,

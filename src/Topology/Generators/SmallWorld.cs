@@ -17,7 +17,7 @@ internal sealed class SmallWorld : GraphGenerator
         return k % 2 == 0 ? Of(n, k, given.Number("p", 1, zero: true), given.Seed) : throw given.Wrong($"k={k}", "an even number of neighbours");
     }, ",k=4,p=0.1");
 
-    private static IEnumerable<Edge> Of(int n, int k, double p, ulong seed) => RandomGraphs.Connected(n, seed,
+    private static List<Edge> Of(int n, int k, double p, ulong seed) => RandomGraphs.Connected(n, seed,
         (ref Draws draws) => Draw(n, k, p, ref draws), RandomGraphs.Join(n));
 
     private static List<Edge> Draw(int n, int k, double p, ref Draws draws)
