@@ -28,9 +28,10 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _own) = (definition, own);
+        (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new()) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(SharesRoundTrips: !definition.Overlap)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -100,7 +101,8 @@ public sealed class LiveHost : ProcessHost
     /// <summary>Goes over to an epoch.</summary>
     internal void Enter(MembershipView epoch, ImmutableArray<Member?> owners)
     {
-        if (_epoch is { } before && epoch.Incarnations.Where((life, node) => life != 0 && life != before.Incarnations[node]).Any()) Units.BeginAnew();
+        if (_epoch is { } before && (epoch.Incarnations.SequenceEqual(before.Incarnations) ? epoch.Rated.Graph.Edges.Except(before.Rated.Graph.Edges).Any()
+            : epoch.Incarnations.Where((life, node) => life != 0 && life != before.Incarnations[node]).Any())) Units.BeginAnew();
         _epoch = epoch;
         Interlocked.Increment(ref _epochs);
         Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.Of(owner)!.LaneOf(owner))]);
@@ -114,7 +116,7 @@ public sealed class LiveHost : ProcessHost
     private protected override void Try(RateOrder rates)
     {
         // what is planned for whoever takes part cannot fail, and may take long
-        if (rates.IsPlan) _definition.Rate(_definition.Graph, default, rates);
+        if (rates.IsPlan) _definition.Rate(rates.LinksOn(_definition.Graph), default, rates);
     }
 
     private protected override Props Populate(ActorSystem system)
