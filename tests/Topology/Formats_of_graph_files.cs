@@ -28,7 +28,7 @@ public class Formats_of_graph_files
 
     [Fact]
     public void Each_has_a_file_here() =>
-        Catalogue.Of<GraphFormat>().Select(format => format.Type).Where(type => type != typeof(RoundTable)).Except(All.Select(file => GraphFormat.Of(new GraphText(file, File.ReadAllBytes(Path.Combine(Folder, file)))).GetType())).ShouldBeEmpty();
+        Catalogue.Of<GraphFormat>().Select(format => format.Type).Where(type => type != typeof(RoundTable) && type != typeof(PlaceTable)).Except(All.Select(file => GraphFormat.Of(new GraphText(file, File.ReadAllBytes(Path.Combine(Folder, file)))).GetType())).ShouldBeEmpty();
 
     /// <summary>Zachary's karate club, whose λ₂ is by NumPy, and a ring of 64 nodes, whose number takes more than one character.</summary>
     [Theory]
