@@ -19,6 +19,13 @@ public static class RateValidator
     /// <summary>How many times the smallest rates are that χ₁χ₂ ≤ κ allows in their proportions.</summary>
     public static double Excess(TimeVaryingGraph schedule) => Math.Sqrt(Kappa / (schedule.Chi1 * schedule.Chi2));
 
+    /// <summary>Rates in the same proportions with χ₁χ₂ = κ.</summary>
+    public static RatedGraph Smallest(RatedGraph rated, double kappa = Kappa)
+    {
+        Spectrum spectrum = Spectrum.Of(rated);
+        return rated.Scale(Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / kappa));
+    }
+
     /// <summary>Throws <see cref="InputException"/> where rates are so far beyond what a method needs that they must be something else.</summary>
     public static void RequireRates(TimeVaryingGraph schedule, string place)
     {
@@ -27,21 +34,6 @@ public static class RateValidator
         if (total <= MostTimes * (schedule.Nodes - 1) / Math.Sqrt(2) || Excess(schedule) is not (> MostTimes and var times)) return;
         throw InputException.At(place, FormattableString.Invariant($"a total rate of {total:G6}, {times:G3} times what the method needs"),
             "exchanges per unit of time; use 'edge-rates: uniform', or set graph.weight if the numbers in the graph's file are not rates");
-    }
-
-    /// <summary>
-    /// Throws <see cref="InputException"/> where only all graphs together connect the nodes and they take turns so slowly that an accelerated method
-    /// oscillates with them. Its fastest oscillation has ω² = λ_max/(2λ₂), of the mean rates; a period of up to (2 − G/32)/ω, of G graphs, left
-    /// DADAO as fast as the mean rates on stars, trees, rings, cubes and random matchings, and 1/ω does for any number of graphs.
-    /// </summary>
-    public static void RequireFastSwitching(TimeVaryingGraph schedule, string place)
-    {
-        if (schedule.IsConnected) return;
-        int turns = schedule.Graphs.Length;
-        double most = Math.Max(1, 2 - turns / 32.0) * Math.Sqrt(2 * LaplacianRange.Of(schedule.Shown).Gap) / turns;
-        if (schedule.Every > most)
-            throw InputException.At(place, FormattableString.Invariant($"{schedule.Every} for each of {turns} disconnected graphs"),
-                FormattableString.Invariant($"at most {Math.Floor(1000 * most) / 1000:G3}: the method may diverge if they alternate more slowly"));
     }
 
     /// <summary>Throws <see cref="InputException"/> where rates are so high that no run would come forward.</summary>
