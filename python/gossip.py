@@ -555,7 +555,7 @@ def plan(graph, **options):
 
 
 def design(places, **options):
-    """Which links to build, for a number of nodes, a file, rows of x and y, or a networkx graph with the attributes that files have. `rates` has the links."""
+    """Which links to build, for a number of nodes, a file, rows of x and y in a plane, or a networkx graph with the attributes that files have. `rates` has the links."""
     file = places
     if hasattr(places, "nodes"):
         numbers = {node: number for number, node in enumerate(places.nodes)}
@@ -569,8 +569,9 @@ def design(places, **options):
 
 def _rated(command, graph, file, options):
     said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
-    names = list(graph.nodes) if hasattr(graph, "nodes") else None
-    said["rates"] = {tuple(names[end] if names else end for end in (edge["i"], edge["j"])): edge["rate"] for edge in said.edges}
+    names = list(graph.nodes) if hasattr(graph, "nodes") else said.get("names") or range(said.nodes)
+    said["rates"] = {(names[edge["i"]], names[edge["j"]]): edge["rate"] for edge in said.edges}
+    said.update({key: [(names[i], names[j]) for i, j in said[key]] for key in ("added", "removed") if key in said})
     return said
 
 
@@ -642,6 +643,8 @@ def _call(*words):
 
 def _plain(value, key=""):
     """A value as an experiment file has it. Arrays and graphs become files."""
+    if isinstance(value, Result) and "rates" in value:
+        return _keep("txt", "".join(f"{edge['i']} {edge['j']} {edge['rate']!r} {edge.get('time', '')}\n" for edge in value.edges).encode())
     if isinstance(value, dict):
         return {name: _plain(inner, name) for name, inner in value.items()}
     if isinstance(value, tuple) and any(isinstance(part, np.ndarray) for part in value):
@@ -649,7 +652,7 @@ def _plain(value, key=""):
     if hasattr(value, "nodes") and hasattr(value, "edges"):
         numbers = {node: number for number, node in enumerate(value.nodes)}
         return _keep("txt", "".join(f"{numbers[i]} {numbers[j]}\n" for i, j in value.edges()).encode())
-    if isinstance(value, np.ndarray) and key in ("graph", "spec"):
+    if isinstance(value, np.ndarray) and value.ndim == 2 and key in ("graph", "spec"):
         return _keep("txt", "".join(f"{i} {j}\n" for i, j in np.argwhere(np.triu(value, 1))).encode())
     if isinstance(value, np.ndarray) and value.ndim > 0:
         with tempfile.TemporaryFile() as file:

@@ -19,8 +19,14 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>Kilometres that light in a fibre comes in a millisecond: two thirds of its speed in a vacuum.</summary>
     private const double Fibre = 299.792458 * 2 / 3;
 
-    /// <summary>What exchanges take, in milliseconds: the times or costs that are given for the links. See <see cref="ExchangeTimes"/>.</summary>
+    /// <summary>What exchanges take, in milliseconds unless there is a <see cref="Gradient"/>: the times or costs that are given for the links. See <see cref="ExchangeTimes"/>.</summary>
     public ImmutableArray<double>? Times { get; init; }
+
+    /// <summary>Where the file measures its times in gradients: the milliseconds of one.</summary>
+    public double? Gradient { get; init; }
+
+    /// <summary>What the user said that the numbers at the links are.</summary>
+    internal LinkWeight? Weight { get; init; }
 
     /// <summary>What it costs to have the links.</summary>
     public ImmutableArray<double>? Prices { get; init; }
@@ -97,7 +103,7 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
             Names = [.. kept.Select(Graph.NameOf)],
             Places = Graph.Places.IsEmpty ? [] : [.. kept.Select(node => Graph.Places[node])],
         };
-        return new(part, Of(Rates), Of(Costs)) { Times = Of(Times), Prices = Of(Prices), Latencies = Of(Latencies), Lengths = Of(Lengths), Notes = [.. Notes, $"{Graph.Name}: the largest of {parts.Length} parts is used, with {kept.Length} of {Graph.Nodes} nodes"] };
+        return new(part, Of(Rates), Of(Costs)) { Gradient = Gradient, Weight = Weight, Times = Of(Times), Prices = Of(Prices), Latencies = Of(Latencies), Lengths = Of(Lengths), Notes = [.. Notes, $"{Graph.Name}: the largest of {parts.Length} parts is used, with {kept.Length} of {Graph.Nodes} nodes"] };
 
         ImmutableArray<double>? Of(ImmutableArray<double>? values) => values is { } all ? [.. edges.Select(e => all[e])] : null;
     }

@@ -36,7 +36,7 @@ public sealed class MixingRounds
                 all.Add(share);
             }
             return Checked(all, (node, sum, way) => InputException.At(place,
-                FormattableString.Invariant($"weights {way} node {nameOf?.Invoke(node) ?? $"{node}"} that sum to {sum:G7} in round {t + 1}"), "a doubly stochastic matrix, whose rows and columns sum to 1"));
+                FormattableString.Invariant($"weights {way} node {nameOf?.Invoke(node) ?? $"{node}"} that sum to {sum:G7} in round {t + 1} (counted from 1)"), "a doubly stochastic matrix, whose rows and columns sum to 1"));
         })];
         _left = new(() => CycleProduct.Left(this));
     }

@@ -22,6 +22,7 @@ public sealed class A_network_is_designed : IDisposable
         Number(design, "bound").ShouldBeInRange(1.497, Number(design, "all_links"));
         _shell.Inside("certify", "plan.json").Out.ShouldContain("no choice of the candidate links");
         Number(JsonNode.Parse(_shell.Inside("graph", "net.edges", "--rates", "plan.json", "--json").Out)!, "busiest_node").ShouldBe(Number(design, "value"), 1e-8);
+        Number(JsonNode.Parse(_shell.Inside("graph", "net.edges", "--gradient", "40ms", "--json").Out)!, "busiest_node").ShouldBe(Number(design, "value") / 2, 1e-8);
         _shell.Read("net.svg").ShouldContain("own links (56): busiest node 8.71");
     }
 
@@ -60,6 +61,17 @@ public sealed class A_network_is_designed : IDisposable
     }
 
     [Theory]
+    [InlineData("from,to,time,price\nA,B,16,3\nA,B,1,9\n", "only the cheapest counts", "takes 16 gradients")]
+    [InlineData("from,to,time\nA,B,3\nB,C,\n", "the link B - C has no time above 0", "takes 1 gradient")]
+    [InlineData("name,x,y\n\"#1\",0,0\n#2,5,5\nc,3,4\n", "line 3 is skipped as a comment", "takes 6 gradients")]
+    public void With_a_note_on_what_of_a_file_does_not_count(string text, string note, string said)
+    {
+        Finished finished = _shell.Inside("design", _shell.Write("input.csv", text));
+        finished.Error.ShouldContain(note);
+        finished.Out.ShouldContain(said);
+    }
+
+    [Theory]
     [InlineData("path:6", "--add", "added          0 - 5\nremoved        none")]
     [InlineData("chord.edges", "--remove", "added          none\nremoved        0 - 2")]
     public void By_adding_or_removing_links_until_it_is_a_ring(string graph, string option, string said)
@@ -81,11 +93,15 @@ public sealed class A_network_is_designed : IDisposable
     [InlineData("node A…a node of ring:8", "ring:8", "--keep", "offers.csv")]
     [InlineData("line 3…latitude from -90 to 90", "turned.csv")]
     [InlineData("a header x,y above places", "bare.txt")]
+    [InlineData("the same file twice", "offers.csv", "--out", "./offers.csv")]
+    [InlineData("--keep FILE, or '--candidates pairs'", "offers.csv", "--add", "1")]
+    [InlineData("within a factor of 100000", "far.csv")]
     [InlineData("a larger degree", "star:8", "--candidates", "links", "--degree", "3")]
     public void Or_refused_in_one_line(string expected, params string[] arguments)
     {
         _shell.Write("offers.csv", Offers);
         _shell.Write("turned.csv", "city,lat,lon\nParis,48.9,2.4\nTokyo,139.7,35.7\n");
+        _shell.Write("far.csv", "x,y\n0,0\n1e10,0\n0,1\n");
         _shell.Write("bare.txt", "0.1 0.2\n0.3 0.4\n");
         _shell.ShouldRefuse(expected, _shell.Inside, ["design", .. arguments]);
     }

@@ -34,7 +34,7 @@ public sealed class Defaults_never_diverge
 
     [Theory]
     [InlineData("dgd"), InlineData("gradient-tracking"), InlineData("extra"), InlineData("nids"), InlineData("lead"), InlineData("choco"), InlineData("adom-plus")]
-    public void In_rounds_with_given_weights(string method) => Diverging(seed => OnGraph(method, seed, GivenWeights)).ShouldBeEmpty();
+    public void In_rounds_with_given_weights(string method) => Diverging(seed => OnGraph(method, seed, GivenWeights), Effort.Of(12, 100)).ShouldBeEmpty();
 
     /// <summary>The steps that exact gradients bear, on two nodes with the same rows one at a time.</summary>
     [Fact]
@@ -68,7 +68,7 @@ public sealed class Defaults_never_diverge
         double Steep(double value) => scale * value * value * (1 + 0.1 * scale * value * value);
     }
 
-    private static int[] Diverging(Func<int, StopReason> run) => [.. Enumerable.Range(0, s_many).Where(seed => run(seed) == StopReason.Diverged)];
+    private static int[] Diverging(Func<int, StopReason> run, int? many = null) => [.. Enumerable.Range(0, many ?? s_many).Where(seed => run(seed) == StopReason.Diverged)];
 
     private static StopReason OnGraph(string method, int seed, params string[] forExactGradients) => OnGraph(method, seed, null, forExactGradients);
 

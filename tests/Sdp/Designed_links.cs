@@ -13,7 +13,7 @@ public class Designed_links
     [InlineData("places-24.csv", 48, 1.223, 0.9136, 1.023)]
     public void Are_at_least_as_good_as_those_of_another_search(string places, int links, double designed, double bound, double all)
     {
-        LinkDesign design = LinkDesigner.Solve(new(Square(places), links, 6), new(Effort.Of(links < 32 ? 30_000 : 5000, 300_000)));
+        LinkDesign design = LinkDesigner.Solve(new(Square(places), links, 6), new(Effort.Of(links < 32 ? 30_000 : 5000, 100_000)));
         design.Plan.ShouldBeCertified().Value.ShouldBeLessThan(designed);
         design.Plan.Rated.Rates.Length.ShouldBeLessThanOrEqualTo(links);
         design.Plan.Design!.Bound.ShouldBeInRange(bound, design.All!.Value);
@@ -91,6 +91,7 @@ public class Designed_links
         Edge other = problem.Candidates.All.Except(plan.Program.Graph.Edges).First();
         foreach ((DesignProof forged, string complaint) in ((DesignProof, string)[])[
             (proof with { Bound = 1.001 * proof.Bound }, "design.bound"), (proof with { Alpha = -proof.Alpha }, "negative"), (proof with { Z = [proof.Z[0]] }, "design.bound"),
+            (proof with { Z = [[.. Enumerable.Repeat(0.1, 8)]], Bound = plan.Value }, "design.bound"), (proof with { Z = [[.. proof.Z[0].Select(z => 1e160 * z)]], Alpha = 1000, Bound = 1000 }, "these links pass"),
             (proof with { Problem = problem with { Links = 9 } }, "more than 9 links"), (proof with { Problem = problem with { Degree = 2 } }, "more than 2 links"),
             (proof with { Problem = problem with { Price = 0.1 } }, "cost more"), (proof with { Problem = problem with { Kept = [other] } }, "has to stay"),
             (proof with { Problem = problem with { Candidates = new(problem.Candidates.Graph, new ExchangeTimes(1, 5, 1)) } }, "another time")])

@@ -33,7 +33,7 @@ internal static class ClusterDesign
         {
             MeasuredLinks measured = await visit.MeasureLinks(stop).ConfigureAwait(false);
             Graph today = measured.InForce.Graph, among = parsed.GetValue(DesignLimits.Remove) is null ? GraphSpec.Parse($"complete:{today.Nodes}", 0) : today;
-            if (answer(new(DesignLimits.Of(parsed, new(among, measured.TimesOf(among)), today.Edges, []), "the cluster's measurements", [])) is not { } design) return ExitCode.Interrupted;
+            if (answer(new(DesignLimits.Of(parsed, new(among, measured.TimesOf(among)), today.Edges, []), "the cluster's measurements", []) { Gradient = 1e3 * measured.GradientSeconds }) is not { } design) return ExitCode.Interrupted;
 
             // the experiment may need, or want, other rates than χ₁χ₂ = ½
             RatedGraph links = design.Plan.AtKappa.Scale(Math.Sqrt(Product(design.Plan.AtKappa) / Product(measured.InForce)));

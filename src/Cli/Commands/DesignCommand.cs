@@ -44,6 +44,9 @@ internal static class DesignCommand
     {
         (OutputFile? links, OutputFile? proof, OutputFile? drawn, OutputFile? curve, OutputFile? sweep) =
             (OutputFile.Of(parsed, Out), OutputFile.Of(parsed, Proof), OutputFile.Of(parsed, Svg), OutputFile.Of(parsed, Curve), OutputFile.Of(parsed, Sweep));
+        string[] named = [.. ((Option<string?>[])[Out, Proof, Svg, Curve, Sweep]).Select(parsed.GetValue).OfType<string>()];
+        if (named.Concat(((string?[])[parsed.GetValue(Graph), parsed.GetValue(DesignLimits.Keep)]).Where(File.Exists).Distinct()).GroupBy(path => Path.GetFullPath(path!)).FirstOrDefault(same => same.Count() > 1) is { } twice)
+            throw InputException.At(twice.First()!, "the same file twice", "a file of its own for each output");
         (int? steps, double? effort) = (Options.Whole(parsed, Steps), TimeOptions.Milliseconds(parsed, Effort, unit: 1000) / 1000);
         if (steps is not null && effort is not null) throw InputException.At(Steps.Name, $"{Effort.Name} as well", "one of them");
         DesignQuestion question = ProgressView.Watch("design", "reading", (_, _) => ask());
@@ -58,13 +61,13 @@ internal static class DesignCommand
         bool isStopped = signals.Token.IsCancellationRequested;
         if (isStopped) view.Note("interrupted: these are the best links so far");
         if (problem.Nodes > LinkDesigner.MostSearched) view.Note($"with more than {LinkDesigner.MostSearched} nodes there is no search: the links are drawn at random, and fast ones are preferred");
-        links?.Write(DesignFiles.Links(design.Plan.AtKappa, problem.Candidates));
+        links?.Write(DesignFiles.Links(design.Plan.AtKappa, problem.Candidates, question.Gradient));
         proof?.Write(PlanFile.ToJson(design.Plan) + "\n");
         drawn?.Write(DesignFiles.Picture(design));
         curve?.Write(smaller!.Svg());
         sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates));
         DesignFacts facts = DesignFacts.Of(problem, design, options, smaller);
-        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, ((Option<string?>[])[Out, Proof, Svg, Curve, Sweep]).Select(parsed.GetValue).OfType<string>()));
+        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, named));
         return isStopped ? null : design;
     }
 }

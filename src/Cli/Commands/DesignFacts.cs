@@ -40,6 +40,10 @@ internal sealed record DesignFacts
     public required ulong Seed { get; init; }
     public required long? SetsTried { get; init; }
     public required IReadOnlyList<DesignCurve.Point>? Curve { get; init; }
+
+    /// <summary>The links that today's network lacks, and those that it loses, as pairs of numbers.</summary>
+    public required int[][]? Added { get; init; }
+    public required int[][]? Removed { get; init; }
     public required Link[] Edges { get; init; }
 
     public static DesignFacts Of(DesignProblem problem, LinkDesign design, DesignOptions options, DesignCurve? curve)
@@ -64,6 +68,8 @@ internal sealed record DesignFacts
             Seed = options.Seed,
             SetsTried = design.Tried > 0 ? design.Tried : null,
             Curve = curve?.Points,
+            Added = problem.Own.IsEmpty ? null : [.. graph.Edges.Except(problem.Own).Select(link => (int[])[link.I, link.J])],
+            Removed = problem.Own.IsEmpty ? null : [.. problem.Own.Except(graph.Edges).Select(link => (int[])[link.I, link.J])],
             Edges = [.. graph.Edges.Select((link, e) => new Link(link.I, link.J, plan.Rated.Rates[e], plan.Program.Costs[e]))],
         };
     }

@@ -37,9 +37,11 @@ internal static class DesignLimits
         double price = parsed.GetValue(Price) is null ? double.PositiveInfinity : Options.Number(parsed, Price, "a number above 0", p => p > 0);
         if (double.IsFinite(price) && !candidates.HasPrices) throw InputException.At(Price.Name, "links without prices", "candidates with a column price, or places");
         (int n, int? degree, int? added, int? removed) = (candidates.Nodes, Options.Whole(parsed, Degree), Options.Whole(parsed, Add), Options.Whole(parsed, Remove));
-        if ((added ?? removed) is not null && own.IsEmpty) throw InputException.At(added is null ? Remove.Name : Add.Name, "no links of today", "a graph with links, or --keep FILE");
+        if (added is not null && own.IsEmpty)
+            throw InputException.At(Add.Name, candidates.Model is null ? "that the links of GRAPH are the candidates" : "no links of today", $"today's links as --keep FILE{(candidates.Model is null ? ", or '--candidates pairs' to add to those of GRAPH" : "")}");
         if (added is not null && parsed.GetValue(Keep) is null) kept = own;
-        if (removed > own.Length - n + 1) throw InputException.At(Remove.Name, $"{removed}", $"at most {own.Length - n + 1}: {n} nodes need {n - 1} of the {own.Length} links");
+        int needed = kept.Length + new Graph(n, kept).Components().Length - 1;
+        if (removed > own.Length - needed) throw InputException.At(Remove.Name, $"{removed}", own.Length > needed ? $"at most {own.Length - needed}: {n} nodes need {needed} of the {own.Length} links" : "a network with links to spare");
         long wanted = Options.Whole(parsed, Links) ?? kept.Length + (long?)added ?? own.Length - removed
             ?? (degree is not null ? (long)n * degree.Value / 2 : double.IsFinite(price) ? kept.Length + Affordable(candidates, price) : Math.Max(2 * n, kept.Length + 1));
         int links = (int)Math.Min(Math.Min(wanted, candidates.Count), int.MaxValue);

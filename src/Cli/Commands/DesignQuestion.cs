@@ -13,6 +13,9 @@ namespace Gossip.Cli.Commands;
 /// <param name="Notes">What was done with the files.</param>
 internal sealed record DesignQuestion(DesignProblem Problem, string Source, IReadOnlyList<string> Notes)
 {
+    /// <summary>The milliseconds of a gradient, where they were given or measured.</summary>
+    public double? Gradient { get; init; }
+
     public static readonly Option<string?> Among = new("--candidates")
     {
         Description = "What can be built: the links of GRAPH, or all pairs of its nodes. Default: its links if there is a choice among them, or if only they have times.",
@@ -42,25 +45,28 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         {
             if (graph.Edges.IsEmpty) throw InputException.At(Among.Name, "links, but GRAPH has none", "pairs");
             TimeOptions.RefuseIdle(parsed, source, other => other.Of(file).SequenceEqual(times));
-            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, notes);
+            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, notes) { Gradient = model.Gradient ?? file.Gradient };
         }
 
-        if (graph.Places.Any(place => place.IsKnown) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
-        if (!hasPlaces && source != "" && !graph.Edges.IsEmpty) notes.Add($"{graph.Name}: {source} are not used, since other pairs have none; '--candidates links' uses them");
+        if (graph.Places.Any(place => place is { IsKnown: true, IsOnEarth: false }) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
+        if (source != "" && !graph.Edges.IsEmpty && !source.Contains("places", StringComparison.Ordinal)) notes.Add($"{graph.Name}: {source} are not used, since other pairs have no such numbers{(parsed.GetValue(DesignLimits.Add) is null ? "; '--candidates links' uses them" : "")}");
+        if (built?.Times is not null) notes.Add($"{built.Graph.Name}: its times are not used: all pairs get theirs by one rule");
+        if (parsed.GetValue(DesignLimits.Price) is not null && hasPlaces && graph.Places.Count(place => !place.IsKnown) is > 0 and var unknown)
+            throw InputException.At(DesignLimits.Price.Name, $"{unknown} nodes without a place", "a place for every node: a link's price is its length");
         if (hasPlaces && Enumerable.Range(0, graph.Nodes).FirstOrDefault(node => !graph.Places[node].IsKnown && graph.Degree(node) == 0, -1) is >= 0 and var lost)
             throw InputException.At(graph.Name, $"node {graph.NameOf(lost)} without a place and without links", "a place for it, or --part largest");
         if (!hasPlaces) TimeOptions.RefuseIdle(parsed, "", other => other.Exchange == model.Exchange);
-        return new(DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept), hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "", notes);
+        return new(DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept), hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "", notes) { Gradient = model.Gradient };
 
         int Node(int other) => graph.Find(built.Graph.NameOf(other)) is >= 0 and var found ? found
             : throw InputException.At(built.Graph.Name, $"node {built.Graph.NameOf(other)}", $"a node of {graph.Name}{Nearest.Hint(built.Graph.NameOf(other), graph.Names)}");
 
-        // links that stay need not be in the list, if their time is known
+        // links that stay have their own times, and need not be in the list if these are known
         Candidates Listed()
         {
             Graph all = new(graph.Nodes, graph.Edges.Union(kept), graph.Name) { Names = graph.Names, Places = graph.Places };
             ImmutableArray<double> others = built?.Times is not null ? model.Of(built) : file.Times is null && (hasPlaces || source == "") ? [.. kept.Select(new Candidates(graph, model).Time)] : default;
-            return new(all, [.. all.Edges.Select(link => graph.IndexOf(link.I, link.J) is >= 0 and var e ? times[e] : !others.IsDefault ? others[kept.IndexOf(link)]
+            return new(all, [.. all.Edges.Select(link => graph.IndexOf(link.I, link.J) is >= 0 and var e && (built?.Times is null || !kept.Contains(link)) ? times[e] : !others.IsDefault ? others[kept.IndexOf(link)]
                 : throw InputException.At(built!.Graph.Name, $"no time of the link {graph.NameOf(link.I)} - {graph.NameOf(link.J)}", $"a column time, or that link in {graph.Name}"))],
                 file.Prices is { } prices ? [.. all.Edges.Select(link => graph.IndexOf(link.I, link.J) is >= 0 and var e ? prices[e] : 0)] : default);
         }

@@ -56,6 +56,8 @@ internal sealed record ForecastFacts
     /// <summary>B; null for methods in rounds or without gradients.</summary>
     public required double? BusiestNode { get; init; }
     public required int? BusiestNodeId { get; init; }
+    [JsonIgnore]
+    public string BusiestName { get; init; } = "";
 
     /// <summary>The time to the error where nodes compute or exchange, in gradients: time × (1 + B).</summary>
     public required double? TimeWithoutOverlap { get; init; }
@@ -94,6 +96,7 @@ internal sealed record ForecastFacts
             Communications = Known(forecast.Communications),
             BusiestNode = busiest?.Load,
             BusiestNodeId = busiest?.Node,
+            BusiestName = setup.Schedule.Union.NameOf(busiest?.Node ?? 0),
             TimeWithoutOverlap = busiest is null ? null : Known(new EventTimingModel(setup.Definition, setup.Machines with { Overlap = false }).At(forecast.Time)),
             Threshold = Known(Forecasts.Threshold(setup)),
             PlannedThreshold = Known(Forecasts.PlannedThreshold(setup)),
@@ -113,7 +116,7 @@ internal sealed record ForecastFacts
         if (StableBatchRate is { } most) table.Line("stable step", NumberFormat.Number(most));
         if (Time is { } time)
             table.Line($"to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}", $"time {NumberFormat.Number(time)}, {Display.Count((long)Gradients!)} gradients, {Display.Count((long)Communications!)} exchanges");
-        if (BusiestNode is { } load) table.Line("busiest node", $"{new BusiestNode(BusiestNodeId!.Value, load)}");
+        if (BusiestNode is { } load) table.Line("busiest node", new BusiestNode(BusiestNodeId!.Value, load).Words(BusiestName));
         if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
         if (Threshold is { } threshold)
             table.Line("diverges", threshold == 0 ? "not even at 1% of the edges' rates" : $"if edges fire at less than {threshold:P0} of their rates".Replace(" %", "%", StringComparison.Ordinal));

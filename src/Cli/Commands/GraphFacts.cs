@@ -81,7 +81,7 @@ internal sealed record GraphFacts
             TUniform = areEqual ? t : UniformT(graph),
             SmallestTotalRate = t / Math.Sqrt(RateValidator.Kappa),
             BusiestNode = load.Max() * Math.Sqrt(spectrum.Chi1 * spectrum.Chi2 / RateValidator.Kappa),
-            Busiest = $"node {graph.NameOf(Array.IndexOf(load, load.Max()))}; {exchanges.Words}",
+            Busiest = $"node {graph.NameOf(Experiments.Running.BusiestNode.Of(load).Node)}; {exchanges.Words}",
         };
     }
 

@@ -21,7 +21,7 @@ internal static class TimeOptions
     public static readonly Option<string?>[] All = [Gradient, Exchange, Distance];
 
     /// <summary>What they say.</summary>
-    public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient) ?? 1, Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance));
+    public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance));
 
     /// <summary>The times of a file's links, with a few words on them. Refuses options that do not change them.</summary>
     public static (ImmutableArray<double> Times, string Words) Of(ParseResult parsed, GraphFile file)

@@ -36,13 +36,16 @@ public static class GraphDrawing
             [new(left.Graph, left, null, leftCaption, scale, samples, plan), new(right.Graph, right, null, rightCaption, scale, samples, plan)]);
     }
 
-    /// <summary>Networks on the same nodes with their captions, on one scale of widths; on maps where the nodes have places.</summary>
+    /// <summary>Networks on the same nodes with their captions, on one scale of widths; on maps where the nodes have places. Links that the first lacks have a colour.</summary>
     public static string Networks(IReadOnlyList<(RatedGraph Rated, string Caption)> all)
     {
-        GraphPlan[] plans = [.. all.Select(one => new GraphPlan(one.Rated.Graph, all.Count > 1 ? WidestOfPair : Widest, isMap: one.Rated.Graph.Places.Any(place => place.IsKnown)))];
-        double scale = plans.Zip(all, (plan, one) => GraphSheet.WidthPerRate(plan, one.Rated)).Min();
+        Graph first = all[0].Rated.Graph;
+        bool isMap = first.Places.Any(place => place.IsKnown);
+        GraphPlan[] plans = [.. all.Select(one => new GraphPlan(one.Rated.Graph, all.Count > 1 ? WidestOfPair : Widest, isMap, like: first))];
+        // the nodes of a map are small, and its links long
+        double scale = (isMap && all.Count > 1 ? 2 : 1) * plans.Zip(all, (plan, one) => GraphSheet.WidthPerRate(plan, one.Rated)).Min();
         double[] samples = GraphSheet.SamplesOf([.. all.SelectMany(one => one.Rated.Rates)]);
-        return Whole(all[^1].Caption, [.. plans.Zip(all, (plan, one) => new GraphSheet(one.Rated.Graph, one.Rated, null, one.Caption, scale, samples, plan))]);
+        return Whole(all[^1].Caption, [.. plans.Zip(all, (plan, one) => new GraphSheet(one.Rated.Graph, one.Rated, null, one.Caption, scale, samples, plan) { Marked = one.Rated.Graph.Edges.Except(first.Edges).ToHashSet() })]);
     }
 
     /// <summary>The drawing of <see cref="Svg(RatedGraph, IReadOnlyList{double}?)"/>, to stand in a page that has the style.</summary>

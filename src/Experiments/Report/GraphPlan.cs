@@ -23,11 +23,12 @@ internal sealed class GraphPlan
     /// <param name="graph">The graph.</param>
     /// <param name="width">The widest.</param>
     /// <param name="isMap">Whether nodes are where they are on earth, or in the drawing that they come from.</param>
-    public GraphPlan(Graph graph, double width, bool isMap = false)
+    /// <param name="like">A graph on the same nodes whose layout to take.</param>
+    public GraphPlan(Graph graph, double width, bool isMap = false, Graph? like = null)
     {
         Whole = graph;
         Shown = graph.Nodes <= MostNodes ? [.. Enumerable.Range(0, graph.Nodes)] : Around(graph);
-        Graph part = graph.Nodes <= MostNodes ? graph : Induced(graph, Shown);
+        Graph part = graph.Nodes <= MostNodes ? like ?? graph : Induced(graph, Shown);
         Point[] layout = isMap ? MapLayout.Of(part) : StressLayout.Of(part);
         double radius = isMap ? 4 : Shown.Length switch { <= 20 => 13, <= 40 => 11.5, <= MostLabels => 10, <= 150 => 7, _ => 5 };
         double room = width - 2 * Margin - 2 * radius;

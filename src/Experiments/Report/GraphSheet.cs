@@ -17,6 +17,9 @@ internal sealed record GraphSheet(Graph Graph, RatedGraph? Rated, IReadOnlyList<
     private const double Widest = 9, Ink = 0.055, CaptionHeight = 34, LegendHeight = 34, LetterWidth = 5.4;
     private const int MostLetters = 24;
 
+    /// <summary>Edges that stand out by their colour.</summary>
+    public IReadOnlySet<Edge> Marked { get; init; } = new HashSet<Edge>();
+
     private double Head => Caption.Length > 0 ? CaptionHeight : 0;
 
     private bool IsPart => Plan.Shown.Length < Graph.Nodes || Drawn.Length < Plan.Edges.Length;
@@ -73,7 +76,7 @@ internal sealed record GraphSheet(Graph Graph, RatedGraph? Rated, IReadOnlyList<
         svg.Add($"<path class=\"thread\" fill=\"none\" stroke-opacity=\"{Math.Clamp(300.0 / drawn.Length, 0.1, 0.6)}\" d=\"{threads}\"/>");
         if (Rated is null) return;
         foreach (int e in drawn.Where(e => Rated.Rates[e] > 0))
-            svg.Add($"<path class=\"rate\" stroke-width=\"{Markup.Of(Fine(Scale * Rated.Rates[e]))}\" d=\"M{Plan.From(e).X} {Plan.From(e).Y}L{Plan.To(e).X} {Plan.To(e).Y}\"><title>edge {Graph.NameOf(Graph.Edges[e].I)}–{Graph.NameOf(Graph.Edges[e].J)}, rate {Display.Number(Rated.Rates[e])} per unit of time</title></path>");
+            svg.Add($"<path class=\"{(Marked.Contains(Graph.Edges[e]) ? "c0" : "rate")}\" stroke-width=\"{Markup.Of(Fine(Scale * Rated.Rates[e]))}\" d=\"M{Plan.From(e).X} {Plan.From(e).Y}L{Plan.To(e).X} {Plan.To(e).Y}\"><title>edge {Graph.NameOf(Graph.Edges[e].I)}–{Graph.NameOf(Graph.Edges[e].J)}, rate {Display.Number(Rated.Rates[e])} per unit of time</title></path>");
     }
 
     private void Nodes(Markup svg)

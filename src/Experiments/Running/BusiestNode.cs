@@ -6,12 +6,15 @@ namespace Gossip.Experiments.Running;
 public sealed record BusiestNode(int Node, double Load)
 {
     /// <summary>The first of the nodes with the largest load; rounding does not decide.</summary>
-    internal static BusiestNode Of(double[] loads)
+    public static BusiestNode Of(double[] loads)
     {
         double most = loads.Max();
-        return new(Array.FindIndex(loads, load => load >= most * (1 - 1e-9)), most);
+        return new(Array.FindIndex(loads, load => load >= most * (1 - 1e-6)), most);
     }
 
     /// <summary>In words.</summary>
-    public override string ToString() => $"{NumberFormat.Number(Load)} on exchanges for each gradient, at node {Node}";
+    public override string ToString() => Words($"{Node}");
+
+    /// <summary>The same where the node has a name.</summary>
+    public string Words(string name) => $"{NumberFormat.Number(Load)} on exchanges for each gradient, at node {name}";
 }

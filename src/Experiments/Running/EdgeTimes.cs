@@ -18,7 +18,7 @@ internal static class EdgeTimes
         if (experiment.Links.HasDelays) return [.. OfMessages(experiment, file, dimension).Select(latency => 2 * latency)];
         return experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: { } costs }
             ? [.. ValueFile.ReadCosts(experiment.Locate(costs), file.Graph).Select(time => time / gradient)]
-            : new ExchangeTimes(gradient).Of(file);
+            : new ExchangeTimes(experiment.Links.GradientMs).Of(file);
     }
 
     /// <summary>One message over <c>links</c>; no time where nothing is said.</summary>

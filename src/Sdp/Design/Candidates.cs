@@ -55,7 +55,7 @@ public sealed class Candidates
         i == j ? double.PositiveInfinity
         : _between is not null ? _between[i * Nodes + j]
         : Model is null ? Graph.IndexOf(i, j) is >= 0 and var e ? Times[e] : double.PositiveInfinity
-        : Graph.Places.IsEmpty ? Model.Exchange / Model.Gradient
+        : Graph.Places.IsEmpty ? Model.With(0)
         : Model.Between(Graph.Places[Math.Min(i, j)], Graph.Places[Math.Max(i, j)]);
 
     /// <summary>ℓ of a link.</summary>

@@ -38,6 +38,9 @@ public sealed record DesignProblem(Candidates Candidates, int Links, int Degree,
             Connectivity.Require(Candidates.Graph, Candidates.Graph.Name, "candidates that connect all nodes");
             _ = Candidates.Program(Candidates.All, Objective, "");
         }
+        (double fastest, double slowest) = Candidates.All.Take(2_000_000).Select(Candidates.Time).Aggregate((Least: double.MaxValue, Most: 0.0), (seen, time) => (Math.Min(seen.Least, time), Math.Max(seen.Most, time)));
+        if (!(slowest <= 1e5 * fastest) || slowest > 1e15 || fastest < 1e-15)
+            throw InputException.At(Candidates.Graph.Name, FormattableString.Invariant($"exchanges of {fastest:G3} to {slowest:G3} gradients"), "times within a factor of 100000: check the units, and leave out the slowest links");
         Graph kept = new(Nodes, Kept);
         int least = Kept.Length + kept.Components().Length - 1, fullest = Enumerable.Range(0, Nodes).MaxBy(kept.Degree);
         if (Degree < Math.Min(2, Nodes - 1)) throw InputException.At("degree", $"{Degree}", $"at least 2 to connect {Nodes} nodes");

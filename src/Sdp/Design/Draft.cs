@@ -43,7 +43,7 @@ internal sealed class Draft
     public bool Lacks(int i, int j) => double.IsFinite(Problem.Candidates.Time(i, j)) && !_has.Contains(Edge.Between(i, j));
 
     /// <summary>Whether one more link would be too many or too dear, whatever the degrees.</summary>
-    public bool IsFullFor(Edge link) => Room == 0 || _price + PriceOf(link) > Problem.Price * (1 + 1e-12);
+    public bool IsFullFor(Edge link) => Room == 0 || _price + PriceOf(link) > Problem.Price * (1 + 1e-10);
 
     /// <summary>Adds a link, where all limits allow it.</summary>
     public bool Add(int i, int j, double? logRate = null)

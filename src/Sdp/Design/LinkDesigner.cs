@@ -35,7 +35,7 @@ public static class LinkDesigner
             options.Told?.Invoke("trying all sets of links");
             (plan, tried) = all.Run(plan, Planned, options.Stop);
         }
-        LinkDesign design = new(plan) { Tried = options.Stop.IsCancellationRequested ? 0 : tried, Fewest = all.Fewest };
+        LinkDesign design = new(plan) { Tried = options.Stop.IsCancellationRequested || plan.Gap > 1e-4 ? 0 : tried, Fewest = all.Fewest };
         if (!options.Compares) return design;
         options.Told?.Invoke("computing the bound, and the usual graphs");
         Rivals rivals = new(problem, options.Stop);
@@ -48,7 +48,12 @@ public static class LinkDesigner
         {
             // the design stands without them
         }
-        return options.Stop.IsCancellationRequested ? design with { Rivals = [], All = null } : design;
+        if (options.Stop.IsCancellationRequested) return design with { Rivals = [], All = null };
+        // a short search may lose to one of them
+        foreach (Rival rival in design.Rivals)
+            if (problem.Burden(rival.Value) < problem.Burden(design.Plan.Value) * (1 - 1e-4) && sketches.Of(rival.Rated.Graph.Edges) is var allowed && allowed.Links.Order().SequenceEqual(rival.Rated.Graph.Edges))
+                design = design with { Plan = Planned(allowed) with { Design = design.Plan.Design } };
+        return design;
 
         Plan Planned(Draft draft) => Rated(problem, draft.Links, options);
     }
@@ -103,7 +108,7 @@ public static class LinkDesigner
         if (draft.IsConnected()) return draft;
         DesignProblem problem = draft.Problem;
         throw LeastPrice(problem) is var price && price > problem.Price
-            ? InputException.At("price", FormattableString.Invariant($"{problem.Price}"), FormattableString.Invariant($"at least {price * (1 + 1e-6):G7}, the price of the cheapest tree that was found"))
+            ? InputException.At("price", FormattableString.Invariant($"{problem.Price}"), FormattableString.Invariant($"at least {price:G12}, the price of the cheapest tree that was found"))
             : InputException.At("degree", $"no connected network with at most {problem.Degree} links at a node", "a larger degree");
     }
 }

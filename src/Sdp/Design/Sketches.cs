@@ -20,6 +20,9 @@ internal sealed class Sketches(DesignProblem problem, ulong seed)
     /// <summary>Starts, the most promising first; some do not connect the nodes, or repeat others.</summary>
     public IEnumerable<Draft> Starts()
     {
+        int even = 2 * problem.Links / _n;
+        if (_candidates is { Model: not null, HasPrices: false } && _n is > 16 and <= 128 && even > 2 && 2 * even < _n && _n * even % 2 == 0)
+            yield return Paired(Of(GraphSpec.Parse($"designed:{_n},d={even}", seed).Edges), 1);
         foreach (int choices in (int[])[2, 1, 4, 8])
         {
             yield return Paired(problem.Links < _n ? Tree(2) : Ring(), choices);

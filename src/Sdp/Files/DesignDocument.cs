@@ -50,7 +50,7 @@ internal sealed record DesignDocument
         Require(Z.All(row => row?.Length == n), "z", $"rows of {n} numbers");
         Require(Places.Length == 0 || (Places.Length == n && Places.All(place => place?.Length == 2)), "places", "two numbers for each node, or none");
         Require(Kept.All(link => link is not null), "kept", "links");
-        Require(Candidates is null ? AllPairs is { Gradient: > 0, Exchange: > 0, Distance: null or > 0 } && n <= 100_000 : AllPairs is null && Candidates.All(link => link is { Time: > 0, Price: null or >= 0 }),
+        Require(Candidates is null ? AllPairs is { Gradient: null or > 0, Exchange: > 0, Distance: null or > 0 } && n <= 100_000 : AllPairs is null && Candidates.All(link => link is { Time: > 0, Price: null or >= 0 }),
             "candidates", "links with times above 0, or all_pairs");
         Link[] sorted = [.. (Candidates ?? []).OrderBy(link => Edge.Between(link.I, link.J))];
         Graph graph = new(n, sorted.Select(link => new Edge(link.I, link.J))) { Places = [.. Places.Select(place => new Place(place[0], place[1], OnEarth == true))] };

@@ -30,21 +30,22 @@ public sealed record DesignProof(DesignProblem Problem, ImmutableArray<double> W
         IEnumerable<(double Z, double Cost)> terms = Terms(Problem.Candidates.All);
         return Problem.Objective switch
         {
-            RateObjective.Connectivity => terms.Max(term => term.Z / term.Cost),
-            RateObjective.Resistance => Problem.Nodes * SquaredRootTrace() / terms.Max(term => term.Z / term.Cost),
+            RateObjective.Connectivity => Most(terms.Select(term => term.Z / term.Cost)),
+            RateObjective.Resistance => Problem.Nodes * SquaredRootTrace() / Most(terms.Select(term => term.Z / term.Cost)),
             _ => Math.Sqrt(2 * (Problem.Nodes - 1) / RateValidator.Kappa) / Q(terms, Alpha),
         };
     }
 
-    internal static double Q(IEnumerable<(double Z, double Cost)> terms, double alpha) => terms.Max(term => (alpha * term.Z + 1 / alpha) / term.Cost);
+    internal static double Q(IEnumerable<(double Z, double Cost)> terms, double alpha) => Most(terms.Select(term => (alpha * term.Z + 1 / alpha) / term.Cost));
 
     internal IEnumerable<(double Z, double Cost)> Terms(IEnumerable<Edge> links)
     {
-        double trace = Centred().Sum(row => row.Sum(x => x * x)), sum = W.Sum();
+        double[][] rows = Centred();
+        double trace = rows.Sum(row => row.Sum(x => x * x)), sum = W.Sum();
         foreach ((int i, int j) in links)
         {
             double z = 0;
-            foreach (ImmutableArray<double> row in Z) z += (row[i] - row[j]) * (row[i] - row[j]);
+            foreach (double[] row in rows) z += (row[i] - row[j]) * (row[i] - row[j]);
             yield return (Z.IsEmpty ? 2.0 / (Problem.Nodes - 1) : z / trace, Problem.Candidates.Time(i, j) * (W.IsEmpty ? 1 : (W[i] + W[j]) / sum));
         }
     }
@@ -60,15 +61,25 @@ public sealed record DesignProof(DesignProblem Problem, ImmutableArray<double> W
         if (Problem.Kept.Except(graph.Edges).Any()) findings.Add("a link that has to stay is missing");
         if (areCandidates && Problem.PriceOf(graph.Edges) > Problem.Price * (1 + 1e-9)) findings.Add("the links cost more than the limit");
         if (plan.Program.Kappa != RateValidator.Kappa) findings.Add("a design needs kappa = 0.5");
+        if (!(Problem.Burden(Bound) <= Problem.Burden(plan.Value) * (1 + 1e-9))) findings.Add("these links pass design.bound");
         if (!(Alpha > 0) || W.Any(w => !(w >= 0))) findings.Add("a number of the design's dual point is negative");
     }
 
-    private double[][] Centred() => [.. Z.Select(row => (Row: row, Mean: row.Average())).Select(one => one.Row.Select(x => x - one.Mean).ToArray())];
+    /// <summary>The largest, and NaN if any is.</summary>
+    private static double Most(IEnumerable<double> values) => values.Aggregate(Math.Max);
+
+    /// <summary>The rows without their means, the largest difference at 1: neither rounding nor overflow may add to the trace. Constant rows alone give NaN.</summary>
+    private double[][] Centred()
+    {
+        double unit = Z.Select(row => row.Max() - row.Min()).DefaultIfEmpty().Max();
+        return [.. Z.Select(row => row.Select(x => (x - row[0]) / unit).ToArray()).Select(row => (Row: row, Mean: row.Average())).Select(one => one.Row.Select(x => x - one.Mean).ToArray())];
+    }
 
     private double SquaredRootTrace()
     {
         if (Z.IsEmpty) return Problem.Nodes - 1;
-        Vector<double> roots = Matrix<double>.Build.DenseOfRowArrays(Centred()).Svd(computeVectors: false).S;
+        if (Centred() is var rows && rows.Any(row => !row.All(double.IsFinite))) return double.NaN;
+        Vector<double> roots = Matrix<double>.Build.DenseOfRowArrays(rows).Svd(computeVectors: false).S;
         return roots.Sum() * roots.Sum() / roots.DotProduct(roots);
     }
 }

@@ -13,29 +13,38 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     public GraphFile Apply()
     {
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
+        draft.Notes.ForEach(Note);
         int[] position = Numbered();
         LinkBundles links = new(draft.Links, position);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");
         if (draft.IsDirected && !links.IsTwoWay) Note("the directions of the links are ignored");
         bool isSum = reading.Parallel == ParallelLinks.Sum;
-        if (links.Parallel > 0 && !isSum) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
-        double[]? rates = Every(LinkWeight.Rate);
+        double[]? prices = Every(LinkWeight.Price);
+        if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
+        else if (links.Parallel > 0 && !isSum) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
+        double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
+        foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
+            if (draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
+                Note($"the link {NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}, so the times of exchanges do not use that column");
         return new(
             new Graph(position.Length, links.Edges, draft.Name) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
             Costs(links, isSum))
         {
-            Latencies = draft.Numbers.Of(LinkWeight.Latency, draft.Links.Count) is { } latencies ? links.Least(latencies) : null,
-            Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.Least(lengths) : null,
-            Times = (Complete(LinkWeight.Time) ?? Every(LinkWeight.Cost)) is { } times ? links.Least(times) : null,
-            Prices = Every(LinkWeight.Price) is { } prices ? links.Least(prices) : null,
+            Latencies = draft.Numbers.Of(LinkWeight.Latency, draft.Links.Count) is { } latencies ? links.OfCheapest(latencies, prices) : null,
+            Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.OfCheapest(lengths, prices) : null,
+            Times = (times ?? Every(LinkWeight.Cost)) is { } given ? links.OfCheapest(given, prices) : null,
+            Prices = prices is null ? null : links.Least(prices),
+            Weight = reading.Weight,
+            Gradient = draft.Gradient,
             Notes = _notes,
         };
     }
 
-    private double[]? Every(LinkWeight weight) =>
-        draft.Numbers.Every(weight, draft.Links.Count, link => $"{draft.Names[draft.Links[link].From]} - {draft.Names[draft.Links[link].To]}");
+    private double[]? Every(LinkWeight weight) => draft.Numbers.Every(weight, draft.Links.Count, NameOf);
+
+    private string NameOf(int link) => $"{draft.Names[draft.Links[link].From]} - {draft.Names[draft.Links[link].To]}";
 
     /// <summary>Numbers that count only if all links have one, unless the user has asked for them.</summary>
     private double[]? Complete(LinkWeight weight) => reading.Weight == weight ? Every(weight) : draft.Numbers.Complete(weight, draft.Links.Count);

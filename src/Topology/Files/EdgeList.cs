@@ -19,6 +19,7 @@ internal sealed partial class EdgeList : GraphFormat
         int columns = 0, from = 0, end = 1;
         bool isOwn = true;
         to.IsDirected = Directed().IsMatch(file.Start);
+        if (GraphText.Number(Gradient().Match(file.Start).Groups[1].Value) is > 0 and < double.PositiveInfinity and var gradient) to.Gradient = gradient;
         foreach ((int line, string text) in Rows(file).Skip(BeginsWithCounts(file) ? 1 : 0))
         {
             to.Line = line;
@@ -104,9 +105,13 @@ internal sealed partial class EdgeList : GraphFormat
     [GeneratedRegex("""['"]([^'"]+)['"]: *(?:np\.\w+\(|['"])?([^,'"})]*)""")]
     private static partial Regex Pair();
 
-    /// <summary>A # at the begin of a line or behind a blank; names may have others.</summary>
-    [GeneratedRegex(@"(^|\s)#.*")]
+    /// <summary>A # at the begin of a line or behind a blank, outside quotes; names may have others.</summary>
+    [GeneratedRegex("""(^|\s)#(?<=^[^"]*("[^"]*"[^"]*)*).*""")]
     private static partial Regex Comment();
+
+    /// <summary>How <c>gossip design</c> says what its times are measured in.</summary>
+    [GeneratedRegex(@"^#.*times in gradients of (\S+) ms")]
+    private static partial Regex Gradient();
 
     /// <summary>How SNAP and KONECT say that links lead one way.</summary>
     [GeneratedRegex("^(# *directed|% *asym)", RegexOptions.IgnoreCase | RegexOptions.Multiline)]

@@ -37,6 +37,12 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The weights of rounds, if the file has these instead of links.</summary>
     internal RoundDraft Rounds { get; } = new();
 
+    /// <summary>What the reader wants to tell, a sentence each.</summary>
+    public List<string> Notes { get; } = [];
+
+    /// <summary>See <see cref="GraphFile.Gradient"/>.</summary>
+    public double? Gradient { get; set; }
+
     /// <summary>The line that is read, where the format has lines.</summary>
     public int Line { get; set; }
 

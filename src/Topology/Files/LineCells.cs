@@ -10,7 +10,7 @@ public static class LineCells
     private static readonly SearchValues<char> s_ofNumbers = SearchValues.Create("0123456789+-.eE \t;,");
 
     /// <summary>A text as a cell between commas, in quotes where it needs them.</summary>
-    public static string Quoted(string text) => text.AsSpan().IndexOfAny(",\"\r\n") < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    public static string Quoted(string text) => text.AsSpan().IndexOfAny(",\"\r\n#") < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
 
     /// <summary>The cells of a line. The first of tab, semicolon, comma and blank that it has outside quotes separates them.</summary>
     public static string[] Of(string line)

@@ -45,6 +45,10 @@ internal sealed class LinkBundles
     /// <summary>The least, likewise.</summary>
     public ImmutableArray<double> Least(double[] numbers) => [.. Enumerable.Range(0, Count).Select(e => Range(e).Min(k => numbers[_links[k].Link]))];
 
+    /// <summary>The number of the cheapest link of each bundle; the least among equally cheap ones, or among all where there are no prices.</summary>
+    public ImmutableArray<double> OfCheapest(double[] numbers, double[]? prices) => prices is null ? Least(numbers)
+        : [.. Enumerable.Range(0, Count).Select(e => Range(e).Min(k => (Price: prices[_links[k].Link], Number: numbers[_links[k].Link])).Number)];
+
     /// <summary>The sum, in which a link that stands there in both directions counts once.</summary>
     public ImmutableArray<double> Sum(Func<int, double> number) => [.. Enumerable.Range(0, Count).Select(e => Range(e).Sum(k => number(_links[k].Link)) / Ways)];
 

@@ -18,6 +18,9 @@ internal sealed class PlaceTable : GraphFormat
         string[] head = LineCells.Of(EdgeList.Rows(file).First().Text);
         int[] axes = Axes(head);
         int name = s_names.Select(word => Column(head, word)).FirstOrDefault(column => column >= 0, -1);
+        foreach ((int line, string text) in file.Lines().Where(row => row.Text is ['#' or '%', ..]))
+            if (LineCells.Of(text) is var cells && cells.Length == head.Length && axes.All(axis => double.IsFinite(GraphText.Number(cells[axis]))))
+                to.Notes.Add($"line {line} is skipped as a comment; a name that begins with {text[0]} needs quotes");
         foreach ((int line, string text) in EdgeList.Rows(file).Skip(1))
         {
             string[] cells = LineCells.Of(text);
@@ -25,8 +28,8 @@ internal sealed class PlaceTable : GraphFormat
             int node = to.Node(to.Ids.Count.ToString(CultureInfo.InvariantCulture));
             if (name >= 0) to.OfNode(node, "name", cells[name]);
             foreach (int axis in axes) to.OfNode(node, head[axis], cells[axis]);
-            if (to.Places[node] is { IsKnown: false } or { IsOnEarth: true, Y: < -90 or > 90 })
-                throw file.Wrong(line, $"the place '{cells[axes[0]]}', '{cells[axes[1]]}'", $"numbers for {head[axes[0]]} and {head[axes[1]]}{(to.Places[node].IsOnEarth ? ", a latitude from -90 to 90" : "")}");
+            if (to.Places[node] is { IsKnown: false } or { IsOnEarth: true, Y: < -90 or > 90 } or { IsOnEarth: true, X: < -180 or > 360 })
+                throw file.Wrong(line, $"the place '{cells[axes[0]]}', '{cells[axes[1]]}'", $"numbers for {head[axes[0]]} and {head[axes[1]]}{(to.Places[node].IsOnEarth ? ": a longitude from -180 to 360, a latitude from -90 to 90" : "")}");
         }
     }
 
