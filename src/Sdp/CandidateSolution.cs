@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Sdp.Algebra;
+using Gossip.Sdp.FirstOrder;
 using Gossip.Sdp.InteriorPoint;
 using Gossip.Topology;
 
@@ -11,6 +12,27 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
     private const double Rounding = 1 + 5e-11;
 
     public double Gap => Math.Abs(Value - Bound) / Value;
+
+    /// <summary>The figures of rate 1 on every edge, where the solver has found them already.</summary>
+    public SpectralSummary? Even { get; init; }
+
+    /// <summary>See <see cref="Plan.IsCautious"/>.</summary>
+    public bool IsCautious { get; init; }
+
+    /// <summary>From rates of any scale with their figures, and a dual point that is feasible as it is.</summary>
+    public static CandidateSolution Of(RateProgram program, double[] rates, SpectralSummary figures, double bound, DualPoint dual)
+    {
+        double scale = program.HoldsKappa ? Math.Sqrt(figures.Chi2 / (figures.Lambda2 * program.Kappa)) : Room(program, rates);
+        (RatedGraph rated, SpectralSummary scaled) = (new(program.Graph, [.. rates.Select(r => scale * r)]), figures.Times(scale));
+        double value = program.Objective switch
+        {
+            RateObjective.Communications => Cost(program, rated),
+            RateObjective.Time => Load.Busiest(rated, program.Costs),
+            RateObjective.Connectivity => scaled.Lambda2,
+            _ => scaled.TotalResistance,
+        };
+        return new(program, rated, scaled.ToSpectrum(), value, bound, dual);
+    }
 
     /// <summary>
     /// Tries first to make tiny rates exactly zero, and keeps them where that costs more than <paramref name="gap"/> allows.
@@ -41,7 +63,7 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
         rated.Rates.CopyTo(point.Lambda);
         point.Refresh();
 
-        Dense? z = factor is null ? null : Gram(factor);
+        Dense? z = factor is null ? null : LowRank.Gram(factor);
         Duals duals = program.Objective switch
         {
             RateObjective.Communications => Duals.Communications(program, point, z!, solution.Omega, solution.Limits),
@@ -78,13 +100,6 @@ internal sealed record CandidateSolution(RateProgram Program, RatedGraph Rated, 
     {
         double[] load = Load.Of(rated);
         return !rated.Rates.Where((r, e) => r > program.Caps[e] * Rounding).Any() && !load.Where((b, i) => b > program.Budgets[i] * Rounding).Any();
-    }
-
-    private static Dense Gram(Dense factor)
-    {
-        Dense z = new(factor.Columns, factor.Columns);
-        MatrixMultiply.Add(1, factor.All.T, factor.All, z.All);
-        return z;
     }
 
     private static DualPoint Scaled(Incidence graph, Solution solution, Dense? factor, Duals duals)

@@ -70,6 +70,12 @@ public sealed record Plan
     /// <summary>Why the solver stopped.</summary>
     public required Termination Termination { get; init; }
 
+    /// <summary>
+    /// Whether the numbers come from iterations in single precision and have a margin, as on large graphs whose elimination is dense.
+    /// Value, bound, χ₁ and χ₂ are then a little worse than the truth, and never better.
+    /// </summary>
+    public bool IsCautious { get; init; }
+
     /// <summary>What proves <see cref="Bound"/>.</summary>
     public required DualPoint Dual { get; init; }
 

@@ -5,7 +5,7 @@ public enum RateObjective
 {
     /// <summary>Least total (cost-weighted) rate Σ c_e λ_e with χ₁χ₂ ≤ κ: what DADAO needs.</summary>
     Communications,
-    /// <summary>Largest λ₂(Λ) with Σ c_e λ_e ≤ 1: fastest mixing.</summary>
+    /// <summary>Largest λ₂(Λ) with Σ c_e λ_e ≤ 1: the fastest mixing in continuous time. <see cref="MixingObjective"/> is for rounds.</summary>
     Connectivity,
     /// <summary>Least total effective resistance n Tr Λ⁺ with Σ c_e λ_e ≤ 1.</summary>
     Resistance,

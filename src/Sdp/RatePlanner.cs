@@ -21,7 +21,7 @@ public static class RatePlanner
         int[] edges = Usable(program);
         RateProgram on = edges.Length == program.Graph.Edges.Length ? program : program.Only(edges);
 
-        bool large = on.Graph.Edges.Length > options.MostDenseEdges;
+        bool large = LargeGraph.Is(on, options);
         (CandidateSolution best, Termination end, int iterations) = large ? AttemptLarge(on, options) : Attempt(on, options);
         double before = best.Value;
         while (options.Drop && !large && !options.Stop.IsCancellationRequested && WorthDropping(best) is { Length: > 0 } kept)
@@ -58,27 +58,10 @@ public static class RatePlanner
 
     private static (CandidateSolution Draft, Termination End, int Iterations) Run(Formulation form, SolverOptions options)
     {
-        InteriorPointMethod method = new(form, options.Gap / 2, options.MaxIterations);
-        Solution solution = form.Copy();
-        bool hasBound = false;
-        Termination end = Termination.Stopped;
-        try
-        {
-            end = Task.Run(() => method.Run(() =>
-            {
-                options.Stop.ThrowIfCancellationRequested();
-                (solution, hasBound) = (form.Copy(), true);
-                double value = Math.Abs(form.Value);
-                options.Progress?.Invoke(new(method.Iterations, value, form.Value < 0 ? value * (1 + method.Gap) : value * (1 - method.Gap), method.Gap));
-            }), options.Stop).WaitAsync(options.Stop).GetAwaiter().GetResult();
-        }
-        catch (OperationCanceledException) when (hasBound)
-        {
-            // a step may take long: it is left in the middle, and the best one before it is what there is
-        }
-        CandidateSolution draft = CandidateSolution.Of(form.Program, solution, Math.Max(options.Gap, 1.1 * method.Gap));
+        (Solution solution, Termination end, int iterations, double gap) = InteriorPointRun.Of(form, options);
+        CandidateSolution draft = CandidateSolution.Of(form.Program, solution, Math.Max(options.Gap, 1.1 * gap));
         if (end is not (Termination.OutOfIterations or Termination.Stopped)) end = draft.Gap <= options.Gap ? Termination.Converged : Termination.Stalled;
-        return (draft, end, method.Iterations);
+        return (draft, end, iterations);
     }
 
     /// <summary>A point that satisfies caps and budgets strictly, or the reason why there is none.</summary>
@@ -144,7 +127,7 @@ public static class RatePlanner
         (double[] rates, bool[] dropped) = (new double[m], [.. Enumerable.Repeat(true, m)]);
         for (int k = 0; k < edges.Length; k++) (rates[edges[k]], dropped[edges[k]]) = (draft.Rated.Rates[k], false);
         RatedGraph rated = new(program.Graph, [.. rates]), uniform = RatedGraph.Uniform(program.Graph, m / program.Costs.Sum());
-        SpectralSummary even = SpectralSummary.Of(program.Graph, new(program.Graph), uniform.Rates.AsSpan());
+        SpectralSummary even = (edges.Length == m ? draft.Even?.Times(uniform.Rates[0]) : null) ?? SpectralSummary.Of(program.Graph, new(program.Graph), uniform.Rates.AsSpan());
         double uniformT = Math.Sqrt(even.Chi2 / even.Lambda2);
         return new Plan
         {
@@ -168,6 +151,7 @@ public static class RatePlanner
             Iterations = iterations,
             Seconds = seconds,
             Termination = end,
+            IsCautious = draft.IsCautious,
             Dual = draft.Dual with { Omega = Spread(draft.Dual.Omega), Caps = Spread(draft.Dual.Caps), Rates = Spread(draft.Dual.Rates) },
         };
 

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Gossip.Core;
 using Gossip.Sdp;
 
 namespace Gossip.Cli.Commands;
@@ -21,13 +22,15 @@ internal static class CertifyCommand
         string path = parsed.GetValue(File)!;
         Options.RefuseAsArgument(path, parsed.CommandResult.Command);
         List<string> contradictions = [];
-        (Plan plan, Verdict verdict) = ProgressView.Watch("certify", "reading", (told, _) =>
+        CertifyFacts facts = ProgressView.Watch("certify", "reading", (told, _) =>
         {
-            Plan read = PlanFile.Read(path, contradictions);
-            told($"checking {read.Program.Graph.Edges.Length} edges");
-            return (read, Certificate.Check(read));
+            string json = InputFile.Text(path, "a plan");
+            if (MixingFile.Parse(json, path, contradictions) is { } weights)
+                return CertifyFacts.Of(path, MixingFile.Word(weights.Objective), weights.Graph, MixingCertificate.Check(weights), contradictions);
+            Plan plan = PlanFile.Parse(json, path, contradictions);
+            told($"checking {plan.Program.Graph.Edges.Length} edges");
+            return CertifyFacts.Of(path, plan.Program.Objective.ToString().ToLowerInvariant(), plan.Program.Graph, Certificate.Check(plan), contradictions);
         });
-        CertifyFacts facts = CertifyFacts.Of(path, plan, verdict, contradictions);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : facts.ToText());
         foreach (string complaint in facts.Complaints) Console.Error.WriteLine($"error: {path}: {complaint}");
         return facts.Holds ? ExitCode.Done : ExitCode.Failed;

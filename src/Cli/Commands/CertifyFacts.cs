@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Sdp;
+using Gossip.Topology;
 
 namespace Gossip.Cli.Commands;
 
@@ -29,16 +30,16 @@ internal sealed record CertifyFacts
     public required IReadOnlyList<Comparison> Checked { get; init; }
     public required IReadOnlyList<string> Complaints { get; init; }
 
-    public static CertifyFacts Of(string path, Plan plan, Verdict verdict, IEnumerable<string> contradictions)
+    public static CertifyFacts Of(string path, string objective, Graph graph, Verdict verdict, IEnumerable<string> contradictions)
     {
         string[] complaints = [.. verdict.Complaints, .. contradictions];
         return new()
         {
             Holds = complaints.Length == 0,
             Plan = path,
-            Objective = plan.Program.Objective.ToString().ToLowerInvariant(),
-            Nodes = plan.Program.Graph.Nodes,
-            Edges = plan.Program.Graph.Edges.Length,
+            Objective = objective,
+            Nodes = graph.Nodes,
+            Edges = graph.Edges.Length,
             Value = Finite(verdict.Value),
             Bound = Finite(verdict.Bound),
             Gap = Finite(verdict.Gap),

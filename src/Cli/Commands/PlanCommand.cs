@@ -11,11 +11,11 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip optimize-rates</c>.</summary>
 internal static class PlanCommand
 {
-    private static readonly string[] Objectives = [.. Enum.GetNames<RateObjective>().Select(name => name.ToLowerInvariant())];
+    private static readonly string[] Objectives = [.. Enum.GetNames<RateObjective>().Select(name => name.ToLowerInvariant()), .. Enum.GetValues<MixingObjective>().Select(MixingFile.Word)];
 
     private static readonly Option<string> Objective = new("--objective")
     {
-        Description = "communications: smallest total rate with chi1*chi2 at most kappa; time: smallest load of the busiest node, likewise; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate.",
+        Description = "communications: smallest total rate with chi1*chi2 at most kappa; time: smallest load of the busiest node, likewise; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate; fastest-mixing, fastest-averaging: the best weights for rounds, not negative or of any sign.",
         HelpName = string.Join('|', Objectives),
         DefaultValueFactory = _ => Objectives[0],
     };
@@ -48,11 +48,13 @@ internal static class PlanCommand
 
     private static readonly Option<string?> Svg = new("--svg") { Description = "Draw uniform rates next to the planned rates.", HelpName = "FILE" };
 
+    private static readonly Option<string?> Weights = new("--weights") { Description = "Write the weights of fastest-mixing or fastest-averaging as a table, for graph: FILE.", HelpName = "FILE" };
+
     public static Command Create()
     {
         Command command = new("optimize-rates", "Compute optimal edge rates for a graph, with a proof.")
         {
-            Options.Graph, Objective, Kappa, Costs, Caps, Budgets, Gap, Options.Seed, Out, Svg, Options.Json,
+            Options.Graph, Objective, Kappa, Costs, Caps, Budgets, Gap, Options.Seed, Out, Weights, Svg, Options.Json,
         };
         command.Aliases.Add("plan");
         foreach (Option<string?> option in Options.Reading.Concat(TimeOptions.All)) command.Add(option);
@@ -62,8 +64,10 @@ internal static class PlanCommand
 
     private static int Run(ParseResult parsed)
     {
+        if (MixingFile.ObjectiveOf(parsed.GetValue(Objective)) is { } mixing) return Mix(parsed, mixing);
         RateObjective objective = ObjectiveOf(parsed.GetValue(Objective)!);
-        double kappa = Options.Number(parsed, Kappa, "a finite number > 0", k => k > 0), gap = Options.Number(parsed, Gap, "a number above 0 and below 1", g => g is > 0 and < 1);
+        if (parsed.GetValue(Weights) is { } table) throw InputException.At(Weights.Name, $"'{table}'", "--objective fastest-mixing or fastest-averaging; --out writes rates");
+        double kappa = Options.Number(parsed, Kappa, "a finite number > 0", k => k > 0), gap = GapOf(parsed);
         OutputFile? written = OutputFile.Of(parsed, Out), drawn = OutputFile.Of(parsed, Svg);
         bool isTimed = objective == RateObjective.Time && parsed.GetValue(Costs) is null;
         if (!isTimed && TimeOptions.All.FirstOrDefault(option => parsed.GetValue(option) is not null) is { } idle) throw InputException.At(idle.Name, $"'{parsed.GetValue(idle)}'", "--objective time, and no --costs");
@@ -86,11 +90,44 @@ internal static class PlanCommand
             Progress = progress => told(PlanProgress.Words(progress)),
             Stop = signals.Token,
         }));
-        bool isStopped = plan.Termination == Termination.Stopped;
-        if (isStopped || plan.Gap > gap) view.Note(string.Create(CultureInfo.InvariantCulture, $"{(isStopped ? "interrupted: these are the best rates so far; " : "")}the gap reached is {plan.Gap:G3}, not {gap}"));
+        int code = Conclude(view, plan.Termination, plan.Gap, gap, "rates");
         written?.Write(PlanFile.ToJson(plan) + "\n");
         drawn?.Write(PlanPicture.Svg(plan));
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? PlanFacts.Of(plan).ToJson() : PlanText.Of(plan, times, parsed.GetValue(Out), parsed.GetValue(Svg)));
+        return code;
+    }
+
+    /// <summary>Weights for rounds, which know neither rates nor their limits.</summary>
+    private static int Mix(ParseResult parsed, MixingObjective objective)
+    {
+        if (((Option[])[Kappa, Costs, Caps, Budgets, Svg, .. TimeOptions.All]).FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } idle)
+            throw new InputException($"{idle.Name} does not apply to {MixingFile.Word(objective)}; it belongs to the objectives for rates");
+        double gap = GapOf(parsed);
+        OutputFile? written = OutputFile.Of(parsed, Out), table = OutputFile.Of(parsed, Weights);
+        GraphFile file = ProgressView.Watch("plan", "building the graph", (_, _) => Options.Resolve(parsed));
+        Options.Tell(file.Notes);
+
+        using Signals signals = new();
+        using ProgressView view = new();
+        MixingPlan plan = view.Show("plan", $"planning the weights of {file.Graph.Edges.Length} edges", told => MixingPlanner.Solve(file.Graph, objective, new(gap)
+        {
+            Progress = progress => told(PlanProgress.Words(progress)),
+            Stop = signals.Token,
+        }));
+        int code = Conclude(view, plan.Termination, plan.Gap, gap, "weights");
+        written?.Write(MixingFile.ToJson(plan) + "\n");
+        table?.Write(MixingFile.ToTable(plan));
+        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? MixingFile.ToJson(plan, withDual: false) : MixingText.Of(plan, parsed.GetValue(Out), parsed.GetValue(Weights)));
+        return code;
+    }
+
+    private static double GapOf(ParseResult parsed) => Options.Number(parsed, Gap, "a number above 0 and below 1", g => g is > 0 and < 1);
+
+    /// <summary>Notes a gap that was not reached, and gives the exit code.</summary>
+    private static int Conclude(ProgressView view, Termination end, double reached, double gap, string what)
+    {
+        bool isStopped = end == Termination.Stopped;
+        if (isStopped || reached > gap) view.Note(string.Create(CultureInfo.InvariantCulture, $"{(isStopped ? $"interrupted: these are the best {what} so far; " : "")}the gap reached is {reached:G3}, not {gap}"));
         return isStopped ? ExitCode.Interrupted : ExitCode.Done;
     }
 

@@ -35,6 +35,7 @@ internal static class PlanText
             .Line("T = √(χ₁χ₂)", $"{FactTable.Number(plan.T)} at {unit}, {FactTable.Number(plan.UniformT)} with equal rates")
             .Line("gain factor", $"{FactTable.Number(plan.Gain)} over equal rates, in {objective}")
             .Line("solved", $"{plan.Iterations} iterations, {plan.Seconds.ToString("0.###", CultureInfo.InvariantCulture)} s");
+        if (plan.IsCautious) table.Line("precision", "value, bound, χ₁ and χ₂ have a small margin on the safe side");
         table.Line("plan", file ?? "not saved; --out FILE writes it with its proof");
         if (picture is not null) table.Line("picture", picture);
         return table.ToString();

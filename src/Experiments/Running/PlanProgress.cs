@@ -20,6 +20,6 @@ public static class PlanProgress
 
     /// <summary>One line about the solver's last step.</summary>
     public static string Words(SolverProgress p) => double.IsFinite(p.Gap)
-        ? $"step {p.Iteration}: value {NumberFormat.Number(p.Value)}, within {NumberFormat.Number(p.Gap)} of the proven bound"
+        ? $"step {p.Iteration}: value {NumberFormat.Number(p.Value)}, within {NumberFormat.Number(p.Gap)} of the proven bound {NumberFormat.Number(p.Bound)}"
         : $"step {p.Iteration}: no rates within caps and budgets yet";
 }

@@ -34,4 +34,13 @@ internal static class LowRank
         for (int k = 0; k < rows.Count; k++) rows[k].CopyTo(factor.Row(k));
         return factor;
     }
+
+    /// <summary>Σ f_k f_kᵀ over the rows.</summary>
+    public static Dense Gram(Dense factor)
+    {
+        Dense z = new(factor.Columns, factor.Columns);
+        MatrixMultiply.Add(1, factor.All.T, factor.All, z.All);
+        GC.KeepAlive(factor);
+        return z;
+    }
 }

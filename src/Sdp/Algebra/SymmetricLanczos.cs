@@ -21,14 +21,14 @@ internal static class SymmetricLanczos
 
     /// <summary>
     /// The least eigenvalue to rounding, also where many others are close to it: the Ritz value once further steps
-    /// leave it as it is.
+    /// leave it as it is. With <paramref name="toTheEnd"/> once the residual is at rounding too.
     /// </summary>
-    public static double Settled(Operator apply, int size)
+    public static double Settled(Operator apply, int size, bool toTheEnd = false)
     {
         double before = double.NaN;
         return Run(apply, size, 3000, (value, residual) =>
         {
-            bool settled = Math.Abs(value - before) <= 1e-13 * Math.Abs(value) && residual <= 1e-6 * Math.Abs(value);
+            bool settled = Math.Abs(value - before) <= 1e-13 * Math.Abs(value) && residual <= (toTheEnd ? 1e-13 : 1e-6) * Math.Abs(value);
             before = value;
             return settled;
         }).Least;

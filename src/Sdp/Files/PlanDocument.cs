@@ -57,6 +57,7 @@ internal sealed record PlanDocument
     public required int Iterations { get; init; }
     public required double Seconds { get; init; }
     public required string Termination { get; init; }
+    public bool? Cautious { get; init; }
 
     [JsonPropertyOrder(1)]
     public DualRow? Dual { get; init; }

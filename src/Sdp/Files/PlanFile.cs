@@ -15,7 +15,7 @@ public static class PlanFile
 {
     private const double Rounding = 1e-9;
 
-    private static readonly JsonSerializerOptions Options = new()
+    internal static readonly JsonSerializerOptions Options = new()
     {
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
@@ -55,15 +55,7 @@ public static class PlanFile
     /// <summary>Reads a plan from JSON; <paramref name="name"/> stands for the file in messages.</summary>
     public static Plan Parse(string json, string name, ICollection<string>? contradictions = null)
     {
-        PlanDocument document;
-        try
-        {
-            document = JsonSerializer.Deserialize<PlanDocument>(json, Options) ?? throw InputException.At(name, "null", "a plan");
-        }
-        catch (JsonException e)
-        {
-            throw InputException.At(e.Path is null or "$" ? name : $"{name}, {e.Path[2..]}", Found(e.Message), "a plan written by gossip optimize-rates --out");
-        }
+        PlanDocument document = Deserialize<PlanDocument>(json, name);
         try
         {
             return Plan(document, name, contradictions);
@@ -72,6 +64,28 @@ public static class PlanFile
         {
             throw InputException.At(name, e.Message.ReplaceLineEndings(" "), "a plan");
         }
+    }
+
+    internal static T Deserialize<T>(string json, string name)
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(json, Options) ?? throw InputException.At(name, "null", "a plan");
+        }
+        catch (JsonException e)
+        {
+            throw InputException.At(e.Path is null or "$" ? name : $"{name}, {e.Path[2..]}", Found(e.Message), "a plan written by gossip optimize-rates --out");
+        }
+    }
+
+    /// <summary>The graph of a file, whose edges have to be in their order.</summary>
+    internal static Graph GraphOf(int nodes, Edge[] edges, string title, string[]? names, string name)
+    {
+        for (int e = 0; e < edges.Length; e++)
+            if (edges[e].I < 0 || edges[e].I >= edges[e].J || edges[e].J >= nodes || (e > 0 && edges[e].CompareTo(edges[e - 1]) <= 0))
+                throw InputException.At($"{name}, edges[{e}]", $"edge {edges[e].I} {edges[e].J}", $"i < j, sorted, each edge once{(edges[e].I < 0 || edges[e].J >= nodes ? $", nodes 0 … {nodes - 1}" : "")}");
+        if (names is not null) Size(names.Distinct().Count(), nodes, name, "names");
+        return new(nodes, edges, title) { Names = [.. names ?? []] };
     }
 
     /// <summary>What a JSON reader found, without the names of types.</summary>
@@ -125,6 +139,7 @@ public static class PlanFile
             Iterations = plan.Iterations,
             Seconds = plan.Seconds,
             Termination = Word(plan.Termination),
+            Cautious = plan.IsCautious ? true : null,
             Design = withDual && plan.Design is { } design ? DesignDocument.Of(design) : null,
             Dual = !withDual ? null : new PlanDocument.DualRow
             {
@@ -144,17 +159,13 @@ public static class PlanFile
         if (d.Dual is null) throw InputException.At(name, "no dual", "a plan with its dual point");
         if (d.Nodes is < 2 or > 10_000_000) throw InputException.At($"{name}, nodes", $"{d.Nodes}", "2 or more");
         PlanDocument.EdgeRow[] edges = d.Edges;
-        for (int e = 0; e < edges.Length; e++)
-            if (edges[e].I >= edges[e].J || (e > 0 && new Edge(edges[e].I, edges[e].J).CompareTo(new Edge(edges[e - 1].I, edges[e - 1].J)) <= 0))
-                throw InputException.At($"{name}, edges[{e}]", $"edge {edges[e].I} {edges[e].J}", "i < j, sorted, each edge once");
+        Graph graph = GraphOf(d.Nodes, [.. edges.Select(e => new Edge(e.I, e.J))], d.Graph, d.Names, name);
         double[] budgets = [.. Enumerable.Repeat(double.PositiveInfinity, d.Nodes)];
         foreach (PlanDocument.BudgetRow row in d.Budgets ?? [])
         {
             if (row.Node < 0 || row.Node >= d.Nodes) throw InputException.At($"{name}, budgets", $"node {row.Node}", $"0 … {d.Nodes - 1}");
             budgets[row.Node] = row.Limit;
         }
-        if (d.Names is not null) Size(d.Names.Distinct().Count(), d.Nodes, name, "names");
-        Graph graph = new(d.Nodes, edges.Select(e => new Edge(e.I, e.J)), d.Graph) { Names = [.. d.Names ?? []] };
         RateProgram program = new(graph, FromWord<RateObjective>(d.Objective, name, "objective"), d.Kappa,
             [.. edges.Select(e => e.Cost ?? 1)], [.. edges.Select(e => e.Cap ?? double.PositiveInfinity)], [.. budgets]);
         Size(d.Dual.Omega.Length, program.HoldsKappa ? edges.Length : 0, name, "dual.omega");
@@ -179,6 +190,7 @@ public static class PlanFile
             Iterations = d.Iterations,
             Seconds = d.Seconds,
             Termination = FromWord<Termination>(d.Termination, name, "termination"),
+            IsCautious = d.Cautious ?? false,
             Design = d.Design?.ToProof(program, name),
             Dual = new(
                 [.. d.Dual.Z.Select(z => ImmutableArray.Create(z))], [.. d.Dual.Omega], [.. d.Dual.Caps], [.. d.Dual.Budgets], d.Dual.Total)
@@ -208,16 +220,16 @@ public static class PlanFile
         }
     }
 
-    private static void Size(int found, int expected, string name, string key)
+    internal static void Size(int found, int expected, string name, string key)
     {
         if (found != expected) throw InputException.At($"{name}, {key}", $"{found} numbers", $"{expected}");
     }
 
     private static double? Finite(double x) => double.IsFinite(x) ? x : null;
 
-    private static string Word<T>(T value) where T : struct, Enum => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
+    internal static string Word<T>(T value) where T : struct, Enum => JsonNamingPolicy.SnakeCaseLower.ConvertName(value.ToString());
 
-    private static T FromWord<T>(string word, string name, string key) where T : struct, Enum
+    internal static T FromWord<T>(string word, string name, string key) where T : struct, Enum
     {
         foreach (T value in Enum.GetValues<T>())
             if (Word(value) == word) return value;

@@ -15,6 +15,10 @@ internal static class DualRounding
         return [.. row.Select(x => double.Parse((Math.Round(x / unit) * unit).ToString(format, CultureInfo.InvariantCulture), CultureInfo.InvariantCulture))];
     }
 
+    /// <summary>The rows of Z times a factor.</summary>
+    public static ImmutableArray<ImmutableArray<double>> Scaled(ImmutableArray<ImmutableArray<double>> rows, double factor) =>
+        [.. rows.Select(z => ImmutableArray.CreateRange(z, (x, root) => root * x, Math.Sqrt(factor)))];
+
     /// <summary>Σ over rows of the squared distance from the mean: Tr ΠZΠ.</summary>
     public static double Trace(ImmutableArray<ImmutableArray<double>> rows)
     {

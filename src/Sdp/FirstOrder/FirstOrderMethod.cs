@@ -10,6 +10,9 @@ internal sealed class FirstOrderMethod
     private static readonly (double Power, double Barrier, int Steps, double Little)[] Stages =
         [(20, 1e-2, 30, 1e-3), (60, 3e-3, 120, 3e-9), (180, 1e-3, 200, 3e-9), (540, 3e-4, 300, 1e-9), (1600, 1e-4, 400, 1e-9)];
 
+    /// <summary>Further stages for a small gap, which can be closed where there are few unknowns.</summary>
+    private static readonly (double Power, double Barrier, int Steps, double Little)[] Sharper = [(1e4, 1e-5, 30, 1e-10), (1e5, 1e-6, 30, 1e-11), (1e6, 1e-7, 30, 1e-12)];
+
     /// <summary>log of the factor on the limits from which on rates count as well within them.</summary>
     private const double Inside = -2e-3;
 
@@ -68,7 +71,7 @@ internal sealed class FirstOrderMethod
         if (_program is not { Objective: RateObjective.Communications, IsLimited: true })
         {
             Shift(1 / Cost([.. _logRates.Select(Math.Exp)]));
-            Close(new(_program, Burden), Stages, () => false);
+            Close(new(_program, Burden), _gap < 1e-4 ? [.. Stages, .. Sharper] : Stages, () => false);
             return 1;
         }
         RateProgram free = _program.Unlimited();
@@ -125,7 +128,7 @@ internal sealed class FirstOrderMethod
     {
         if (Burden is ResistanceBurden) return;
         RateProgram total = new(_program.Graph, RateObjective.Resistance, costs: _program.Costs);
-        Descend(new(total, new ResistanceBurden(total, Green)), _logRates, [(1, 1e-2, 20, 1e-3)], () => false);
+        Descend(new(total, new ResistanceBurden(total, Green)), _logRates, [(1, 1e-2, 20, 1e-3)], () => Most == 0);
     }
 
     /// <summary>Phase one of communications under limits: the least factor for these, and rates that need less than 1 if there are any.</summary>

@@ -11,7 +11,8 @@ namespace Gossip.Sdp.FirstOrder;
 /// </summary>
 internal sealed class SlowModes
 {
-    private const int Most = 240, MostRounds = 40;
+    public const int Most = 240;
+    private const int MostRounds = 40;
     private const double Negligible = 1e-5;
 
     private readonly Resistances _green;

@@ -26,6 +26,9 @@ internal readonly record struct SpectralSummary(double Lambda2, double Chi2, dou
         return new(1 / slowest, largest / 2, graph.Nodes * green.Slope(new double[rates.Length], masses: true, resistances));
     }
 
+    /// <summary>Those of the rates times a factor.</summary>
+    public SpectralSummary Times(double factor) => new(factor * Lambda2, Chi2 / factor, TotalResistance / factor);
+
     /// <summary>These as a spectrum, without an eigenvector.</summary>
     public Spectrum ToSpectrum() => new(Lambda2, 0, default, Chi2, true);
 }

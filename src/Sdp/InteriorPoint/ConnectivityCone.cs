@@ -2,18 +2,22 @@ using Gossip.Sdp.Algebra;
 
 namespace Gossip.Sdp.InteriorPoint;
 
-/// <summary>The matrix inequality S = Λ − aΠ ⪰ 0 with dual Z ⪰ 0, both in the tree's coordinates.</summary>
+/// <summary>
+/// The matrix inequality S = Λ − aΠ ⪰ 0 with dual Z ⪰ 0, both in the tree's coordinates. At the upper end of the spectrum it is
+/// S = (2 − a)Π − Λ ⪰ 0.
+/// </summary>
 internal sealed unsafe class ConnectivityCone : IConstraint
 {
     private readonly Incidence _graph;
     private readonly Dense _slackFactor, _slackInverse, _slackDirection, _dualFactor, _direction, _product, _second, _expandedInverse, _expandedDual;
     private readonly Precise _preciseDirection, _preciseProduct, _preciseSum;
+    private readonly double _sign, _offset;
     private bool _corrected;
 
-    public ConnectivityCone(Incidence graph)
+    public ConnectivityCone(Incidence graph, bool upper = false)
     {
         (int n, int r) = (graph.Nodes, graph.Rank);
-        _graph = graph;
+        (_graph, _sign, _offset) = (graph, upper ? -1 : 1, upper ? 2 : 0);
         (_slackFactor, _slackInverse, _slackDirection) = (new(r, r), new(r, r), new(r, r));
         (_dualFactor, _direction, _product, _second, Dual) = (new(r, r), new(r, r), new(r, r), new(r, r), new(r, r));
         (_expandedInverse, _expandedDual) = (new(n, n), new(n, n));
@@ -25,11 +29,16 @@ internal sealed unsafe class ConnectivityCone : IConstraint
 
     public int Degree => _graph.Rank;
 
-    public double Complementarity(Iterate at) => Traces.Of(_graph, at.Lambda, Dual) - at.A * Traces.Of(_graph.Identity, Dual);
+    public double Complementarity(Iterate at) => _sign * Traces.Of(_graph, at.Lambda, Dual) + (_offset - at.A) * Traces.Of(_graph.Identity, Dual);
 
     public bool Enter(Iterate at)
     {
-        for (int i = 0; i < Degree; i++) DenseKernels.Combine(at.Laplacian.Row(i), -at.A, _graph.Identity.Row(i), _slackFactor.Row(i));
+        _slackFactor.Clear();
+        for (int i = 0; i < Degree; i++)
+        {
+            DenseKernels.AddScaled(_sign, at.Laplacian.Row(i), _slackFactor.Row(i));
+            DenseKernels.AddScaled(_offset - at.A, _graph.Identity.Row(i), _slackFactor.Row(i));
+        }
         if (!Cholesky.Factor(_slackFactor)) return false;
         Cholesky.Invert(_slackFactor, _slackInverse);
         return true;
@@ -43,14 +52,14 @@ internal sealed unsafe class ConnectivityCone : IConstraint
 
     public void AddTo(NormalEquations equations, Iterate at)
     {
-        // ⟨A_p, S⁻¹ A_q Z⟩ for the matrices A that the variables multiply in S: eeᵀ and −Π
+        // ⟨A_p, S⁻¹ A_q Z⟩ for the matrices A that the variables multiply in S: ±eeᵀ and −Π
         int m = _graph.Edges;
         double[] mixed = new double[m];
         _graph.Expand(_slackInverse, _expandedInverse);
         _graph.Expand(Dual, _expandedDual);
         _graph.AddHadamard(equations.H, 1, _slackInverse, Dual);
         _graph.InnerForms(_expandedInverse, _expandedDual, mixed);
-        for (int e = 0; e < m; e++) equations.H[m, e] -= mixed[e];
+        for (int e = 0; e < m; e++) equations.H[m, e] -= _sign * mixed[e];
         equations.H[m, m] += Traces.Of(_expandedInverse, _expandedDual);
         Push(_slackInverse, equations.Barrier);
         _corrected = false;
@@ -62,19 +71,21 @@ internal sealed unsafe class ConnectivityCone : IConstraint
         int m = _graph.Edges;
         double[] forms = new double[m];
         _graph.Forms(matrix, forms);
-        DenseKernels.AddScaled(-1, forms, gradient.AsSpan(0, m));
+        DenseKernels.AddScaled(-_sign, forms, gradient.AsSpan(0, m));
         gradient[m] += Traces.Of(_graph.Identity, matrix);
     }
 
     public void Direct(ReadOnlySpan<double> dx, Iterate at, double mu, bool precise)
     {
         // dZ = μ S⁻¹ − Z − sym(S⁻¹ dS Z) − sym(S⁻¹ dS₀ dZ₀), dS₀ and dZ₀ being the directions when corrected
-        _graph.Laplacian(dx[.._graph.Edges], _slackDirection);
+        double[] signed = dx[.._graph.Edges].ToArray();
+        foreach (ref double change in signed.AsSpan()) change *= _sign;
+        _graph.Laplacian(signed, _slackDirection);
         for (int i = 0; i < Degree; i++) DenseKernels.AddScaled(-dx[_graph.Edges], _graph.Identity.Row(i), _slackDirection.Row(i));
         SlackDirectionTimes(Dual, _direction);
         if (precise)
         {
-            _graph.Laplacian(dx[.._graph.Edges], _preciseDirection);
+            _graph.Laplacian(signed, _preciseDirection);
             _preciseDirection.Add(-dx[_graph.Edges], _graph.Identity);
             Precise.Multiply(_preciseDirection, Dual, _preciseProduct);
             Precise.Multiply(_slackInverse, _preciseProduct, _preciseSum, _direction);

@@ -8,6 +8,9 @@ namespace Gossip.Sdp.InteriorPoint;
 /// </summary>
 internal sealed record Solution(double[] Rates, Dense? Z, double[] Omega, LimitDuals Limits, double Total)
 {
+    /// <summary>The dual of the upper end of the spectrum, for weights in rounds.</summary>
+    public Dense? Upper { get; init; }
+
     public static Dense Duplicate(Dense z)
     {
         Dense copy = new(z.Rows, z.Columns);

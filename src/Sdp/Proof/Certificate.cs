@@ -23,17 +23,18 @@ public static class Certificate
 
         Graph graph = plan.Program.Graph;
         bool second = plan.Program.Objective != RateObjective.Connectivity, own = plan.Dual.Rates.IsEmpty;
-        IReadOnlyList<double>? weights = plan.Dual.Omega.IsEmpty ? null : plan.Dual.Omega;
-        IPseudoInverse g = Of(plan.Rated);
+        double[]? weights = plan.Dual.Omega.IsEmpty ? null : [.. plan.Dual.Omega];
+        IPseudoInverse g = Of(plan, plan.Rated);
+        double lambda2 = g.Lambda2;
         EdgeForms forms = new(graph, g, second && own, weights);
-        EdgeForms proof = own ? forms : new(graph, Of(new RatedGraph(graph, plan.Dual.Rates)), second, weights);
+        EdgeForms proof = own ? forms : new(graph, Of(plan, new(graph, plan.Dual.Rates)), second, weights);
         EdgeLoads loads = new(plan, proof);
         double chi2 = forms.Resistances.Where((_, e) => plan.Rated.Rates[e] > 0).Max() / 2;
         double value = plan.Program.Objective switch
         {
             RateObjective.Communications => Cost(plan, plan.Rated),
             RateObjective.Time => Load.Busiest(plan.Rated, plan.Program.Costs),
-            RateObjective.Connectivity => g.Lambda2,
+            RateObjective.Connectivity => lambda2,
             _ => graph.Nodes * forms.Trace,
         };
         double bound = plan.Program.Objective switch
@@ -43,22 +44,26 @@ public static class Certificate
             RateObjective.Connectivity => Connectivity(plan, loads, complaints),
             _ => Resistance(plan, proof, loads),
         };
-        Same("chi1", plan.Chi1, 1 / g.Lambda2, complaints);
-        Same("chi2", plan.Chi2, chi2, complaints);
+        (int above, int worse) = SafeSides(plan);
+        Same("chi1", plan.Chi1, 1 / lambda2, complaints, safeSide: above);
+        Same("chi2", plan.Chi2, chi2, complaints, safeSide: above);
         Same("cost", plan.Cost, Cost(plan, plan.Rated), complaints);
-        Same("value", plan.Value, value, complaints);
+        Same("value", plan.Value, value, complaints, safeSide: worse);
         // limits that leave hardly any room make it a small difference of large numbers
-        Same("bound", plan.Bound, bound, complaints, plan.Program.Objective == RateObjective.Communications ? loads.Energy + Price(plan) : 0);
+        Same("bound", plan.Bound, bound, complaints, plan.Program.Objective == RateObjective.Communications ? loads.Energy + Price(plan) : 0, -worse);
         if (plan.Program.HoldsKappa)
-            Same("chi1*chi2", plan.Program.Kappa, chi2 / g.Lambda2, complaints);
+            Same("chi1*chi2", plan.Program.Kappa, chi2 / lambda2, complaints, safeSide: above);
         Uniform(plan, complaints);
         plan.Design?.Check(plan, complaints);
         if (plan.Design is { } design) Same("design.bound", design.Bound, design.Proves(), complaints);
         return new([.. complaints.Sentences], value, bound, Math.Abs(value - bound) / value, [.. complaints.Compared]);
     }
 
-    private static IPseudoInverse Of(RatedGraph rated) =>
-        rated.Graph.Nodes <= MostEigenvalues ? new Eigenvalues(rated) : new SparseSolves(rated);
+    /// <summary>The sides on which a cautious plan may err: χ₁ and χ₂ may be higher than they are, and values worse.</summary>
+    private static (int Above, int Worse) SafeSides(Plan plan) => !plan.IsCautious ? (0, 0) : (1, plan.Program.Objective == RateObjective.Connectivity ? -1 : 1);
+
+    private static IPseudoInverse Of(Plan plan, RatedGraph rated) =>
+        plan.IsCautious ? new IterativeSolves(rated) : rated.Graph.Nodes <= MostEigenvalues ? new Eigenvalues(rated) : new SparseSolves(rated);
 
     private static double Cost(Plan plan, RatedGraph rated) => rated.Rates.Select((r, e) => r * plan.Program.Costs[e]).Sum();
 
@@ -151,26 +156,23 @@ public static class Certificate
     {
         Graph graph = plan.Program.Graph;
         RatedGraph uniform = RatedGraph.Uniform(graph, graph.Edges.Length / plan.Program.Costs.Sum());
-        IPseudoInverse g = Of(uniform);
+        IPseudoInverse g = Of(plan, uniform);
+        double lambda2 = g.Lambda2;
         EdgeForms forms = new(graph, g, second: false);
-        double t = Math.Sqrt(forms.Resistances.Max() / 2 / g.Lambda2);
-        Same("t_uniform", plan.UniformT, t, complaints);
+        double t = Math.Sqrt(forms.Resistances.Max() / 2 / lambda2);
+        (int above, int worse) = SafeSides(plan);
+        Same("t_uniform", plan.UniformT, t, complaints, safeSide: above);
         Same("value_uniform", plan.UniformValue, plan.Program.Objective switch
         {
             RateObjective.Communications => t / Math.Sqrt(plan.Program.Kappa),
             RateObjective.Time => Load.Busiest(uniform, plan.Program.Costs) * t / Math.Sqrt(plan.Program.Kappa),
-            RateObjective.Connectivity => g.Lambda2,
+            RateObjective.Connectivity => lambda2,
             _ => graph.Nodes * forms.Trace,
-        }, complaints);
+        }, complaints, safeSide: worse);
         if (plan.Program.Objective == RateObjective.Communications && !(plan.ValueBeforeDropping >= plan.Value * (1 - Rounding)))
             complaints.Add("dropping edges worsened the value");
     }
 
-    private static void Same(string what, double found, double computed, Findings complaints, double terms = 0)
-    {
-        bool agrees = Math.Abs(found - computed) <= Rounding * Math.Max(terms, Math.Abs(computed));
-        complaints.Compared.Add(new(what, found, computed, agrees));
-        if (!agrees)
-            complaints.Add(FormattableString.Invariant($"{what} is {found:R}, but should be {computed:R}"));
-    }
+    private static void Same(string what, double found, double computed, Findings complaints, double terms = 0, int safeSide = 0) =>
+        complaints.Compare(what, found, computed, Rounding * Math.Max(terms, Math.Abs(computed)), safeSide);
 }

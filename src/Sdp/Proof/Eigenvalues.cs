@@ -32,7 +32,9 @@ internal sealed class Eigenvalues : IPseudoInverse
 
     public double Lambda2 { get; }
 
-    public void Solve(double[] b, double[] x)
+    public void Solve(double[][] columns) => Array.ForEach(columns, Solve);
+
+    private void Solve(double[] b)
     {
         double[] product = new double[b.Length];
         for (int k = 0; k < b.Length; k++)
@@ -43,6 +45,6 @@ internal sealed class Eigenvalues : IPseudoInverse
             product[k] = System.Numerics.Vector.Sum(sum);
             for (int i = row.Length * System.Numerics.Vector<double>.Count; i < b.Length; i++) product[k] += _g[k][i] * b[i];
         }
-        product.CopyTo(x, 0);
+        product.CopyTo(b, 0);
     }
 }

@@ -6,6 +6,6 @@ internal interface IPseudoInverse
     /// <summary>λ₂ of Λ.</summary>
     double Lambda2 { get; }
 
-    /// <summary>x ← G b for b that sums to zero; b and x may be the same memory. Calls may run side by side.</summary>
-    void Solve(double[] b, double[] x);
+    /// <summary>b ← G b for up to eight vectors b that sum to zero. Calls may run side by side.</summary>
+    void Solve(double[][] columns);
 }

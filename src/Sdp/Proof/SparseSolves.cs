@@ -9,5 +9,5 @@ internal sealed class SparseSolves(RatedGraph rated) : IPseudoInverse
 
     public double Lambda2 { get; } = Spectrum.Of(rated).Lambda2;
 
-    public void Solve(double[] b, double[] x) => _solver.Solve(b, x);
+    public void Solve(double[][] columns) => Array.ForEach(columns, b => _solver.Solve(b, b));
 }

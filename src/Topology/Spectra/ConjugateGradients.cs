@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
 namespace Gossip.Topology;
@@ -35,6 +36,25 @@ public sealed class ConjugateGradients(Laplacian laplacian, double tolerance = 1
         VectorKernels.Centre(x);
     }
 
+    /// <summary>Replaces up to eight vectors b by their solutions, which is several times faster than one by one.</summary>
+    public void Solve(double[][] columns)
+    {
+        Vector512<double>[] x = new Vector512<double>[laplacian.Nodes], r = new Vector512<double>[laplacian.Nodes];
+        Span<double> right = MemoryMarshal.Cast<Vector512<double>, double>(r.AsSpan()), solution = MemoryMarshal.Cast<Vector512<double>, double>(x.AsSpan());
+        for (int c = 0; c < columns.Length; c++)
+            for (int i = 0; i < r.Length; i++) right[8 * i + c] = columns[c][i];
+        Vector512<double>? target = null;
+        Iterate(x, r, rho => Vector512.LessThanOrEqualAll(rho, target ??= tolerance * tolerance * rho));
+        for (int c = 0; c < columns.Length; c++)
+        {
+            for (int i = 0; i < r.Length; i++) columns[c][i] = solution[8 * i + c];
+            VectorKernels.Centre(columns[c]);
+        }
+    }
+
+    /// <summary>λ₂ of Λ, to a relative <paramref name="precision"/>.</summary>
+    public double Lambda2(double precision) => 1 / Lanczos.Largest(Solve, laplacian.Nodes, precision).Value;
+
     /// <summary>
     /// Upper bounds on the effective resistance of eight edges that exceed it by at most <paramref name="slack"/>, relatively. With v the iterate for
     /// f = e_i − e_j and r = f − Λv: R = (f + r)ᵀv + rᵀΛ⁺r, and the last term is at most |r|²/λ₂.
@@ -42,32 +62,47 @@ public sealed class ConjugateGradients(Laplacian laplacian, double tolerance = 1
     internal void Resistances(ReadOnlySpan<Edge> edges, double lambda2, double slack, Span<double> bounds)
     {
         int n = laplacian.Nodes;
-        Vector512<double>[] x = new Vector512<double>[n], r = new Vector512<double>[n], p = new Vector512<double>[n], image = new Vector512<double>[n];
+        Vector512<double>[] x = new Vector512<double>[n], r = new Vector512<double>[n];
         for (int c = 0; c < 8; c++)
         {
             Edge edge = edges[Math.Min(c, edges.Length - 1)];
             r[edge.I] = r[edge.I].WithElement(c, 1.0);
             r[edge.J] = r[edge.J].WithElement(c, -1.0);
         }
-        Vector512<double> rho = Vector512<double>.One, upper;
-        for (int step = 0; ; step++)
+        Vector512<double> upper = default;
+        Edge[] ends = edges.ToArray();
+        Iterate(x, r, _ =>
         {
-            if (step == MostSteps) throw NoConvergence();
-            Vector512<double> next = default, square = default, energy = default;
+            Vector512<double> square = default, energy = default;
             for (int i = 0; i < n; i++)
             {
                 square = Vector512.FusedMultiplyAdd(r[i], r[i], square);
-                next = Vector512.FusedMultiplyAdd(r[i], r[i] / laplacian.Degrees[i], next);
                 energy = Vector512.FusedMultiplyAdd(r[i], x[i], energy);
             }
             Vector512<double> across = energy;
             for (int c = 0; c < 8; c++)
             {
-                Edge edge = edges[Math.Min(c, edges.Length - 1)];
+                Edge edge = ends[Math.Min(c, ends.Length - 1)];
                 across = across.WithElement(c, energy[c] + x[edge.I][c] - x[edge.J][c]);
             }
             upper = across + square / lambda2;
-            if (Vector512.LessThanOrEqualAll(square / lambda2, slack * across)) break;
+            return Vector512.LessThanOrEqualAll(square / lambda2, slack * across);
+        });
+        for (int c = 0; c < edges.Length; c++) bounds[c] = upper[c];
+    }
+
+    /// <summary>Steps on eight vectors x with residuals r, until <paramref name="isEnough"/> says so of rᵀD⁻¹r.</summary>
+    private void Iterate(Vector512<double>[] x, Vector512<double>[] r, Func<Vector512<double>, bool> isEnough)
+    {
+        int n = laplacian.Nodes;
+        Vector512<double>[] p = new Vector512<double>[n], image = new Vector512<double>[n];
+        Vector512<double> rho = Vector512<double>.One;
+        for (int step = 0; ; step++)
+        {
+            if (step == MostSteps) throw NoConvergence();
+            Vector512<double> next = default;
+            for (int i = 0; i < n; i++) next = Vector512.FusedMultiplyAdd(r[i], r[i] / laplacian.Degrees[i], next);
+            if (isEnough(next)) return;
             Vector512<double> keep = step == 0 ? default : next / rho, curvature = default;
             for (int i = 0; i < n; i++) p[i] = Vector512.FusedMultiplyAdd(keep, p[i], r[i] / laplacian.Degrees[i]);
             laplacian.Multiply(p, image);
@@ -81,7 +116,6 @@ public sealed class ConjugateGradients(Laplacian laplacian, double tolerance = 1
             }
             rho = Vector512.Max(next, Vector512.Create(double.Epsilon));
         }
-        for (int c = 0; c < edges.Length; c++) bounds[c] = upper[c];
     }
 
     private static ArithmeticException NoConvergence() =>

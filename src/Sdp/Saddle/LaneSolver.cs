@@ -1,0 +1,80 @@
+using System.Runtime.CompilerServices;
+
+namespace Gossip.Sdp.Saddle;
+
+/// <summary>Conjugate gradients for Λx = b on 32 vectors at once, with the diagonal as preconditioner.</summary>
+internal sealed unsafe class LaneSolver(int nodes)
+{
+    private const int MostSteps = 2000;
+
+    private readonly LaneBlock _direction = new(nodes), _image = new(nodes);
+
+    /// <summary>b, summing to zero; the solver overwrites it.</summary>
+    public LaneBlock Right { get; } = new(nodes);
+
+    /// <summary>x, summing to zero.</summary>
+    public LaneBlock Solution { get; } = new(nodes);
+
+    /// <summary>Solves until the residual has fallen by a factor; gives the number of steps.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public int Solve(LaneLaplacian laplacian, float tolerance)
+    {
+        Lanes* x = Solution.P, r = Right.P, p = _direction.P, q = _image.P;
+        float[] inverses = laplacian.Inverses;
+        Lanes rho = default;
+        for (int i = 0; i < inverses.Length; i++)
+        {
+            x[i] = default;
+            p[i] = inverses[i] * r[i];
+            rho = rho.Plus(p[i], r[i]);
+        }
+        Lanes target = tolerance * tolerance * rho;
+        for (int step = 1; step < MostSteps; step++)
+        {
+            Lanes length = rho.Over(Multiply(laplacian, p, q)), next = Descend(inverses, -1 * length, q, r);
+            Turn(inverses, length, next.Over(rho), x, r, p);
+            rho = next;
+            if (!rho.IsAtMost(target)) continue;
+            Solution.Centre();
+            return step;
+        }
+        throw new ArithmeticException($"conjugate gradients did not converge in {MostSteps} steps: the rates are too far apart for a graph of this size");
+    }
+
+    /// <summary>q ← Λp; gives pᵀq.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static Lanes Multiply(LaneLaplacian laplacian, Lanes* p, Lanes* q)
+    {
+        Lanes curvature = default;
+        for (int i = 0; i < laplacian.Degrees.Length; i++)
+        {
+            Lanes row = laplacian.Row(i, p);
+            q[i] = row;
+            curvature = curvature.Plus(row, p[i]);
+        }
+        return curvature;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static Lanes Descend(float[] inverses, Lanes length, Lanes* q, Lanes* r)
+    {
+        Lanes rho = default;
+        for (int i = 0; i < inverses.Length; i++)
+        {
+            Lanes rest = r[i].Plus(length, q[i]);
+            r[i] = rest;
+            rho = rho.Plus(inverses[i] * rest, rest);
+        }
+        return rho;
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Turn(float[] inverses, Lanes length, Lanes keep, Lanes* x, Lanes* r, Lanes* p)
+    {
+        for (int i = 0; i < inverses.Length; i++)
+        {
+            x[i] = x[i].Plus(length, p[i]);
+            p[i] = (inverses[i] * r[i]).Plus(keep, p[i]);
+        }
+    }
+}
