@@ -20,7 +20,8 @@ internal static class SaddleBound
         // with G times s both parts of an edge's worth weigh the same
         double trace = 2 * program.Kappa * point.Omega.Sum(), s = Math.Sqrt(trace * point.Modes.Quotient / survey.Energy);
         double[] rest = [.. survey.Slopes.Select(slope => s * s * slope)], prices = new double[program.Graph.Nodes];
-        Level(point, trace, rest);
+        // for time the prices give way instead
+        if (program.Objective != RateObjective.Time) Level(point, trace, rest);
         var z = point.Modes.Rows(trace);
         double[] worth = DualRounding.Forms(program.Graph, z);
         DenseKernels.AddScaled(1, rest, worth);
@@ -28,7 +29,7 @@ internal static class SaddleBound
         if (program.Objective == RateObjective.Time)
         {
             double level = DenseKernels.Dot(worth, point.Rates) / DenseKernels.Dot(point.Prices, point.Rates);
-            prices = NodePrices.Cover(program.Graph, program.Costs, worth, [.. point.NodePrices.Select(w => level * w)]);
+            prices = NodePrices.Cheapest(new(program.Graph, [.. point.Rates]), program.Costs, worth, [.. point.NodePrices.Select(w => level * w)]);
             unit = 1 / prices.Sum();
         }
         DualPoint dual = Empty(program) with
