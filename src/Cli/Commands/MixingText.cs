@@ -13,7 +13,8 @@ internal static class MixingText
         .Line("bound", $"{Digits(plan.Bound)}: no symmetric weights{(plan.Objective == MixingObjective.FastestMixing ? " ≥ 0" : "")} reach less")
         .Line("gap", $"{plan.Gap.ToString("G3", CultureInfo.InvariantCulture)} of 1 − ρ")
         .Line("weights", $"{FactTable.Number(plan.Weights.Min())} to {FactTable.Number(plan.Weights.Max())}")
-        .Line("Metropolis", $"ρ = {FactTable.Number(plan.Metropolis)} with the weights 1/(1 + the larger degree){(plan.Value > 1e-6 && plan.Metropolis > plan.Value ? $", which need {FactTable.Number(Math.Log(plan.Value) / Math.Log(plan.Metropolis))} times the rounds" : "")}")
+        .Line("Metropolis", $"ρ = {Digits(plan.Metropolis)} with the weights 1/(the larger degree)")
+        .Line("usual", $"ρ = {Digits(plan.Usual)} with the weights 1/(1 + the larger degree), which runs use by default")
         .Line("plan", file ?? "not saved; --out FILE writes it with its proof")
         .Line("table", weights ?? "not saved; --weights FILE writes it for a run")
         .ToString();

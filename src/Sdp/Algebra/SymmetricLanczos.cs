@@ -21,16 +21,16 @@ internal static class SymmetricLanczos
 
     /// <summary>
     /// The least eigenvalue to rounding, also where many others are close to it: the Ritz value once further steps
-    /// leave it as it is. With <paramref name="toTheEnd"/> once the residual is at rounding too.
+    /// leave it as it is. With <paramref name="toTheEnd"/> after as many steps as there are dimensions.
     /// </summary>
     public static double Settled(Operator apply, int size, bool toTheEnd = false)
     {
-        double before = double.NaN;
+        (double before, int still) = (double.NaN, 0);
         return Run(apply, size, 3000, (value, residual) =>
         {
-            bool settled = Math.Abs(value - before) <= 1e-13 * Math.Abs(value) && residual <= (toTheEnd ? 1e-13 : 1e-6) * Math.Abs(value);
-            before = value;
-            return settled;
+            (before, still) = (value, Math.Abs(value - before) <= 1e-13 * Math.Abs(value) ? still + 1 : 0);
+            // the estimate of the residual grows again once it has reached rounding, which quick convergence can pass between two looks
+            return !toTheEnd && still >= (residual <= 1e-6 * Math.Abs(value) ? 1 : 4);
         }).Least;
     }
 

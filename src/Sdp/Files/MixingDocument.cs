@@ -29,6 +29,7 @@ internal sealed record MixingDocument
     public required double Bound { get; init; }
     public required double Gap { get; init; }
     public required double Metropolis { get; init; }
+    public required double Usual { get; init; }
     public required int Iterations { get; init; }
     public required string Termination { get; init; }
     public DualRow? Dual { get; init; }

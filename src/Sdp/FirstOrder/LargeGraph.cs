@@ -29,9 +29,8 @@ internal static class LargeGraph
         if (Symmetry.HasFewOrbits(program) && Smoothed(program, options, Math.Max(options.Gap, SymmetricGap), SymmetricEvaluations) is var symmetric
             && (symmetric.Draft!.Gap <= gap || symmetric.End == Termination.Stopped)) return symmetric;
         IGreenSource source = SaddleMethod.SourceFor(program);
-        if (program.Objective == RateObjective.Resistance && source is EliminatedGreen) return Smoothed(program, options, gap, MostEvaluations);
-        (CandidateSolution draft, Termination end, int steps) = new SaddleMethod(program, source, options).Run(gap);
-        return (draft, 1, end, steps);
+        return (program.Objective != RateObjective.Resistance || source is IteratedGreen) && new SaddleMethod(program, source, options).Run(gap) is (var draft, var end, var steps)
+            ? (draft, 1, end, steps) : Smoothed(program, options, gap, MostEvaluations);
     }
 
     private static (CandidateSolution? Draft, double Growth, Termination End, int Iterations) Smoothed(RateProgram program, SolverOptions options, double gap, int evaluations)

@@ -27,8 +27,11 @@ public sealed record MixingPlan
     /// <summary>(value − bound)/(1 − value): the share by which the spectral gap 1 − ρ could still grow.</summary>
     public double Gap => Math.Max(0, (Value - Bound) / (1 - Value));
 
-    /// <summary>ρ of the Metropolis–Hastings weights 1/(1 + max(deg i, deg j)).</summary>
+    /// <summary>ρ of the Metropolis–Hastings weights 1/max(deg i, deg j).</summary>
     public required double Metropolis { get; init; }
+
+    /// <summary>ρ of the weights 1/(1 + max(deg i, deg j)) that runs use (<see cref="MixingWeights"/>).</summary>
+    public required double Usual { get; init; }
 
     /// <summary>Rows z of n numbers with Z₁ = Σ zzᵀ, the dual of the largest eigenvalue of W below 1.</summary>
     public required ImmutableArray<ImmutableArray<double>> Slow { get; init; }

@@ -32,7 +32,8 @@ public static class MixingCertificate
         // 1 − ρ is tiny on long paths, so nine digits of ρ would say too little
         findings.Compare("value", plan.Value, value, 1e-12 + 1e-9 * (1 - value));
         findings.Compare("bound", plan.Bound, bound, 1e-12 + 1e-9 * (1 - bound));
-        findings.Compare("metropolis", plan.Metropolis, Rho(Matrix(graph, MixingWeights.AsRates(graph).Rates)), 1e-9);
+        findings.Compare("metropolis", plan.Metropolis, Rho(Matrix(graph, [.. graph.Edges.Select(edge => 1.0 / Math.Max(graph.Degree(edge.I), graph.Degree(edge.J)))])), 1e-9);
+        findings.Compare("usual", plan.Usual, Rho(Matrix(graph, MixingWeights.AsRates(graph).Rates)), 1e-9);
         return new([.. findings.Sentences], value, bound, Math.Abs(value - bound) / (1 - value), [.. findings.Compared]);
     }
 

@@ -26,6 +26,7 @@ internal sealed class GreenPass
     /// With <paramref name="second"/> for M = Σ <paramref name="weights"/>_f ffᵀ, or M = I without weights. <paramref name="lambda2"/> says
     /// how far a small residual may be from a small error.
     /// </summary>
+    /// <exception cref="ArithmeticException">the rates are too far apart</exception>
     public GreenPass(Graph graph, double[] rates, double lambda2, bool second, double[]? weights, CancellationToken stop)
     {
         (int n, int m) = (graph.Nodes, graph.Edges.Length);
@@ -34,12 +35,13 @@ internal sealed class GreenPass
         LaneLaplacian? middle = weights is null ? null : new LaneLaplacian(graph).Of(weights);
         float tolerance = (float)(Tolerance * Math.Sqrt(Math.Min(1, lambda2 * n / (2 * rates.Sum()))));
         ConcurrentBag<LaneSolver> idle = [];
-        Parallel.For(0, (n + Lanes.Count - 1) / Lanes.Count, new() { CancellationToken = stop, MaxDegreeOfParallelism = Environment.ProcessorCount }, block =>
+        bool isComplete = Parallel.For(0, (n + Lanes.Count - 1) / Lanes.Count, new() { CancellationToken = stop, MaxDegreeOfParallelism = Environment.ProcessorCount }, (block, loop) =>
         {
             LaneSolver solver = idle.TryTake(out LaneSolver? used) ? used : new(n);
-            Columns(solver, block * Lanes.Count, laplacian, second, middle, tolerance);
+            if (!Columns(solver, block * Lanes.Count, laplacian, second, middle, tolerance)) loop.Stop();
             idle.Add(solver);
-        });
+        }).IsCompleted;
+        if (!isComplete) throw new ArithmeticException("conjugate gradients did not converge in single precision");
         (Resistances, HighResistances) = Forms(_drops, _own);
         (Second, HighSecond) = Forms(_secondDrops, _secondOwn);
     }
@@ -62,28 +64,28 @@ internal sealed class GreenPass
     /// <summary>Products of Λ with a block that it took.</summary>
     public long Products => _steps;
 
-    private unsafe void Columns(LaneSolver solver, int first, LaneLaplacian laplacian, bool second, LaneLaplacian? middle, float tolerance)
+    private unsafe bool Columns(LaneSolver solver, int first, LaneLaplacian laplacian, bool second, LaneLaplacian? middle, float tolerance)
     {
         int count = Math.Min(Lanes.Count, _graph.Nodes - first);
         solver.Right.Clear();
         for (int c = 0; c < count; c++) solver.Right[first + c][c] = 1;
-        solver.Right.Centre();
-        Interlocked.Add(ref _steps, solver.Solve(laplacian, tolerance));
-        Read(_drops, _own);
-        if (!second) return;
+        if (!Solve(_drops, _own)) return false;
+        if (!second) return true;
         if (middle is null) solver.Right.CopyFrom(solver.Solution);
         else LaneSolver.Multiply(middle, solver.Solution.P, solver.Right.P);
-        solver.Right.Centre();
-        Interlocked.Add(ref _steps, solver.Solve(laplacian, tolerance));
-        Read(_secondDrops, _secondOwn);
+        return Solve(_secondDrops, _secondOwn);
 
-        void Read(double[] drops, double[] own)
+        bool Solve(double[] drops, double[] own)
         {
+            solver.Right.Centre();
+            if (solver.Solve(laplacian, tolerance) is not { } steps) return false;
+            Interlocked.Add(ref _steps, steps);
             for (int c = 0, i = first; c < count; c++, i++)
             {
                 own[i] = solver.Solution[i][c];
                 foreach (Neighbour v in _graph.NeighboursOf(i)) drops[2 * v.Edge + (i < v.Node ? 0 : 1)] = own[i] - solver.Solution[v.Node][c];
             }
+            return true;
         }
     }
 

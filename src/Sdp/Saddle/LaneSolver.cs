@@ -5,7 +5,7 @@ namespace Gossip.Sdp.Saddle;
 /// <summary>Conjugate gradients for Λx = b on 32 vectors at once, with the diagonal as preconditioner.</summary>
 internal sealed unsafe class LaneSolver(int nodes)
 {
-    private const int MostSteps = 2000;
+    private const int MostSteps = 1000;
 
     private readonly LaneBlock _direction = new(nodes), _image = new(nodes);
 
@@ -15,9 +15,9 @@ internal sealed unsafe class LaneSolver(int nodes)
     /// <summary>x, summing to zero.</summary>
     public LaneBlock Solution { get; } = new(nodes);
 
-    /// <summary>Solves until the residual has fallen by a factor; gives the number of steps.</summary>
+    /// <summary>Solves until the residual has fallen by a factor; gives the number of steps, or null if it does not.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    public int Solve(LaneLaplacian laplacian, float tolerance)
+    public int? Solve(LaneLaplacian laplacian, float tolerance)
     {
         Lanes* x = Solution.P, r = Right.P, p = _direction.P, q = _image.P;
         float[] inverses = laplacian.Inverses;
@@ -33,12 +33,13 @@ internal sealed unsafe class LaneSolver(int nodes)
         {
             Lanes length = rho.Over(Multiply(laplacian, p, q)), next = Descend(inverses, -1 * length, q, r);
             Turn(inverses, length, next.Over(rho), x, r, p);
-            rho = next;
-            if (!rho.IsAtMost(target)) continue;
+            // a lane that has converged stands still, or rounding errors would grow in it
+            rho = next.Above(target);
+            if (rho.Sum() != 0) continue;
             Solution.Centre();
             return step;
         }
-        throw new ArithmeticException($"conjugate gradients did not converge in {MostSteps} steps: the rates are too far apart for a graph of this size");
+        return null;
     }
 
     /// <summary>q ← Λp; gives pᵀq.</summary>

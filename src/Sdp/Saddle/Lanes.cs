@@ -46,8 +46,8 @@ internal readonly struct Lanes(Vector256<float> a, Vector256<float> b, Vector256
     /// <summary>This over y, and 0 in the lanes where y is not positive.</summary>
     public Lanes Over(in Lanes y) => new(Over(_a, y._a), Over(_b, y._b), Over(_c, y._c), Over(_d, y._d));
 
-    public bool IsAtMost(in Lanes y) =>
-        Vector256.LessThanOrEqualAll(Vector256.Max(Vector256.Max(_a - y._a, _b - y._b), Vector256.Max(_c - y._c, _d - y._d)), default);
+    /// <summary>This, and 0 in the lanes where it is at most y.</summary>
+    public Lanes Above(in Lanes y) => new(Above(_a, y._a), Above(_b, y._b), Above(_c, y._c), Above(_d, y._d));
 
     /// <summary>The sum over all lanes.</summary>
     [MethodImpl(Inline)]
@@ -57,6 +57,8 @@ internal readonly struct Lanes(Vector256<float> a, Vector256<float> b, Vector256
         Vector128<float> four = eight.GetLower() + eight.GetUpper();
         return four[0] + four[1] + (four[2] + four[3]);
     }
+
+    private static Vector256<float> Above(Vector256<float> x, Vector256<float> y) => Vector256.AndNot(x, Vector256.LessThanOrEqual(x, y));
 
     private static Vector256<float> Over(Vector256<float> x, Vector256<float> y) => Vector256.GreaterThan(y, default) & (x / y);
 }

@@ -22,8 +22,8 @@ internal sealed class SaddleMethod(RateProgram program, IGreenSource source, Sol
         Elimination.Of(new(RatedGraph.Uniform(program.Graph)), long.MaxValue, Math.Max(5e6, 2000.0 * program.Graph.Edges.Length)) is null
             ? new IteratedGreen(program) : new EliminatedGreen(program.Graph);
 
-    /// <summary>Runs until the gap is closed, the work is used up or somebody asks for the result.</summary>
-    public (CandidateSolution Draft, Termination End, int Iterations) Run(double gap)
+    /// <summary>Runs until the gap is closed, the work is used up or somebody asks for the result. Null where even the first survey fails.</summary>
+    public (CandidateSolution Draft, Termination End, int Iterations)? Run(double gap)
     {
         try
         {
@@ -37,9 +37,9 @@ internal sealed class SaddleMethod(RateProgram program, IGreenSource source, Sol
         {
             return (_best, Termination.Stopped, _steps);
         }
-        catch (ArithmeticException) when (_best is not null)
+        catch (ArithmeticException)
         {
-            return (_best, Termination.Stalled, _steps);
+            return _best is null ? null : (_best, Termination.Stalled, _steps);
         }
     }
 
