@@ -67,6 +67,7 @@ internal sealed class NodeActor : UntypedActor
                 _node.Unit = _around.Units.Asked;
                 _lag += (check.Take() - _lag) / 16;
                 _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
+                if (!_around.Units.Overlap) _around.Units.Learn(_gradientSeconds, Load(now));
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -104,17 +105,11 @@ internal sealed class NodeActor : UntypedActor
     private EdgeReport Edge(Link link)
     {
         long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, Rate(link), finished, finished > 0 ? link.RoundTrip.Measured : 0, link.Backlog)
+        return new(link.Peer, _node.Rate(link), finished, finished > 0 ? link.RoundTrip.Measured : 0, link.Backlog)
         {
             Deadline = link.RoundTrip.Deadline,
             Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
         };
-    }
-
-    private double Rate(Link link)
-    {
-        int edge = _node.Epoch.Rated.Graph.IndexOf(_node.Id, link.Peer);
-        return edge < 0 ? 0 : _node.Epoch.Rated.Rates[edge];
     }
 
     /// <summary>
@@ -127,11 +122,16 @@ internal sealed class NodeActor : UntypedActor
         double longest = 0, rate = 0;
         foreach (Link link in _node.Links)
         {
-            rate += Rate(link);
-            // the first exchange of a long vector may take seconds, and the run must not race ahead of it
-            double seconds = link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
-            if (link.Initiates && link.Sequence > 0) longest = Math.Max(longest, seconds * Math.Max(1, 2 * Rate(link) / TimeScaleController.PerRoundTrip));
+            double own = _node.Rate(link);
+            rate += own;
+            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, Seconds(link, now) * Math.Max(1, 2 * own / TimeScaleController.PerRoundTrip));
         }
         return longest * Math.Min(1, rate);
     }
+
+    private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(), (load, link) => load.With(_node.Rate(link) * Seconds(link, now)));
+
+    /// <summary>How long an exchange takes; 0 while that is not known. The first one of a long vector may take seconds, and the run must not race ahead of it.</summary>
+    private double Seconds(Link link, double now) => !link.Initiates ? link.Shared
+        : link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
 }

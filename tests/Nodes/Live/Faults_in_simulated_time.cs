@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Live;
+using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;
 
@@ -29,6 +30,29 @@ public class Faults_in_simulated_time
         run.Run(40);
         run.Nodes[0]!.Links.Single().RoundTrip.Mean.ShouldBe(2, 1e-9);
         run.Nodes[0]!.TotalResends.ShouldBeLessThan(6);
+    }
+
+    /// <summary>Gradients take no time, and L/μ is 10⁶: the method makes no progress in so short a run, but shows whether it is stable.</summary>
+    [FullTheory]
+    [InlineData("ring:48", false)]
+    [InlineData("star:16", false)]
+    [InlineData("complete:16", true)]
+    [InlineData("torus:8x8", true)]
+    [InlineData("regular:64,d=3", true)]
+    [InlineData("exponential:64", true)]
+    public void Without_overlap_the_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
+    {
+        RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(spec, 1));
+        NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(), (sum, other) => sum.With(rated.Rates[other.Edge]));
+        Error(Math.Max(load.Sum, load.Stable)).ShouldBeLessThan(3);
+        (Error(load.Sum) < 3).ShouldBe(!needsMore);
+
+        double Error(double roundTrips)
+        {
+            using Simulation run = new(rated.Graph, chi1 => Methods.Linear.Dadao.Create(0.5, 5e5, chi1), [.. Swarms.Dadao(spec).Objectives], [], new() { MeanDelay = 1e9, MostDelay = 0.5 / roundTrips }, 1);
+            run.Run(Effort.Of(400, 3000));
+            return run.Error();
+        }
     }
 
     [Fact]
@@ -73,6 +97,26 @@ public class Faults_in_simulated_time
         run.Join(gone, 2);
         run.Run(run.Now + 1500);
         run.Error().ShouldBeLessThan(1e-9);
+    });
+
+    [Fact]
+    public void On_other_links_exchanges_under_way_are_applied_once_and_all_reach_the_exact_optimum_also_after_a_death() => Seeds(40, seed =>
+    {
+        using Simulation run = new("ring:8", Storm with { MeanDelay = 0.1 }, seed);
+        foreach (string links in (string[])["star:8", "barbell:8", "path:8", "hypercube:3"])
+        {
+            run.Run(run.Now + 3);
+            run.Relink(UniformRates.Smallest(GraphSpec.Parse(links, seed)));
+        }
+        run.Run(run.Now + 30);
+        if (seed % 2 == 0) run.Kill(7);
+        run.Run(run.Now + 1500);
+        run.Error().ShouldBeLessThan(1e-9);
+        run.Nodes[0]!.Links.Where(link => run.Nodes[0]!.Rate(link) > 0).Select(link => link.Peer).Order().ShouldBe([1, 2, 4]);
+        run.Nodes[0]!.Era.ShouldBe(seed % 2 == 0 ? 1UL : 0);
+        run.Settle();
+        run.BothEndsAgree();
+        run.Imbalance().ShouldBeLessThan(1e-11);
     });
 
     [Theory]

@@ -33,6 +33,7 @@ internal sealed class Simulation : IDisposable
     private readonly PriorityQueue<Action, (double, long)> _agenda = new();
     private readonly Dictionary<(int Node, uint Life, int Peer, ulong Era), long> _applied = [];
     private Draws _draws;
+    private RateOrder _ordered = RateOrder.Own;
     private long _order;
     private bool _isQuiet;
 
@@ -45,10 +46,10 @@ internal sealed class Simulation : IDisposable
     public Simulation(Graph graph, Func<double, Methods.Linear.LinearMethod> method, IObjective[] objectives, double[][] starts, Weather weather, ulong seed)
     {
         (Graph, _weather, _objectives, _starts) = (graph, weather, objectives, starts);
-        _planner = new(Graph, (g, _, _) => UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension);
+        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension);
         _draws = new CounterStream(seed, RandomStreamId.Solver, 77).From();
         Incarnations = [.. Enumerable.Repeat(1u, Graph.Nodes)];
-        MembershipView epoch = _planner.Of(Incarnations);
+        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         Nodes = [.. Enumerable.Range(0, Graph.Nodes).Select(i => Make(i, epoch))];
         for (int i = 0; i < Nodes.Length; i++) Wind(i);
         Every(0.05);
@@ -99,8 +100,15 @@ internal sealed class Simulation : IDisposable
     public void Join(int node, uint incarnation)
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
-        Nodes[node] = Make(node, _planner.Of(Incarnations));
+        Nodes[node] = Make(node, _planner.Of(Incarnations, order: _ordered));
         Wind(node);
+        Announce();
+    }
+
+    /// <summary>Other links are ordered; the nodes learn of them one by one.</summary>
+    public void Relink(RatedGraph links)
+    {
+        _ordered = RateOrder.OfLinks(links, "links");
         Announce();
     }
 
@@ -167,7 +175,7 @@ internal sealed class Simulation : IDisposable
 
     private void Announce()
     {
-        MembershipView epoch = _planner.Of(Incarnations);
+        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         for (int i = 0; i < Nodes.Length; i++)
         {
             int node = i;
@@ -175,7 +183,7 @@ internal sealed class Simulation : IDisposable
             At(Now + 0.5 * _draws.Uniform(), () =>
             {
                 // news may come late: an older epoch after a newer one is not news
-                if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations).Id || life.Epoch.Id == epoch.Id) return;
+                if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations, order: _ordered).Id || life.Epoch.Id == epoch.Id) return;
                 life.Switch(epoch, Now);
                 WindEdges(life);
             });
