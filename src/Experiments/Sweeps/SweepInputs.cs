@@ -14,7 +14,7 @@ internal static class SweepInputs
         SortedDictionary<string, string> hashes = new(StringComparer.Ordinal) { [Program] = typeof(SweepInputs).Assembly.GetName().Version!.ToString(3) };
         HashSet<(string, string)> seen = [];
         foreach (Experiment experiment in experiments)
-            foreach ((string key, string value) in experiment.Settings().SelectMany(pair => pair.Value.Split(", ").Select(each => (pair.Key, each))))
+            foreach ((string key, string value) in experiment.Settings().SelectMany(pair => PathsIn(pair.Key, pair.Value).Select(each => (pair.Key, each))))
             {
                 if (value.Length == 0 || !seen.Add((key, value))) continue;
                 string[] files = FilesOf(experiment.Locate(value));
@@ -38,6 +38,10 @@ internal static class SweepInputs
             return null;
         }
     }
+
+    /// <summary>A method's name is no path, though a folder of results may have it. A generator such as matcha may end with a file.</summary>
+    private static IEnumerable<string> PathsIn(string key, string value) => key is "method" or "method.name" ? []
+        : value.Split(", ").SelectMany(each => key.StartsWith("graph", StringComparison.Ordinal) ? [each, each.Split(',', 2)[^1]] : (string[])[each]);
 
     private static string[] FilesOf(string path)
     {
