@@ -28,10 +28,10 @@ internal sealed unsafe class LaneSolver(int nodes)
             p[i] = inverses[i] * r[i];
             rho = rho.Plus(p[i], r[i]);
         }
-        Lanes target = tolerance * tolerance * rho;
+        Lanes target = tolerance * tolerance * rho, mean = default;
         for (int step = 1; step < MostSteps; step++)
         {
-            Lanes length = rho.Over(Multiply(laplacian, p, q)), next = Descend(inverses, -1 * length, q, r);
+            Lanes length = rho.Over(Multiply(laplacian, p, q)), next = Descend(inverses, -1 * length, q, r, ref mean);
             Turn(inverses, length, next.Over(rho), x, r, p);
             // a lane that has converged stands still, or rounding errors would grow in it
             rho = next.Above(target);
@@ -56,16 +56,19 @@ internal sealed unsafe class LaneSolver(int nodes)
         return curvature;
     }
 
+    /// <summary>Also removes the mean that rounding left in the last residual, which no step could reduce.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static Lanes Descend(float[] inverses, Lanes length, Lanes* q, Lanes* r)
+    private static Lanes Descend(float[] inverses, Lanes length, Lanes* q, Lanes* r, ref Lanes mean)
     {
-        Lanes rho = default;
+        Lanes rho = default, sum = default;
         for (int i = 0; i < inverses.Length; i++)
         {
-            Lanes rest = r[i].Plus(length, q[i]);
+            Lanes rest = (r[i] - mean).Plus(length, q[i]);
+            sum += rest;
             r[i] = rest;
             rho = rho.Plus(inverses[i] * rest, rest);
         }
+        mean = 1f / inverses.Length * sum;
         return rho;
     }
 
