@@ -130,7 +130,7 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     [InlineData("graph: found 'path:1', expected a size of at least 2", "path:1")]
     [InlineData("apart.edges: found 2 separate parts", "apart.edges")]
     [InlineData("cost of edge 0-1: found 0, expected a finite number > 0", "free.edges")]
-    [InlineData("--objective: found 'resistence', expected one of communications, connectivity, resistance, time (did you mean 'resistance'?)", "path:3", "--objective", "resistence")]
+    [InlineData("--objective: found 'resistence', expected one of communications, connectivity, resistance, time, fastest-mixing, fastest-averaging (did you mean 'resistance'?)", "path:3", "--objective", "resistence")]
     [InlineData("--kappa: found '0', expected a finite number > 0", "path:3", "--kappa", "0")]
     [InlineData("--kappa: found 'inf', expected a finite number > 0", "path:3", "--kappa", "inf")]
     [InlineData("--gap: found '1', expected a number above 0 and below 1", "path:3", "--gap", "1")]

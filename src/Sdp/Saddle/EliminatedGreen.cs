@@ -18,7 +18,7 @@ internal sealed class EliminatedGreen(Graph graph) : IGreenSource
 
     public double[] Resistances(double[] rates)
     {
-        Work += 2e-10 * _green.Work + 7e-7 * Blocks * rates.Length;
+        Work += 2e-10 * _green.Work + (6e-7 + 5e-8 * Blocks) * rates.Length;
         return _green.Of(_rates = rates, _resistances) ? _resistances : throw new ArithmeticException("the rates are too far apart for an elimination");
     }
 
