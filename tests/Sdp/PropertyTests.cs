@@ -9,15 +9,18 @@ public class PropertyTests
     private static readonly Gen<RateProgram> Programs = Gen.Select(
         Gen.Int[0, 1_000_000], Gen.Enum<RateObjective>(), RandomProgram.Of);
 
+    private static readonly Gen<RateProgram> MayBeLimited = Gen.Select(
+        Gen.Int[0, 1_000_000], Gen.OneOf(RateObjective.Communications, RateObjective.Connectivity, RateObjective.Resistance), RandomProgram.Of);
+
     [Fact]
     public void Rates_stay_within_their_limits_and_are_certified_optimal()
     {
         Programs.Sample(AreCertified, iter: Effort.Of(30, 100));
         // a graph on which the search for a start once stopped too early
-        Programs.Sample(AreCertified, iter: 1, seed: "5CLzeuYt8Ey1");
+        MayBeLimited.Sample(AreCertified, iter: 1, seed: "5CLzeuYt8Ey1");
         // limits that leave hardly any room
-        Programs.Sample(AreCertified, iter: 1, seed: "6DZql_bR7Fb1");
-        Programs.Sample(AreCertified, iter: 1, seed: "4HG5gcdNs9W3");
+        MayBeLimited.Sample(AreCertified, iter: 1, seed: "6DZql_bR7Fb1");
+        MayBeLimited.Sample(AreCertified, iter: 1, seed: "4HG5gcdNs9W3");
     }
 
     private static void AreCertified(RateProgram program)
@@ -48,7 +51,7 @@ public class PropertyTests
             load[program.Graph.Edges[e].J] += plan.Rated.Rates[e];
         }
         for (int i = 0; i < load.Length; i++) load[i].ShouldBeLessThanOrEqualTo(program.Budgets[i] * (1 + 1e-10));
-        if (program.Objective == RateObjective.Communications) (plan.Chi1 * plan.Chi2).ShouldBeNear(program.Kappa, 1e-9);
+        if (program.HoldsKappa) (plan.Chi1 * plan.Chi2).ShouldBeNear(program.Kappa, 1e-9);
         else plan.Cost.ShouldBeLessThanOrEqualTo(1 + 1e-10);
     }
 
@@ -75,7 +78,7 @@ public class PropertyTests
         Gen.Select(Programs, Gen.Double[-4, 4], Gen.Double[0.05, 2]).Sample((program, decades, kappa) =>
         {
             // communications: rates go with 1/√κ whatever the costs; otherwise with the inverse of the costs
-            bool communications = program.Objective == RateObjective.Communications;
+            bool communications = program.HoldsKappa;
             double factor = Math.Pow(10, decades), rates = communications ? Math.Sqrt(program.Kappa / kappa) : 1 / factor;
             RateProgram scaled = new(program.Graph, program.Objective, kappa, [.. program.Costs.Select(c => factor * c)],
                 [.. program.Caps.Select(u => rates * u)], [.. program.Budgets.Select(b => rates * b)]);
@@ -97,7 +100,7 @@ public class PropertyTests
     /// </summary>
     private static (double Value, double Gap) Held(Plan plan)
     {
-        double excess = plan.Program.Objective == RateObjective.Communications ? EffectiveResistances.Of(plan.Rated).Max() / (2 * plan.Chi2) : 1;
+        double excess = plan.Program.HoldsKappa ? EffectiveResistances.Of(plan.Rated).Max() / (2 * plan.Chi2) : 1;
         double value = plan.Value * Math.Sqrt(excess);
         return (value, Math.Abs(value - plan.Bound) / value);
     }

@@ -24,7 +24,7 @@ internal sealed class RandomProgram
         };
         RateProgram free = new(graph, objective, kappa, [.. costs]);
         (bool caps, bool budgets) = (_draws.Below(3) == 0, _draws.Below(3) == 0);
-        return caps || budgets ? Limited(free, caps, budgets) : free;
+        return (caps || budgets) && objective != RateObjective.Time ? Limited(free, caps, budgets) : free;
     }
 
     /// <summary>Caps and budgets around what the best rates without them use.</summary>

@@ -12,8 +12,8 @@ public class TamperTests
         PlanFile.ToJson(RatePlanner.Solve(new RateProgram(
             Check.Graph("barbell:10"), objective,
             costs: [.. Enumerable.Range(0, 21).Select(e => 1 + 0.1 * (e % 3))],
-            caps: [.. Enumerable.Range(0, 21).Select(e => e == 3 ? 2.0 : double.PositiveInfinity)],
-            budgets: [.. Enumerable.Range(0, 10).Select(i => i == 4 ? objective == RateObjective.Communications ? 7.0 : 0.5 : double.PositiveInfinity)]))));
+            caps: [.. Enumerable.Range(0, 21).Select(e => e == 3 && objective != RateObjective.Time ? 2.0 : double.PositiveInfinity)],
+            budgets: [.. Enumerable.Range(0, 10).Select(i => i == 4 && objective != RateObjective.Time ? objective == RateObjective.Communications ? 7.0 : 0.5 : double.PositiveInfinity)]))));
 
     public static TheoryData<RateObjective, string> Numbers => new(
         from file in Files from path in NumbersIn(JsonNode.Parse(file.Value)!) select (file.Key, path));
@@ -38,6 +38,7 @@ public class TamperTests
     /// <summary>The numbers that the proof rests on are also found out by whoever mends the digest.</summary>
     [Theory]
     [InlineData(RateObjective.Communications, "edges[10].rate edges[10].cost budgets[0].limit kappa value bound cost chi1 chi2 t_uniform value_uniform dual.z[0][0] dual.z[0][9] dual.omega[20] dual.budgets[4]")]
+    [InlineData(RateObjective.Time, "edges[10].rate edges[10].cost kappa value bound cost chi1 chi2 t_uniform value_uniform dual.z[0][0] dual.budgets[4]")]
     [InlineData(RateObjective.Connectivity, "edges[10].rate edges[10].cost value bound cost chi1 chi2 t_uniform value_uniform dual.z[0][0] dual.z[0][9]")]
     [InlineData(RateObjective.Resistance, "edges[10].rate edges[10].cost value bound cost chi1 chi2 t_uniform value_uniform")]
     public void Eigenvalues_and_weak_duality_find_it_out(RateObjective objective, string keys)

@@ -34,7 +34,7 @@ public sealed class Files_of_rounds
     }
 
     [Theory]
-    [InlineData("round,from,to,weight\n1,a,b,0.5\n", "w.csv: found weights from node a that sum to 1.5 in round 1, expected a doubly stochastic matrix")]
+    [InlineData("round,from,to,weight\n1,a,b,0.5\n", "w.csv: found weights from node a that sum to 1.5 in round 1 (counted from 1), expected a doubly stochastic matrix")]
     [InlineData("round,i,j,w\n1,0,0,0.6\n1,0,1,0.5\n1,1,0,0.5\n", "w.csv: found weights to node 0 that sum to 1.1 in round 1")]
     [InlineData("round,i,j,w\n1,0,1,0.5\n1,0,1,0.5\n", "w.csv, line 3: found 0 and 1 again in round 1")]
     [InlineData("round,i,j,w\n1,0,1,x\n", "w.csv, line 2: found 'x', expected a weight")]

@@ -89,6 +89,7 @@ internal static class PlanCommand
         {
             Progress = progress => told(PlanProgress.Words(progress)),
             Stop = signals.Token,
+            LargeGap = Math.Min(parsed.GetResult(Gap) is { Implicit: false } ? gap : 1, new SolverOptions().LargeGap),
         }));
         int code = Conclude(view, plan.Termination, plan.Gap, gap, "rates");
         written?.Write(PlanFile.ToJson(plan) + "\n");

@@ -13,12 +13,12 @@ internal static class LargeGraph
     private const double SymmetricGap = 1e-6;
     private const int SymmetricEvaluations = 150;
 
-    /// <summary>Whether a step of the interior point would take more than about a second, or a twentieth of that where a loose gap is enough.</summary>
+    /// <summary>Whether a step of the interior point would take more than about a second, or a twentieth of that where a loose gap is enough. Who insists on a small gap waits for it.</summary>
     public static bool Is(RateProgram program, SolverOptions options)
     {
         (double n, double m) = (program.Graph.Nodes, program.Graph.Edges.Length);
         double work = m * m * m + 200 * n * n * n + (program.Objective == RateObjective.Time ? 10 * n * m * m : 0);
-        return m > options.MostDenseEdges || work > (options.Gap >= options.LargeGap && !program.IsLimited ? 1e9 : 2.5e10);
+        return m > options.MostDenseEdges || options.LargeGap > 1e-4 && work > (options.Gap >= options.LargeGap && !program.IsLimited ? 1e9 : 2.5e10);
     }
 
     /// <summary>Growth &gt; 1, and no draft, where caps and budgets have to be multiplied by it.</summary>

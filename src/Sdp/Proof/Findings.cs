@@ -12,7 +12,7 @@ internal sealed class Findings
     /// <summary>Notes both numbers, and complains if they are further apart than <paramref name="within"/>, except on the <paramref name="safeSide"/> (1 or −1).</summary>
     public void Compare(string what, double found, double computed, double within, int safeSide = 0)
     {
-        bool agrees = Math.Abs(found - computed) <= within || safeSide * (found - computed) > 0;
+        bool agrees = double.IsFinite(computed) && Math.Abs(found - computed) <= within || safeSide * (found - computed) > 0;
         Compared.Add(new(what, found, computed, agrees));
         if (!agrees) Add(FormattableString.Invariant($"{what} is {found:R}, but should be {computed:R}"));
     }

@@ -28,6 +28,10 @@ public class IndependentSolverTests
             budgets: [.. Enumerable.Range(0, 9).Select(i => i == 4 ? 5 * unit : i == 0 ? 2.2 * unit : double.PositiveInfinity)]));
     }
 
+    [Fact]
+    public void It_agrees_on_the_busiest_node_under_unequal_times() =>
+        Agrees(new(Check.Graph("grid:3x3"), RateObjective.Time, 0.4, costs: [.. Enumerable.Range(0, 12).Select(e => 0.2 + e % 4)]));
+
     private static void Agrees(RateProgram program)
     {
         Assert.SkipUnless(SdpaProblem.IsSolverInstalled, "CSDP is not installed (Debian: coinor-csdp)");

@@ -2,14 +2,17 @@ using Gossip.Topology;
 
 namespace Gossip.Sdp.Tests.Literal;
 
-/// <summary>The three programs written out as semidefinite programs on the vectors that sum to zero, block by block.</summary>
+/// <summary>The four programs written out as semidefinite programs on the vectors that sum to zero, block by block.</summary>
 internal static class LiteralProgram
 {
     public static double Solve(RateProgram program)
     {
         SdpaProblem problem = new();
-        bool communications = program.Objective == RateObjective.Communications;
-        int[] rates = [.. program.Costs.Select(c => problem.Variable(communications ? c : 0))];
+        bool communications = program.HoldsKappa, time = program.Objective == RateObjective.Time;
+        int[] rates = [.. program.Costs.Select(c => problem.Variable(communications && !time ? c : 0))];
+        if (time && problem.Variable(1) is var busiest)
+            for (int i = 0; i < program.Graph.Nodes; i++)
+                problem.AtMost(0, program.Graph.NeighboursOf(i).ToArray().Select(v => (rates[v.Edge], program.Costs[v.Edge])).Append((busiest, -1)));
         foreach (int rate in rates) problem.AtMost(0, [(rate, -1)]);
         if (!communications) problem.AtMost(1, rates.Select((r, e) => (r, program.Costs[e])));
         for (int e = 0; e < rates.Length; e++)
