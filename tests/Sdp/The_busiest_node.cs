@@ -46,6 +46,14 @@ public class The_busiest_node
     }
 
     [Fact]
+    public void Gains_nothing_from_a_constant_row_whose_mean_is_rounded()
+    {
+        Plan plan = Check.Solve("wheel:7", RateObjective.Time);
+        foreach (double constant in (double[])[1e19 / 3, 1e20 / 7, 1e21 / 9])
+            Certificate.Check(plan with { Dual = plan.Dual with { Z = plan.Dual.Z.Add([.. Enumerable.Repeat(constant, 7)]) } }).Complaints.ShouldBeEmpty();
+    }
+
+    [Fact]
     public void Takes_no_further_limits() =>
         Should.Throw<InputException>(() => new RateProgram(Check.Graph("ring:3"), RateObjective.Time, caps: [1, 1, 1])).Message.ShouldContain("time already limits every node");
 

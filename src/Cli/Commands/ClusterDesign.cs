@@ -21,7 +21,7 @@ internal static class ClusterDesign
     /// <summary>Refuses the first of some options that was given.</summary>
     public static void Refuse(ParseResult parsed, IEnumerable<Option> options, string found, string expected)
     {
-        if (options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } given) throw InputException.At(given.Name, found, expected);
+        if (Options.Given(parsed, options) is { } given) throw InputException.At(given.Name, found, expected);
     }
 
     /// <summary>Measures, has <paramref name="answer"/> design and print, and switches. The answer is null where it was interrupted.</summary>

@@ -13,14 +13,14 @@ namespace Gossip.Cli.Commands;
 /// <param name="Notes">What was done with the files.</param>
 internal sealed record DesignQuestion(DesignProblem Problem, string Source, IReadOnlyList<string> Notes)
 {
-    /// <summary>The milliseconds of a gradient, where they were given or measured.</summary>
-    public double? Gradient { get; init; }
-
     public static readonly Option<string?> Among = new("--candidates")
     {
         Description = "What can be built: the links of GRAPH, or all pairs of its nodes. Default: its links if there is a choice among them, or if only they have times.",
         HelpName = "links|pairs",
     };
+
+    /// <summary>The milliseconds of a gradient, where they were given or measured.</summary>
+    public double? Gradient { get; init; }
 
     /// <summary>From a number of nodes, a generator or a file, and the options.</summary>
     public static DesignQuestion Of(ParseResult parsed, string spec)

@@ -34,6 +34,7 @@ internal static class DesignText
         foreach ((int k, DesignFacts.Other other) in facts.Beside.Index())
             table.Line(k == 0 ? "beside it" : "", $"{other.Name} {Number(other.Value)} with {other.Links} links: the design has {Percent(Math.Abs(facts.Value / other.Value - 1))} {(facts.Value > other.Value * (1 + 1e-4) ? "more" : "less")}");
         table.Line("search", design.Tried > 0 ? $"exact: the best of all {Display.Count(design.Tried)} networks with {(design.Fewest < problem.Links ? $"{design.Fewest} to " : "")}{problem.Links} links"
+            : problem.Nodes > LinkDesigner.MostSearched ? $"none: drawn with --seed {facts.Seed}"
             : $"--steps {facts.Steps} --seed {facts.Seed}; more steps may find better links");
         return table.Line("written", string.Join(", ", files.DefaultIfEmpty("nothing; --out FILE writes the links"))).ToString();
     }

@@ -36,6 +36,9 @@ internal static class Options
     public static ulong SeedOf(ParseResult parsed) => ulong.TryParse(parsed.GetValue(Seed), NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed) ? seed
         : throw InputException.At("--seed", $"'{parsed.GetValue(Seed)}'", "a whole number from 0 to 2^64 - 1");
 
+    /// <summary>The first of some options that was given, or null.</summary>
+    public static Option? Given(ParseResult parsed, IEnumerable<Option> options) => options.FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false });
+
     /// <summary>The whole number that an option was given, or null.</summary>
     public static int? Whole(ParseResult parsed, Option<string?> option) => parsed.GetValue(option) is not { } text ? null
         : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int count) && count > 0 ? count

@@ -101,7 +101,7 @@ internal static class PlanCommand
     /// <summary>Weights for rounds, which know neither rates nor their limits.</summary>
     private static int Mix(ParseResult parsed, MixingObjective objective)
     {
-        if (((Option[])[Kappa, Costs, Caps, Budgets, Svg, .. TimeOptions.All]).FirstOrDefault(option => parsed.GetResult(option) is { Implicit: false }) is { } idle)
+        if (Options.Given(parsed, [Kappa, Costs, Caps, Budgets, Svg, .. TimeOptions.All]) is { } idle)
             throw new InputException($"{idle.Name} does not apply to {MixingFile.Word(objective)}; it belongs to the objectives for rates");
         double gap = GapOf(parsed);
         OutputFile? written = OutputFile.Of(parsed, Out), table = OutputFile.Of(parsed, Weights);

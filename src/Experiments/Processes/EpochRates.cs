@@ -61,7 +61,6 @@ internal sealed class EpochRates(Experiment experiment, RatedGraph whole, double
         string? cached = PlanCache.PathFor(program, settings.Gap);
         Plan plan = (cached is not null && File.Exists(cached) ? PlanCache.Checked(cached, program, settings.Gap) : null) ?? RatePlanner.Solve(program, new(settings.Gap));
         if (cached is not null && !File.Exists(cached)) PlanCache.Keep(cached, plan);
-        RatedGraph rated = new(graph, plan.Rated.Rates);
-        return program.HoldsKappa ? rated : rated.Scale(Math.Sqrt(plan.Chi1 * plan.Chi2 / kappa));
+        return new(graph, plan.AtKappa.Rates);
     }
 }

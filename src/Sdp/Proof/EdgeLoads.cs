@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Gossip.Topology;
 
 namespace Gossip.Sdp.Proof;
@@ -25,12 +26,15 @@ internal sealed class EdgeLoads
             }
             foreach (var z in plan.Dual.Z) Dual[e] += (z[i] - z[j]) * (z[i] - z[j]);
         }
-        foreach (var z in plan.Dual.Z)
-        {
-            double mean = z.Average();
-            TraceOfZ += z.Sum(entry => (entry - mean) * (entry - mean));
-        }
+        TraceOfZ = Trace(plan.Dual.Z);
     }
+
+    /// <summary>Tr ΠZΠ of rows. It looks at differences only: the rounded mean of a huge constant row would give it a trace that no edge pays for.</summary>
+    public static double Trace(ImmutableArray<ImmutableArray<double>> rows) => rows.Sum(z =>
+    {
+        double mean = z.Average(entry => entry - z[0]);
+        return z.Sum(entry => (entry - z[0] - mean) * (entry - z[0] - mean));
+    });
 
     /// <summary>The edges that are not dropped.</summary>
     public int[] Kept { get; }

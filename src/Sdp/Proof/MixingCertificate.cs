@@ -21,13 +21,13 @@ public static class MixingCertificate
         Matrix<double> w = Matrix(graph, plan.Weights);
         if (isMixing && w.Exists(x => x < -Feasible)) findings.Add("a weight is negative, or the weights of a node add up to more than 1");
 
-        double second = Trace(plan.Alternating), sum = 2 * second + (isMixing ? plan.Prices.Sum() : 0);
+        double second = EdgeLoads.Trace(plan.Alternating), sum = 2 * second + (isMixing ? plan.Prices.Sum() : 0);
         foreach ((int i, int j) in graph.Edges)
         {
             double d = Form(plan.Slow, i, j) - Form(plan.Alternating, i, j);
             sum += isMixing ? Math.Max(0, d - plan.Prices[i] - plan.Prices[j]) : Math.Abs(d);
         }
-        double value = Rho(w), bound = Math.Max(0, 1 - sum / (Trace(plan.Slow) + second));
+        double value = Rho(w), bound = Math.Max(0, 1 - sum / (EdgeLoads.Trace(plan.Slow) + second));
         if (!(value < 1)) findings.Add("the weights do not converge to the mean");
         // 1 − ρ is tiny on long paths, so nine digits of ρ would say too little
         findings.Compare("value", plan.Value, value, 1e-12 + 1e-9 * (1 - value));
@@ -53,10 +53,4 @@ public static class MixingCertificate
     private static double Rho(Matrix<double> w) => (w - 1.0 / w.RowCount).Evd(Symmetricity.Symmetric).EigenValues.Max(v => Math.Abs(v.Real));
 
     private static double Form(ImmutableArray<ImmutableArray<double>> rows, int i, int j) => rows.Sum(z => (z[i] - z[j]) * (z[i] - z[j]));
-
-    private static double Trace(ImmutableArray<ImmutableArray<double>> rows) => rows.Sum(z =>
-    {
-        double mean = z.Average();
-        return z.Sum(x => (x - mean) * (x - mean));
-    });
 }
