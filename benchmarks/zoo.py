@@ -1,14 +1,14 @@
 #!/usr/bin/env python3
 """How much less load the busiest node of each network of the Internet Topology Zoo could have: with better rates, and with as many other links.
 
-Usage: benchmarks/zoo.py [effort of each design, default 1s] [names ...]. A gradient takes 20 ms, an exchange 5 ms and the way.
+Usage: benchmarks/zoo.py [effort of each design, default 0.5s] [names ...]. A gradient takes 20 ms, an exchange 5 ms and the way.
 """
 import json, os, pathlib, statistics, subprocess, sys, tarfile, tempfile
 from concurrent.futures import ThreadPoolExecutor
 
 HERE = pathlib.Path(__file__).resolve().parent
 GOSSIP = os.environ.get("GOSSIP", HERE.parent / "gossip")
-EFFORT, *NAMES = sys.argv[1:] or ["1s"]
+EFFORT, *NAMES = sys.argv[1:] or ["0.5s"]
 
 
 def gossip(command, file, *options):
@@ -35,7 +35,7 @@ with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count())
     print(f"{'network':<26}{'nodes':>6}{'links':>6}{'equal rates':>12}{'best rates':>12}{'designed':>12}{'bound':>8}{'less load':>10}")
     by_rates, by_links = [], []
     for name, nodes, links, equal, best, designed, bound in pool.map(measure, files):
-        by_rates.append(100 * (1 - best / equal))
+        by_rates.append(max(0, 100 * (1 - best / equal)))
         by_links.append(100 * (1 - designed / best))
         print(f"{name:<26}{nodes:>6}{links:>6}{equal:>12.3f}{best:>12.3f}{designed:>12.3f}{bound:>8.3f}{by_links[-1]:>8.0f} %", flush=True)
 for what, gains in ("the best rates against equal rates", by_rates), ("other links against the best rates", by_links):

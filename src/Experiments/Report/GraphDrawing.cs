@@ -41,7 +41,7 @@ public static class GraphDrawing
     {
         Graph first = all[0].Rated.Graph;
         bool isMap = first.Places.Any(place => place.IsKnown);
-        GraphPlan[] plans = [.. all.Select(one => new GraphPlan(one.Rated.Graph, all.Count > 1 ? WidestOfPair : Widest, isMap, like: first))];
+        GraphPlan[] plans = [.. all.Select(one => new GraphPlan(one.Rated.Graph, all.Count > 1 ? WidestOfPair : Widest, isMap, like: isMap ? first : AlternatingGraphs.Union(all.Select(each => each.Rated.Graph))))];
         // the nodes of a map are small, and its links long
         double scale = (isMap && all.Count > 1 ? 2 : 1) * plans.Zip(all, (plan, one) => GraphSheet.WidthPerRate(plan, one.Rated)).Min();
         double[] samples = GraphSheet.SamplesOf([.. all.SelectMany(one => one.Rated.Rates)]);

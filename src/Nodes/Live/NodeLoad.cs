@@ -10,7 +10,7 @@ internal readonly record struct NodeLoad(double Sum, double Squares)
     /// <summary>
     /// The shortest unit in which an accelerated method is stable. Exchanges that are under way on different links of a node do not see each other,
     /// and its momentum amplifies that. The rule is fitted to simulations with up to 128 nodes and L/μ = 10⁶: rings need one load, cubic graphs 1.6,
-    /// tori 3 and exponential graphs 4.3. The bracket is the chance that two exchanges of the node use different links.
+    /// and exponential graphs 4.3. Tori need more than it gives (docs/how-to/cluster.md). The bracket is the chance that two exchanges of the node use different links.
     /// </summary>
     public double Stable => Sum > 0 ? Math.Max(1, Margin * Math.Pow(1 - Squares / (Sum * Sum), 3)) * Sum : 0;
 
