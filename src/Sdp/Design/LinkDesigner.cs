@@ -23,6 +23,9 @@ public static class LinkDesigner
         problem.Check();
         Sketches sketches = new(problem, options.Seed);
         Enumeration all = new(problem, options.Steps);
+        // first, so that little is left to do after a stop
+        options.Told?.Invoke("computing the bound");
+        DesignProof? proof = options.Compares ? Relaxation.Of(problem, options.Stop) : null;
         options.Told?.Invoke("drawing first networks");
         Draft[] found = problem.Nodes > MostSearched ? [Connected(sketches.Spanning(sketches.Random(2)))]
             : Search(problem, sketches, options with { Steps = all.Sets > 0 ? (long)Math.Min(options.Steps / 4, 20 * all.Sets) : options.Steps });
@@ -37,9 +40,8 @@ public static class LinkDesigner
         }
         LinkDesign design = new(plan) { Tried = options.Stop.IsCancellationRequested || plan.Gap > 1e-4 ? 0 : tried, Fewest = all.Fewest };
         if (!options.Compares) return design;
-        options.Told?.Invoke("computing the bound, and the usual graphs");
+        options.Told?.Invoke("planning the usual graphs");
         Rivals rivals = new(problem, options.Stop);
-        design = design with { Plan = plan with { Design = Relaxation.Of(problem, options.Stop) } };
         try
         {
             design = design with { Rivals = [.. rivals.Usual(new(problem, options.Seed))], All = rivals.All() };
@@ -52,10 +54,21 @@ public static class LinkDesigner
         // a short search may lose to one of them
         foreach (Rival rival in design.Rivals)
             if (problem.Burden(rival.Value) < problem.Burden(design.Plan.Value) * (1 - 1e-4) && sketches.Of(rival.Rated.Graph.Edges) is var allowed && allowed.Links.Order().SequenceEqual(rival.Rated.Graph.Edges))
-                design = design with { Plan = Planned(allowed) with { Design = design.Plan.Design } };
+                design = design with { Plan = Planned(allowed) };
         return design;
 
-        Plan Planned(Draft draft) => Rated(problem, draft.Links, options);
+        Plan Planned(Draft draft)
+        {
+            try
+            {
+                return Rated(problem, draft.Links, options) with { Design = proof };
+            }
+            catch (OperationCanceledException)
+            {
+                // stopped before there were any rates: the second time takes a few steps only
+                return Planned(draft);
+            }
+        }
     }
 
     /// <summary>The best rates of some links, without the new ones that would never fire.</summary>

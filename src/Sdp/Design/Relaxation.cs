@@ -35,7 +35,7 @@ internal static class Relaxation
                 proofs.Add(new(problem, alike.IsEmpty ? [] : [.. appraisal.Prices.W.Select(w => w + 1e-6 * appraisal.Prices.Mean)], DualRounding.Rounded([.. Enumerable.Range(0, rows.Rows).Select(k => rows.Row(k).ToImmutableArray())]), 1));
             }
         }
-        return proofs.Select(Balanced).Select(proof => proof with { Bound = proof.Proves() }).Where(proof => double.IsFinite(proof.Bound)).MaxBy(proof => problem.Burden(proof.Bound))!;
+        return proofs.TakeWhile((_, k) => k == 0 || !stop.IsCancellationRequested).Select(Balanced).Select(proof => proof with { Bound = proof.Proves() }).Where(proof => double.IsFinite(proof.Bound)).MaxBy(proof => problem.Burden(proof.Bound))!;
     }
 
     /// <summary>With the best α, by ternary search: the largest (αz + 1/α)/c is convex in log α.</summary>

@@ -38,7 +38,7 @@ public class Faults_in_simulated_time
     [InlineData("star:16", false)]
     [InlineData("complete:16", true)]
     [InlineData("hypercube:6", true)]
-    [InlineData("torus:8x8", true, 5)] // the rule is too weak for tori: this is the figure of the docs
+    [InlineData("torus:8x8", true, 5.0)] // the rule is too weak for tori: this is the figure of the docs
     [InlineData("regular:64,d=3", true)]
     [InlineData("exponential:64", true)]
     public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore, double? loads = null)
