@@ -83,6 +83,14 @@ public class Designed_links
         problem.Burden(plan.Design!.Bound).ShouldBeLessThanOrEqualTo(problem.Burden(plan.Value) * (1 + 1e-9));
     });
 
+    /// <summary>Every move that is allowed leads back to the shortest tree, and succeeds. Their number per step once grew without end.</summary>
+    [Fact]
+    public void Are_the_shortest_tree_at_the_least_price()
+    {
+        DesignProblem problem = new(Square("places-24.csv"), 40, 6);
+        LinkDesigner.Solve(problem with { Price = LinkDesigner.LeastPrice(problem) }, new(30_000)).Plan.Program.Graph.Edges.Length.ShouldBe(23);
+    }
+
     [Fact]
     public void Have_no_proof_after_a_change()
     {

@@ -59,7 +59,8 @@ internal sealed class Annealing
                 (double fall, last) = (last - value, value);
                 return value - (step == 0 ? slack : StepsOfMove * fall) > threshold || !goesOn(_appraisal.Steps);
             });
-            batch = Math.Max(1, batch * (next.Value < now.Value ? 1.2 : 0.7));
+            // where the limits leave one network, every move returns to it and succeeds by its better rates
+            batch = Math.Clamp(batch * (next.Value < now.Value ? 1.2 : 0.7), 1, now.Links.Count);
             if (!(next.Value <= threshold)) continue;
             now = next;
             _prices.CopyFrom(_appraisal.Prices);

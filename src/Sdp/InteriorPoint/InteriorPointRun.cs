@@ -7,7 +7,8 @@ internal static class InteriorPointRun
     /// <exception cref="OperationCanceledException">asked to stop before the first bound</exception>
     public static (Solution Solution, Termination End, int Iterations, double Gap) Of(Formulation form, SolverOptions options)
     {
-        InteriorPointMethod method = new(form, options.Gap / 2, options.MaxIterations);
+        // rates for the busiest node lose a digit when they are made feasible
+        InteriorPointMethod method = new(form, options.Gap / (form is TimeForm ? 20 : 2), options.MaxIterations);
         Solution solution = form.Copy();
         bool hasBound = false;
         Termination end = Termination.Stopped;
