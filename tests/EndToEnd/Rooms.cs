@@ -12,12 +12,13 @@ public class Rooms
         ["Topology"] = ["Core"],
         ["Sdp"] = ["Topology"],
         ["Objectives"] = ["Core"],
-        ["Methods"] = ["Topology"],
+        ["Methods"] = ["Topology", "Objectives"],
+        ["Papers"] = ["Methods"],
         ["Nodes"] = ["Methods", "Objectives", "Sdp"],
         ["Torch"] = ["Objectives", "Methods"],
         ["Experiments"] = ["Nodes", "Torch"],
         ["Dashboard"] = ["Experiments"],
-        ["Cli"] = ["Experiments", "Dashboard"],
+        ["Cli"] = ["Experiments", "Dashboard", "Papers"],
     };
 
     private static readonly string Source = Path.Combine(Repository.Root, "src");

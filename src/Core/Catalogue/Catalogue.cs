@@ -6,7 +6,7 @@ namespace Gossip.Core;
 public static class Catalogue
 {
     private static readonly Lock s_gate = new();
-    private static volatile Declarations s_all = new([]);
+    private static volatile Declarations s_all = Declarations.OfProgram();
 
     /// <summary>What may stand where a <typeparamref name="T"/> is wanted, by name.</summary>
     public static IReadOnlyList<Entry> Of<T>() => Of(typeof(T));
@@ -37,10 +37,10 @@ public static class Catalogue
         lock (s_gate) s_all = s_all.With(assembly, name);
     }
 
-    /// <summary>Takes back all that was added.</summary>
+    /// <summary>Takes back all that was added. The plug-in that comes with the program stays.</summary>
     public static void Forget()
     {
-        lock (s_gate) s_all = new([]);
+        lock (s_gate) s_all = Declarations.OfProgram();
     }
 
     /// <summary>The name of the added assembly that a type is from; null for the program's own.</summary>

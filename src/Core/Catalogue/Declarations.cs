@@ -7,9 +7,15 @@ namespace Gossip.Core;
 /// <param name="added">Added assemblies with what people know them by.</param>
 internal sealed class Declarations(IReadOnlyList<(Assembly Assembly, string Name)> added)
 {
+    private const string Papers = "Gossip.Papers";
+
     private readonly ConcurrentDictionary<Type, Entry[]> _choices = new();
     private readonly ConcurrentDictionary<Type, Entry> _sections = new();
     private readonly ConcurrentDictionary<object, object> _derived = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>With the plug-in of the papers, where that is among the program's libraries.</summary>
+    public static Declarations OfProgram() =>
+        new((AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES") as string)?.Contains($"{Papers}.dll", StringComparison.Ordinal) == true ? [(Assembly.Load(Papers), "papers")] : []);
 
     public IReadOnlyList<Entry> Choices(Type contract) => _choices.GetOrAdd(contract, wanted =>
     {
