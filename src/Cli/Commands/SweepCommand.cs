@@ -21,7 +21,7 @@ internal static class SweepCommand
         HelpName = "DIR",
     };
 
-    private static readonly Option<bool> Fresh = new("--fresh") { Description = "Start from the beginning, even if the folder contains an unfinished sweep." };
+    private static readonly Option<bool> Fresh = new("--fresh") { Description = "Run all cells, even if this or another sweep has run them." };
 
     private static readonly Option<string?> Threads = new("--threads")
     {
@@ -56,6 +56,7 @@ internal static class SweepCommand
                 Folder = folder,
                 Resume = resume is not null,
                 Fresh = parsed.GetValue(Fresh),
+                Cache = SweepOptions.UsualCache,
                 Threads = Options.Threads(parsed.GetValue(Threads)),
                 Progress = progress => told(ProgressView.Words(progress)),
                 Notice = view.Note,

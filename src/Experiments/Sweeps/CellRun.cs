@@ -11,11 +11,17 @@ internal static class CellRun
     internal static readonly string[] Usual = ["relative_squared_distance", "regret", "loss"];
 
     /// <summary>What the cell came to. Throws <see cref="InputException"/> where it cannot run, and <see cref="OperationCanceledException"/> where it was stopped.</summary>
-    public static CellResult Of(Sweep sweep, SweepCell cell, SharedProblems shared, CellResult? before, CancellationToken stop)
+    public static CellResult Of(Sweep sweep, SweepCell cell, SharedProblems shared, KnownCells? known, CellResult? before, CancellationToken stop)
     {
         Experiment experiment = sweep.Experiment(cell);
         Runner.RefuseMeasuredCosts(experiment);
         using Setup setup = Setup.Of(experiment, new() { Problems = shared, Predicts = false, Stop = stop });
+        return known?.Of(sweep, setup, () => Run(sweep, setup, before, stop), stop) ?? Run(sweep, setup, before, stop);
+    }
+
+    private static CellResult Run(Sweep sweep, Setup setup, CellResult? before, CancellationToken stop)
+    {
+        Experiment experiment = setup.Experiment;
         using Session session = new(setup);
         if (before?.Rows is { } rows) ((GossipRun)session.Runnable).StartFrom(rows);
         StopReason reason = session.Run(stop);

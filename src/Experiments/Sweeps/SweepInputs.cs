@@ -40,7 +40,7 @@ internal static class SweepInputs
     }
 
     /// <summary>A method's name is no path, though a folder of results may have it. A generator such as matcha may end with a file.</summary>
-    private static IEnumerable<string> PathsIn(string key, string value) => key is "method" or "method.name" ? []
+    public static IEnumerable<string> PathsIn(string key, string value) => key is "method" or "method.name" ? []
         : value.Split(", ").SelectMany(each => key.StartsWith("graph", StringComparison.Ordinal) ? [each, each.Split(',', 2)[^1]] : (string[])[each]);
 
     private static string[] FilesOf(string path)

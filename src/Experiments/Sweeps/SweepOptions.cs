@@ -12,6 +12,12 @@ public sealed record SweepOptions
     /// <summary>Whether what is there is left aside.</summary>
     public bool Fresh { get; init; }
 
+    /// <summary>The folder in which the <c>gossip</c> command keeps what it has computed: <c>GOSSIP_CACHE</c>, or one of the user's; null for none.</summary>
+    public static string? UsualCache => Running.PlanCache.Folder();
+
+    /// <summary>A folder with the cells of all sweeps, which are then not run again unless <see cref="Fresh"/>; null for none.</summary>
+    public string? Cache { get; init; }
+
     /// <summary>Cells that run at once; null runs one for each processor that this process may use.</summary>
     public int? Threads { get; init; }
 

@@ -37,8 +37,10 @@ public static class SweepRunner
         if (before > 0) options.Notice?.Invoke($"{before} of {cells.Length} cells were already done");
         int threads = Math.Min(options.Threads ?? Environment.ProcessorCount, Math.Max(1, cells.Length - before));
         long began = Stopwatch.GetTimestamp();
-        RunAll(sweep, folder, cells, rows, threads, options);
+        KnownCells? known = options.Cache is { } cache ? new(cache, inputs, reads: !options.Fresh) : null;
+        RunAll(sweep, folder, known, cells, rows, threads, options);
         options.Stop.ThrowIfCancellationRequested();
+        if (known?.Taken > 0) options.Notice?.Invoke($"{known.Taken} of {cells.Length} cells were run before, in this or another sweep; --fresh runs them again");
         if (Array.TrueForAll(rows, r => r is { Result: null, IsMistake: true }))
         {
             folder.Remove();
@@ -47,7 +49,7 @@ public static class SweepRunner
         return SweepOutput.Write(sweep, [.. rows.Select(r => r!)], folder, resolved, threads, Stopwatch.GetElapsedTime(began).TotalSeconds);
     }
 
-    private static void RunAll(Sweep sweep, SweepFolder folder, SweepCell[] cells, SweepRow?[] rows, int threads, SweepOptions options)
+    private static void RunAll(Sweep sweep, SweepFolder folder, KnownCells? known, SweepCell[] cells, SweepRow?[] rows, int threads, SweepOptions options)
     {
         // seed by seed: cells with the same data come together, and every combination has a first result early
         IEnumerable<SweepCell> ordered = cells.OrderBy(cell => cell.Index - cell.Group * sweep.Seeds.Count);
@@ -86,7 +88,7 @@ public static class SweepRunner
                 Tell(cell, 0, 0);
                 try
                 {
-                    SweepRow row = Run(sweep, cell, shared, k == 0 ? null : rows[inTurn[k - 1].Index]!.Result, options.Stop);
+                    SweepRow row = Run(sweep, cell, shared, known, k == 0 ? null : rows[inTurn[k - 1].Index]!.Result, options.Stop);
                     lock (keeping)
                         if (row.Result is { } result && !options.Stop.IsCancellationRequested) folder.Keep(cell, result);
                     rows[cell.Index] = row;
@@ -116,11 +118,11 @@ public static class SweepRunner
         }
     }
 
-    private static SweepRow Run(Sweep sweep, SweepCell cell, SharedProblems shared, CellResult? before, CancellationToken stop)
+    private static SweepRow Run(Sweep sweep, SweepCell cell, SharedProblems shared, KnownCells? known, CellResult? before, CancellationToken stop)
     {
         try
         {
-            return new(cell, Interruptible.Run(() => CellRun.Of(sweep, cell, shared, before, stop), stop));
+            return new(cell, Interruptible.Run(() => CellRun.Of(sweep, cell, shared, known, before, stop), stop));
         }
         catch (Exception error) when (error is not OperationCanceledException || !stop.IsCancellationRequested)
         {
