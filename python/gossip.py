@@ -19,6 +19,9 @@ run at once, and any of them may be asked. Ready-made are `from_function`, `from
 Privacy needs `rows`, the number of a node's rows, and `row_gradients(x, rows)`: as `gradient`, with one more axis in front for these rows. `batch` is how
 many rows a gradient takes on average, and `l2` the weight of a term (l2/2)|x|^2 that they leave out.
 
+Where the loss is expensive and the model cheap, surrogates need `outputs(x, draw)`, `slopes(z, draw)` of each row's loss in its outputs z, and
+`backward(x, draw, slopes)`: the gradient, if these were the slopes.
+
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`.
 """
 import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
@@ -150,7 +153,8 @@ class _Server:
 
     def __init__(self, make):
         self.make, self.models, self.asked, self.starts = make, {}, collections.Counter(), set()
-        self.operations = [self.describe, self.start, self.gradient, self.train, self.measure, self.save, self.loss, self.train_all, self.clipped_sum]
+        self.operations = [self.describe, self.start, self.gradient, self.train, self.measure, self.save, self.loss, self.train_all, self.clipped_sum,
+                           self.slopes, self.surrogate_gradient]
 
     def run(self, requests, answers):
         while frame := _read(requests, _REQUEST.size):
@@ -182,6 +186,8 @@ class _Server:
         if hasattr(model, "row_gradients"):
             optional += ("rows", int), ("batch", int), ("l2", float)
         said.update((key, kind(getattr(model, key))) for key, kind in optional if getattr(model, key, None) is not None)
+        if hasattr(model, "slopes"):
+            said["outputs"] = int(np.size(model.outputs(start, 0)))
         return 0, json.dumps(said)
 
     def start(self, node, draw, steps, path):
@@ -230,6 +236,18 @@ class _Server:
             lengths = np.linalg.norm(slopes, axis=1)
             sound = np.isfinite(lengths)
             y += clip / np.maximum(lengths[sound], clip) @ slopes[sound]
+        return 0, ""
+
+    def slopes(self, node, draw, steps, text):
+        z = self.model(node).outputs(self.x, draw)
+        both = np.ravel(z).tolist() + np.ravel(self.model(node).slopes(z, draw)).tolist()
+        return 0, json.dumps([number if math.isfinite(number) else None for number in both])
+
+    def surrogate_gradient(self, node, draw, steps, text):
+        eta, both = json.loads(text)
+        z = self.model(node).outputs(self.x, draw)
+        anchor, slopes = np.reshape(both, (2, *np.shape(z)))
+        _fill(self.y, self.model(node).backward(self.x, draw, slopes + (z - anchor) / eta))
         return 0, ""
 
     def train(self, node, draw, steps, text):

@@ -296,6 +296,9 @@ public sealed record Experiment
         string[] beside = ["name", "folder", "plugins", "runtime", "actors", "cluster", "checkpoint"];
         foreach (string key in values.Keys.ToList())
             if (beside.Contains(key.Split('.')[0]) || key is "problem.timeout" or "problem.stream.timeout") values.Remove(key);
+        // no fingerprint has the files of a schedule
+        foreach ((string key, string value) in values.Where(pair => pair.Key.Contains(".shape.", StringComparison.Ordinal) && File.Exists(Locate(pair.Value))).ToList())
+            values[$"{key}.sha256"] = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(InputFile.Bytes(Locate(value), "a file")));
         if (Source.Plugins.Count > 0) values[PluginKey.Name] = string.Join(", ", Source.Plugins.Select(plugin => plugin.Hash).Distinct().Order(StringComparer.Ordinal));
         return values;
     }
@@ -329,7 +332,7 @@ public sealed record Experiment
     internal long BytesOf(int dimension) => Exchange.Coder?.Bytes(dimension) ?? Outbox.Bytes(Outbox, dimension);
 
     /// <summary>How step sizes rise and fall; null where they are constant.</summary>
-    internal StepSchedule? StepSchedule => Scheduled?.Over(Stop.Time);
+    internal StepSchedule? StepSchedule => Scheduled?.Shape is { } shape && Stop.Time is { } end ? new(end, 0, 0) { Factors = shape.Factors(Locate) } : Scheduled?.Over(Stop.Time);
 
     /// <summary>The largest χ₁χ₂ of the rates that a method on a graph converges with.</summary>
     internal double LargestChiProduct => ((GossipOptions)Method).LargestChiProduct / (Exchange.RateFactor * Exchange.RateFactor);

@@ -9,6 +9,9 @@ namespace Gossip.Methods;
 /// <param name="WarmUp">The first share of T, in which they rise from zero; 0 for none.</param>
 public sealed record StepSchedule(double Horizon, double Decay, double WarmUp)
 {
+    /// <summary>s in equal parts of T, in the place of the formula; the last one holds after T.</summary>
+    public IReadOnlyList<double>? Factors { get; init; }
+
     /// <summary>s at a time, from 0 to 1.</summary>
     public double At(double time) => Over(time, 0);
 
@@ -16,6 +19,8 @@ public sealed record StepSchedule(double Horizon, double Decay, double WarmUp)
     public double Over(double time, double duration)
     {
         double u = time / Horizon;
+        // a time at the border of two parts belongs to the later one, however it was rounded
+        if (Factors is { } parts) return parts[(int)Math.Clamp(u * parts.Count + 1e-9, 0, parts.Count - 1)];
         return Math.Clamp(Math.Min(Decay > 0 ? (1 - u) / Decay : 1, WarmUp > 0 ? (time + duration) / Horizon / WarmUp : 1), 0, 1);
     }
 }

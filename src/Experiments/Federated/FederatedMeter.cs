@@ -31,7 +31,7 @@ internal sealed class FederatedMeter : ClusterMeter
         _all = _last = _recorders[""] = setup.Measuring(setup.Problem);
         _state = FederationState.Start(setup.Federation, setup.Point);
         LocalUpdate local = setup.Federation.Method.Local;
-        _gradientsEach = local.StepsEach is null ? local.Steps * local.Correction.GradientsEach : null;
+        _gradientsEach = local.StepsEach is null ? local.Steps * local.GradientsEach : null;
         Start = _all.Measure(1, (_, x) => _state.Server.Model.CopyTo(x), 0, default, ("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0));
     }
 

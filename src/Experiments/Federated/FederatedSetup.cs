@@ -209,7 +209,7 @@ public sealed class FederatedSetup : Setup
     }
 
     /// <summary>How many gradients a unit of time lasts on simulated links: a local round of duration 1, and its share of the slowest client's messages.</summary>
-    internal double Unit => Federation.Method.Local.Steps * Federation.Method.Local.Correction.GradientsEach + (Experiment.Links.Delay(ModelBytes) + Experiment.Links.Delay(UpdateBytes)) / Federation.Times.Nominal.Max();
+    internal double Unit => Federation.Method.Local.Steps * Federation.Method.Local.GradientsEach + (Experiment.Links.Delay(ModelBytes) + Experiment.Links.Delay(UpdateBytes)) / Federation.Times.Nominal.Max();
 
     private long UpdateBytes => Experiment.BytesOf(Dimension) + FurtherBytes;
 

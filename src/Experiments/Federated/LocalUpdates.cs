@@ -43,6 +43,9 @@ internal static class LocalUpdates
         };
         if (update.Growth is { } growth && growth.First >= growth.Largest)
             throw InputException.At(experiment.Place("method", "local.batch"), $"{growth.First} with batch-noise", $"fewer than the {growth.Largest} rows of the largest client, so that batches can grow");
+        string? missed = local.Optimizer.HasOwnDirection && experiment.Privacy is not null ? "another optimizer, or no privacy: it covers plain gradients only"
+            : problem.Objectives.Where(f => f is not RemoteObjective).Select(local.Optimizer.Misses).FirstOrDefault(each => each is not null);
+        if (missed is not null) throw experiment.Refusal("method.local.optimizer", missed);
         if (local.Optimizer is ProgramOptimizer)
             return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? update
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");

@@ -90,7 +90,7 @@ public static class Forecasts
         if (experiment.Method is GossipOptions method && method.Is(Traits.SendsDifferences)) return (experiment.Source.Root.Place("method"), $"'{method.Name}'", "another method: predictions do not cover compression");
         if (experiment.Exchange.Bits is { } bits) return (experiment.Place("exchange", "bits"), $"{bits}", "no bits: predictions assume uncompressed exchanges");
         if (experiment.Distrust is not null) return (experiment.Source.Root.Place(experiment.Nodes.Attack is null ? "exchange" : "nodes"), "an attack or a clip", "neither: predictions assume linear exchanges");
-        if (experiment.StepSchedule is not null) return (experiment.Source.Root.Place("method"), "decay or warm-up", "a constant step size, which predictions assume");
+        if (experiment.StepSchedule is not null) return (experiment.Source.Root.Place("method"), experiment.StepSchedule.Factors is null ? "decay or warm-up" : "a shape", "a constant step size, which predictions assume");
         if (experiment.Method is GossipSgd { Outer: not null }) return (experiment.Place("method", "outer"), "an outer step", "no outer: predictions do not cover it");
         if (problem.Dimension > LargestDimension) return (experiment.Source.Root.Place("problem"), $"dimension {problem.Dimension}", $"at most {LargestDimension}: predictions require the nodes' Hessians as matrices");
         return null;

@@ -54,7 +54,7 @@ internal sealed class NetworkDefaults(Document file)
         yield return ("record.every", duration * Math.Ceiling(end / duration / 10 ?? count / 100));
         if (end is null) yield break;
         yield return ("stop.time", end);
-        if (Has($"{section}.decay", $"{section}.warm-up")) yield break;
+        if (Has($"{section}.decay", $"{section}.warm-up", $"{section}.shape")) yield break;
         yield return ($"{section}.decay", Decay);
         yield return ($"{section}.warm-up", WarmUp);
     }

@@ -25,6 +25,10 @@ public sealed record LocalOptions : IChecked, IScheduled
     [Key(IScheduled.OfWarmUp, Least = 0, Most = 1)]
     public double? WarmUp { get; init; }
 
+    /// <inheritdoc/>
+    [Key(IScheduled.OfShape, Word = "kind")]
+    public ScheduleShape? Shape { get; init; }
+
     /// <summary>How a gradient becomes a step.</summary>
     [Key("the local optimizer", IsFlat = true)]
     public LocalOptimizer Optimizer { get; init; } = new Sgd();
@@ -59,8 +63,10 @@ public sealed record LocalOptions : IChecked, IScheduled
     public IEnumerable<Mistake> Mistakes()
     {
         if (Optimizer is ProgramOptimizer)
-            foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("decay", Decay > 0), ("warm-up", WarmUp > 0), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
+            foreach ((string key, bool isGiven) in ((string, bool)[])[("step-size", Rate is not null), ("decay", Decay > 0), ("warm-up", WarmUp > 0), ("shape", Shape is not null), ("clip", Clip is not null), ("correction", Correction is not NoCorrection)])
                 if (isGiven) yield return new(key, $"no {key}: the program takes the steps itself");
+        foreach (Mistake mistake in Optimizer.Mistakes(this)) yield return mistake;
+        if (Optimizer.HasOwnDirection && Correction is not NoCorrection) yield return new("correction", $"no correction: it is made for gradients, and {Catalogue.NameOf(Optimizer)} has its own direction");
         if (Correction is Scaffold && Optimizer is not Sgd) yield return new("optimizer", "sgd, which scaffold is made for");
         if (BatchNoise is not null && !(Batch > 1)) yield return new("batch", "2 or more rows: batch-noise needs their variance");
         if (BatchNoise is not null && (Optimizer is not Sgd || Correction is not NoCorrection)) yield return new("batch-noise", "no batch-noise: it needs plain sgd steps, without a correction");

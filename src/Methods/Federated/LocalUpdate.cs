@@ -32,6 +32,9 @@ public sealed record LocalUpdate
     /// <summary>What keeps a client near the model it received.</summary>
     public LocalCorrection Correction { get; init; } = LocalCorrection.None;
 
+    /// <summary>How many gradients a step takes.</summary>
+    public int GradientsEach => Correction.GradientsEach * Optimizer.GradientsEach;
+
     /// <summary>Longer gradients are shortened to this norm.</summary>
     public double Clip { get; init; } = double.PositiveInfinity;
 

@@ -12,4 +12,8 @@ public abstract record SgdOptions : EventOptions, IScheduled
     /// <inheritdoc/>
     [Key(IScheduled.OfWarmUp, Least = 0, Most = 1)]
     public double? WarmUp { get; init; }
+
+    /// <inheritdoc/>
+    [Key(IScheduled.OfShape, Word = "kind")]
+    public ScheduleShape? Shape { get; init; }
 }

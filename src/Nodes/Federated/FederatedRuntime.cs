@@ -35,7 +35,7 @@ public abstract class FederatedRuntime : IDisposable
     public long Updates => State.Updates;
 
     /// <summary>Gradients behind these updates.</summary>
-    public long Gradients => Federation.Method.Local.Correction.GradientsEach
+    public long Gradients => Federation.Method.Local.GradientsEach
         * (Federation.Method.Local.StepsEach is null ? Updates * Federation.Method.Local.Steps : State.UpdatesEach.Select((updates, client) => updates * Federation.Method.Local.StepsOf(client)).Sum());
 
     /// <summary>Told every update when a server has taken it in, with the server's number, on the thread that runs the servers.</summary>

@@ -77,7 +77,8 @@ internal sealed class LocalRound : IDisposable
         for (int k = 0; k < steps; k++)
         {
             long draw = round * _local.Steps + k;
-            if (batches is null) objective.Gradient(x, draw, g);
+            LocalStep at = new(objective, draw, seen + k + 1, rate);
+            if (batches is null) _local.Optimizer.Direction(at, x, g, rows);
             else if (k > 0) ((Minibatch)objective).Gradient(x, draw, batches.Size, g, []);
             else batches.Noise[client] = steps * rate * rate * ((Minibatch)objective).Gradient(x, draw, batches.Size, g, second);
             if (c.Mix != 0)
@@ -99,7 +100,7 @@ internal sealed class LocalRound : IDisposable
             }
             if (c.Remembers) Vectors.Add(-1, kept, g);
             if (double.IsFinite(_local.Clip) && Vectors.Norm(g) is var norm && norm > _local.Clip) Vectors.Scale(_local.Clip / norm, g);
-            _local.Optimizer.Step(rate, seen + k + 1, x, g, rows);
+            _local.Optimizer.Step(at, x, g, rows);
         }
         Vectors.SubtractFrom(x, slot);
         if (c.HasControls) controls.Renew(mean);

@@ -1,3 +1,4 @@
+using System.Buffers;
 using Gossip.Core;
 
 namespace Gossip.Objectives;
@@ -6,7 +7,7 @@ namespace Gossip.Objectives;
 /// A finite sum whose gradient is estimated from B rows drawn uniformly with replacement, the quadratic term exactly:
 /// unbiased. The k-th row of estimate number t is a pure function of (stream, t, k).
 /// </summary>
-public sealed unsafe class Minibatch : IObjective
+public sealed unsafe class Minibatch : ISampledHessian
 {
     private readonly CounterStream _stream;
 
@@ -64,6 +65,29 @@ public sealed unsafe class Minibatch : IObjective
         else if (room.IsEmpty) Mean(x, rows, 0, batch, gradient);
         else return Variance(x, rows, batch, gradient, room);
         return 0;
+    }
+
+    /// <inheritdoc/>
+    public bool HasHessian => Full is IRowHessians;
+
+    /// <inheritdoc/>
+    public void AddHessianProduct(ReadOnlySpan<double> x, long draw, ReadOnlySpan<double> v, Span<double> result)
+    {
+        var rows = (IRowHessians)Full;
+        int d = Dimension;
+        double[] factors = ArrayPool<double>.Shared.Rent(rows.Outputs * d);
+        for (int k = 0; k < d; k++) result[k] += rows.L2 * v[k];
+        for (int r = 0; r < Batch; r++)
+        {
+            rows.RowFactors(x, Row(draw, r), factors.AsSpan(0, rows.Outputs * d));
+            for (int first = 0; first < rows.Outputs * d; first += d)
+            {
+                double along = 0;
+                for (int k = 0; k < d; k++) along += factors[first + k] * v[k];
+                for (int k = 0; k < d; k++) result[k] += along / Batch * factors[first + k];
+            }
+        }
+        ArrayPool<double>.Shared.Return(factors);
     }
 
     /// <summary>Welford's sums, with the rows of a part as its weight.</summary>

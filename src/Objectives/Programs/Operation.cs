@@ -29,4 +29,10 @@ internal enum Operation
 
     /// <summary>y ← the sum of the clipped gradients of some rows; the text has the clip and the rows.</summary>
     ClippedSum,
+
+    /// <summary>The model's outputs at x and the slopes of the loss in them, as JSON.</summary>
+    Slopes,
+
+    /// <summary>y ← the gradient of a surrogate around some outputs; the text has η, the outputs and their slopes.</summary>
+    SurrogateGradient,
 }

@@ -42,6 +42,9 @@ internal sealed record ProgramDescription
     /// <summary>The weight of a term (l2/2)|x|² that the gradients of rows leave out.</summary>
     public double L2 { get; init; }
 
+    /// <summary>How many outputs its model has in a draw, where it tells the slopes of the loss in them; else 0.</summary>
+    public int Outputs { get; init; }
+
     /// <summary>Whether it has an optimizer of its own.</summary>
     public bool Trains { get; init; }
 

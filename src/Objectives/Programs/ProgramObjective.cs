@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Programs;
@@ -28,6 +29,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public int? Batch => said.Batch;
 
     public double L2 => said.L2;
+
+    public int Outputs => said.Outputs;
 
     public bool CanTrain => said.Trains;
 
@@ -65,6 +68,30 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
         Answer(new(Operation.ClippedSum, node), x, y.AsSpan(0, sum.Length), FormattableString.Invariant($"[{clip},[{string.Join(',', rows.ToArray())}]]"));
         for (int k = 0; k < Dimension; k++) sum[k] += y[k];
         ArrayPool<double>.Shared.Return(y);
+    }
+
+    /// <summary>Writes the outputs of a draw and then their slopes; NaN where x is no point.</summary>
+    public void Slopes(ReadOnlySpan<double> x, long draw, Span<double> both)
+    {
+        both.Fill(double.NaN);
+        using ProgramLoan loan = program.Borrow();
+        if (!loan.Copy.Vectors.TryPut(x)) return;
+        loan.Copy.Ask(new(Operation.Slopes, node, draw));
+        try
+        {
+            if (JsonSerializer.Deserialize<double?[]>(loan.Copy.Text) is not { } numbers || numbers.Length != both.Length) throw new JsonException();
+            for (int k = 0; k < both.Length; k++) both[k] = numbers[k] ?? double.NaN;
+        }
+        catch (JsonException)
+        {
+            throw loan.Copy.Failure($" answered no list of {Outputs} outputs and {Outputs} slopes");
+        }
+    }
+
+    public void SurrogateGradient(ReadOnlySpan<double> x, long draw, ReadOnlySpan<double> both, double eta, Span<double> gradient)
+    {
+        if (Array.TrueForAll(both.ToArray(), double.IsFinite)) Answer(new(Operation.SurrogateGradient, node, draw), x, gradient, FormattableString.Invariant($"[{eta},{JsonSerializer.Serialize(both.ToArray())}]"));
+        else gradient[..Dimension].Fill(double.NaN);
     }
 
     public void Train(ReadOnlySpan<double> x, long draw, int steps, Span<double> trained) => Answer(new(Operation.Train, node, draw, steps), x, trained);

@@ -94,7 +94,7 @@ internal sealed class FederatedActor : UntypedActor
     private FederatedLook Look(double time, Detail detail)
     {
         Methods.Federated.LocalUpdate local = _federation.Method.Local;
-        List<NodeReport> nodes = [.. _process.Clients.Select(c => new NodeReport(c.Id, time, c.Done * local.StepsOf(c.Id) * local.Correction.GradientsEach, 0, _seconds.GetValueOrDefault(c.Id), c.Resends, [], []))];
+        List<NodeReport> nodes = [.. _process.Clients.Select(c => new NodeReport(c.Id, time, c.Done * local.StepsOf(c.Id) * local.GradientsEach, 0, _seconds.GetValueOrDefault(c.Id), c.Resends, [], []))];
         if (_process.Server.Held is not { Settled: { } book } server) return new(_process.Term, [.. nodes], null);
         (long rounds, long updates) = ReplicatedServerState.Counts(book, _federation.Dimension);
         ImmutableArray<int> absent = [.. Enumerable.Range(0, _federation.Clients).Where(i => !server.IsPresent(i))];
