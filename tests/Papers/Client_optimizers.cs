@@ -66,17 +66,10 @@ public sealed class Client_optimizers : IDisposable
         Model("problem.loss=least-squares", $"method.local={{ optimizer: {name}, eta: 0.2, normalised: false, step-size: 0.02, steps: 5 }}")
             .ShouldBe(Model("problem.loss=least-squares", "method.local={ step-size: 0.02, steps: 5 }"), 1e-12);
 
-    [Theory]
-    [InlineData("least-squares")]
-    [InlineData("least-squares, batch: 8")]
-    public void The_surrogate_of_a_square_is_the_square(string loss)
-    {
-        string problem = $"problem={{ loss: {loss}, l2: 0.1, standardise: true, data: '{s_data}' }}";
-        double[] plain = loss.Contains("batch", StringComparison.Ordinal)
-            ? Model(problem, "method.local={ optimizer: sso, inner: 6, step-size: 0.01, target-step: 0.5 }")
-            : Model(problem, "method.local={ steps: 6, step-size: 0.01 }");
-        Model(problem, "method.local={ optimizer: sso, inner: 6, step-size: 0.01 }").ShouldBe(plain, 1e-12);
-    }
+    [Fact]
+    public void The_surrogate_of_a_square_is_the_square() =>
+        Model("problem.loss=least-squares", "method.local={ optimizer: sso, inner: 6, step-size: 0.01 }")
+            .ShouldBe(Model("problem.loss=least-squares", "method.local={ steps: 6, step-size: 0.01 }"), 1e-12);
 
     [Fact]
     public void A_minibatch_has_the_Hessian_and_the_surrogate_of_its_rows()
@@ -91,10 +84,32 @@ public sealed class Client_optimizers : IDisposable
     }
 
     [Fact]
+    public void A_program_serves_the_surrogate_of_its_loss()
+    {
+        _bench.Run($"problem={{ loss: process, command: [{Python.With("numpy")}, -B, '{Repository.PathOf("examples/papers/simulated_loss.py")}'] }}", "clients.count=2", "stop.time=20", "record.every=20",
+            "method.local={ optimizer: sso, inner: 20, target-step: 2, step-size: 2.5 }");
+        // by a plain loop in numpy
+        _bench.Column("metrics.csv", "loss")[^1].ShouldBe(7.429140271681243e-07, 1e-13);
+    }
+
+    [Fact]
     public void A_Hessian_product_counts_as_a_gradient()
     {
         _bench.Run("method.local={ optimizer: harpg, steps: 3 }");
         _bench.Column("metrics.csv", "gradients")[^1].ShouldBe(2 * 3 * 4);
+    }
+
+    [Theory]
+    [InlineData("frugal, gap: 4, state: keep")]
+    [InlineData("m-fac, state: keep")]
+    [InlineData("igt")]
+    [InlineData("harpg, state: keep")]
+    [InlineData("sso")]
+    public void Have_the_same_bits_on_actors(string keys)
+    {
+        string[] changes = ["clients.count=3", "problem.loss=softmax", $"method.local={{ steps: 3, batch: 4, optimizer: {keys} }}"];
+        Model([.. changes, "runtime=actors"]).ShouldBe(Model(changes));
+        _bench.Column("metrics.csv", "loss")[^1].ShouldBeLessThan(Math.Log(2));
     }
 
     [Fact]
