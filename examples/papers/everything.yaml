@@ -1,6 +1,7 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # All client optimizers on two problems, with 600 gradients for each client and equal bytes. A Hessian product counts as a gradient; SSO's inner steps do not.
-# Each has its best step size on the first problem, of a grid with factors of three. The second is scaled so that the same steps suit it.
+# Each has its best step size on the first problem, of a grid with factors of three. The second has the same steps.
+# SSO has a third of its best one, which is close to its limit.
 #   gossip sweep examples/papers/everything.yaml
 #   gossip plot runs/everything --grid problem
 experiment:
@@ -21,7 +22,7 @@ variants:
     M-FAC: { method.local: { optimizer: m-fac, window: 8, damping: 0.1, state: keep, steps: 10, step-size: 0.1 } }
     N-PG-IGT: { method.local: { optimizer: igt, eta: 0.5, state: keep, steps: 10, step-size: 0.03 } }
     N-HARPG: { method.local: { optimizer: harpg, eta: 0.5, state: keep, steps: 5, step-size: 0.3 } }
-    SSO: { method.local: { optimizer: sso, inner: 5, steps: 10, step-size: 0.3 } }
+    SSO: { method.local: { optimizer: sso, inner: 5, steps: 10, step-size: 0.1 } }
   problem:
-    logistic: { problem.loss: logistic }
-    least squares: { problem.loss: least-squares, problem.scale: 10, problem.l2: 1.0e-5 }
+    clients alike: { problem.split: iid }
+    one class each: { problem.split: sorted }
