@@ -90,6 +90,9 @@ public sealed record ProblemOptions
     /// <summary>Rows of a stochastic gradient; null: all rows.</summary>
     public int? Batch { get; init; }
 
+    /// <summary>What moves the inputs of rows; null for nothing.</summary>
+    public Perturbation? Perturbation { get; init; }
+
     /// <summary>Overrides μ.</summary>
     public double? Mu { get; init; }
 
@@ -246,7 +249,11 @@ public sealed record ProblemOptions
 
         int Node(int k) => own?[k] ?? k;
 
-        IFiniteSum Objective(Table table, double weight, int node) => rows?.Of(table, weight, data.Classes) ?? model!.Objective(table, weight, node);
+        IFiniteSum Objective(Table table, double weight, int node)
+        {
+            IFiniteSum plain = rows?.Of(table, weight, data.Classes) ?? model!.Objective(table, weight, node);
+            return Perturbation?.Of(plain, table, table.Width - (Bias ? 1 : 0)) ?? plain;
+        }
     }
 
     private static Table Flip(Table table, Labels labels, int classes)
@@ -320,7 +327,7 @@ public sealed record ProblemOptions
 
     /// <summary>Whether the facts' μ and L are those of this problem.</summary>
     private bool Describes(ProblemFacts facts, string loss, double l2) =>
-        !Standardise && Given is null && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
+        Perturbation is null && !Standardise && Given is null && !Bias && Gates is null && Scale == 1 && TestShare is null && !IsWeighted && loss switch
         {
             "least-squares" => facts.Task is null or "linear" && l2 == 0,
             "logistic" => facts.Task is null or "logistic" && (facts.Mu is null || l2 == facts.Mu),
@@ -354,6 +361,7 @@ public sealed record ProblemOptions
         if (TestShare is { } share && !(share > 0 && share < 1)) throw InputException.At("test", $"{TestShare}", "a file, or a share above 0 and below 1");
         if (Batch is < 1) throw InputException.At("batch", $"{Batch}", "1 or more");
         if (Loss == "quadratic" && IsWeighted) throw InputException.At("clients.weights", "weights", "uniform: quadratics on a graph do not support weights");
+        if (Perturbation is not null && IsWeighted) throw InputException.At("clients.weights", "weights", "uniform: perturbed rows on a graph do not support weights");
         if (Nodes is < 1) throw InputException.At("nodes", $"{Nodes}", "1 or more");
     }
 }

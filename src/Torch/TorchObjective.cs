@@ -1,12 +1,15 @@
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
 using Gossip.Objectives;
 using TorchSharp;
 
 namespace Gossip.Torch;
 
 /// <summary>The cross-entropy of the model's scores for each row, and its label.</summary>
-internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IClassifier
+internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IMovableRows
 {
+    private InputMove? _move;
+
     /// <inheritdoc/>
     public int Classes => Network.Classes;
 
@@ -46,14 +49,49 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
         Look(x, (replica, rows, labels) =>
         {
             torch.Tensor scores = replica.Scores(rows);
-            sum += Sum(scores, labels).to(torch.ScalarType.Float64).item<double>();
+            sum += (IsMoved ? Sum(replica, rows, labels) : Sum(scores, labels)).to(torch.ScalarType.Float64).item<double>();
             right += scores.argmax(1).eq(labels).sum().item<long>();
         });
         return (sum / Rows + Penalty(x), (double)right / Rows);
     }
 
     /// <inheritdoc/>
-    private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica.Scores(rows), targets);
+    public IMovableRows Moved(InputMove move, string name, bool trains)
+    {
+        TorchObjective moved = (TorchObjective)MemberwiseClone();
+        (moved._move, moved.IsMoved) = (move, trains);
+        moved.ContentHash = Convert.ToHexStringLower(SHA256.HashData(System.Text.Encoding.UTF8.GetBytes(ContentHash + name)));
+        return moved;
+    }
+
+    /// <inheritdoc/>
+    public double PerturbedAccuracy(ReadOnlySpan<double> x)
+    {
+        if (_move is null) return double.NaN;
+        long right = 0;
+        Look(x, (replica, rows, labels) => right += replica.Scores(Move(replica, rows, labels)).argmax(1).eq(labels).sum().item<long>());
+        return (double)right / Rows;
+    }
+
+    /// <inheritdoc/>
+    private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica.Scores(IsMoved ? Move(replica, rows, targets) : rows), targets);
+
+    /// <summary>a + δ. The gradients of the parameters stay as they are.</summary>
+    private torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor labels)
+    {
+        using IDisposable on = torch.enable_grad();
+        torch.Tensor found = torch.zeros(rows.shape, torch.ScalarType.Float64);
+        _move!(MemoryMarshal.Cast<byte, double>(found.bytes), (int)(rows.numel() / rows.shape[0]), (delta, gradient) =>
+        {
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor shift = torch.empty(rows.shape, torch.ScalarType.Float64);
+            delta.CopyTo(MemoryMarshal.Cast<byte, double>(shift.bytes));
+            torch.Tensor moved = (rows + shift.to(rows.dtype, Device)).requires_grad_();
+            torch.Tensor slope = torch.autograd.grad([Sum(replica.Scores(moved), labels)], [moved])[0];
+            MemoryMarshal.Cast<byte, double>(slope.to(torch.ScalarType.Float64).cpu().contiguous().bytes).CopyTo(gradient);
+        });
+        return rows + found.to(rows.dtype, Device);
+    }
 
     private static torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);
 

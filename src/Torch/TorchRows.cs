@@ -56,10 +56,13 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
     public bool IsSingle => Network.IsSingle;
 
     /// <inheritdoc/>
-    public string ContentHash { get; }
+    public string ContentHash { get; private protected set; }
 
     /// <summary>The model.</summary>
     private protected Network Network { get; }
+
+    /// <summary>Whether the loss is that of moved rows.</summary>
+    private protected bool IsMoved { get; set; }
 
     /// <summary>Where the rows are.</summary>
     private protected torch.Device Device { get; }
@@ -108,7 +111,7 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
     {
         const int Together = 64;
         for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
-            if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
+            if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || IsMoved || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
     }
 
     /// <summary>See <see cref="Network.Pool"/>.</summary>

@@ -97,6 +97,7 @@ internal static class Problems
             Gates = settings.Features?.Gates,
             Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,
             Flipped = experiment.Nodes.Attack is { FlipsLabels: true, Nodes: var liars } ? liars : null,
+            Perturbation = settings.Perturbation,
             Mu = settings.Mu,
             L = settings.L,
             OfRows = settings.OfRows,

@@ -47,6 +47,10 @@ public sealed record ProblemSettings(
     [Key("further features, made of the columns", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
     public FeatureSettings? Features { get; init; }
 
+    /// <summary>What moves the inputs of rows; null for nothing.</summary>
+    [Key("what moves the inputs of rows, such as an attack (docs/methods/papers.md)", Word = "kind", Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))]
+    public Perturbation? Perturbation { get; init; }
+
     /// <summary>What is subtracted from some features; null for nothing.</summary>
     [Key("instead of standardise: subtract these numbers from features, as { age: 60 } or a list from the first on. Public numbers keep rows private", Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))]
     public IReadOnlyList<KeyValuePair<string?, double>>? Means { get; init; }
@@ -90,6 +94,7 @@ public sealed record ProblemSettings(
     {
         if (TestShare is not (null or (> 0 and < 1))) yield return new("test", "a file, or a share of the rows above 0 and below 1");
         if ((Means ?? Deviations) is not null && (Standardise || Scale != 1)) yield return new(Standardise ? "standardise" : "scale", "null: problem.means and problem.deviations replace it");
+        if (Perturbation is not null && Features?.Gates is not null) yield return new("features.gates", "null: problem.perturbation moves inputs, and gates would not follow");
         if (Targets is []) yield return new("target", "a column, or a list of columns");
         if (Columns is []) yield return new("columns", "a column, or a list of columns");
         if (Categories is not ("auto" or "none") && !(int.TryParse(Categories, NumberStyles.None, CultureInfo.InvariantCulture, out int most) && most > 0)) yield return new("categories", "auto, none or a number above 0");
