@@ -38,6 +38,8 @@ public enum RandomStreamId
     Sample = 15,
     /// <summary>The directions of gated features; id = gate.</summary>
     Gates = 16,
+    /// <summary>Local steps of methods in rounds; id = node, or −1 for what all nodes draw alike.</summary>
+    LocalStep = 30,
 
     /// <summary>Coins and noise of simulated privacy; id = node or server.</summary>
     Privacy = 17,

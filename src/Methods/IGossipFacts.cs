@@ -1,3 +1,5 @@
+using Gossip.Core;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Methods;
@@ -22,6 +24,20 @@ public interface IGossipFacts
 
     /// <summary>The eigenvalues of the weights that a method in rounds has chosen.</summary>
     LaplacianRange Range { get; }
+
+    /// <summary>d, for a method in rounds.</summary>
+    int Dimension => Objectives[0].Dimension;
+
+    /// <summary>n, for a method in rounds.</summary>
+    int Nodes => Objectives.Count;
+
+    /// <summary>
+    /// The objectives, for a method in rounds. A process of a cluster has only those of its own nodes: look at their kind, and derive no constant from them.
+    /// </summary>
+    IReadOnlyList<IObjective> Objectives => throw new NotSupportedException("only methods in rounds know the objectives");
+
+    /// <summary>What to throw where the method cannot take what stands at a key, such as <c>problem.batch</c>. It tells the place, what is there, and <paramref name="expected"/>.</summary>
+    InputException Refusal(string key, string expected) => InputException.At(key, "something else", expected);
 
     /// <summary>A step size: <paramref name="share"/>/L with exact gradients, less where batches need that.</summary>
     double Step(double share);

@@ -28,7 +28,7 @@ public static class Forecasts
     public static Forecast Of(GossipSetup setup)
     {
         Require(setup.Experiment, setup.Problem, setup.Schedule);
-        return Compute(setup);
+        return setup.Rounds is { Method.IsLinear: false } ? throw setup.Experiment.Refusal("method.name", "another method: predictions assume linear steps") : Compute(setup);
     }
 
     /// <summary>Throws <see cref="InputException"/> where there can be no prediction.</summary>
@@ -40,7 +40,7 @@ public static class Forecasts
     /// <summary>The prediction where there can be one that costs little beside the run itself; else null.</summary>
     internal static Forecast? Beside(GossipSetup setup)
     {
-        if (WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is not null || !setup.KnowsOptimum || Theories.IsStochastic(setup)) return null;
+        if (setup.Rounds is { Method.IsLinear: false } || WhyNot(setup.Experiment, setup.Problem, setup.Schedule) is not null || !setup.KnowsOptimum || Theories.IsStochastic(setup)) return null;
         double n = setup.Schedule.Nodes, d = setup.Problem.Dimension, rows = setup.Rounds?.Method.Rows.Length ?? setup.Definition.Method.Rows.Length;
         return n * n * Math.Pow(rows, 6) <= SmallPairs && n * d * d <= SmallHessians && n * d <= SmallSystem ? Compute(setup) : null;
     }

@@ -18,6 +18,13 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
 
     public double L => Constants().L;
 
+    /// <summary>Those of this process, where the method runs in rounds.</summary>
+    public IReadOnlyList<IObjective> Objectives { get => field ?? throw new NotSupportedException("only methods in rounds know the objectives"); init; }
+
+    public int Nodes => weights?.Nodes ?? Objectives.Count;
+
+    public InputException Refusal(string key, string expected) => experiment.Refusal(key, expected);
+
     public double Chi1 => chi1;
 
     public double Chi2 => chi2();

@@ -14,17 +14,27 @@ internal static class RoundMethods
     {
         RoundOptions options = (RoundOptions)experiment.Method;
         TimeVaryingGraph weights = schedule.Rounds is null ? GossipWeighting.Of(options.Weights, schedule) : schedule;
-        GossipFacts facts = new(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights);
+        GossipFacts facts = new(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights) { Objectives = objectives };
         FittedRounds? fitted = schedule.Rounds is { } given ? Fitted(experiment, options, facts, given) : null;
+        RoundMethod method = (fitted?.Method ?? options.Build(facts)).Checked();
+        if (!method.IsLinear) RefuseBesideRules(experiment);
         return new()
         {
-            Method = (fitted?.Method ?? options.Build(facts)).Checked() with { Schedule = experiment.StepSchedule, Distrust = experiment.Distrust },
+            Method = method with { Schedule = experiment.StepSchedule, Distrust = experiment.Distrust },
             Objectives = objectives,
             Weights = fitted is null ? weights : new(weights.Graphs, weights.Every) { Rounds = fitted.Rounds },
             Seed = experiment.Seed,
             Outbox = experiment.Outbox,
             Notes = fitted?.Note is { } note ? [note] : [],
         };
+    }
+
+    /// <summary>Nothing is known of what a local step reads, or of what its messages mean.</summary>
+    private static void RefuseBesideRules(Experiment experiment)
+    {
+        string name = experiment.Method.Name;
+        if (experiment.Privacy is not null) throw experiment.Refusal("method.name", $"another method with privacy, such as dgd: the noise does not cover the steps of {name}");
+        if (experiment.Nodes.Attack is not null) throw experiment.Refusal("nodes.attack.kind", $"none: {name} has no simulated attacks");
     }
 
     private static FittedRounds Fitted(Experiment experiment, RoundOptions options, IGossipFacts facts, MixingRounds given)

@@ -20,6 +20,7 @@ public static class RoundPrediction
     /// <param name="hessians">The Hessians.</param>
     public static Prediction Of(RoundMethod method, RatedGraph weights, Hessians hessians)
     {
+        if (!method.IsLinear) throw new ArgumentException($"{method.Name} has a step that is not linear", nameof(method));
         if (hessians.Nodes != weights.Graph.Nodes) throw new ArgumentException($"{hessians.Nodes} Hessians for {weights.Graph.Nodes} nodes");
         Hessians seen = method.IsDual ? hessians.Inverse() : hessians;
         double unit = method.Gradients == 0 ? 1 : seen.Normalise().Unit;

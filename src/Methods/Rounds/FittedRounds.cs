@@ -1,4 +1,6 @@
+using Gossip.Core;
 using Gossip.Methods.Predictions;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Methods.Rounds;
@@ -16,10 +18,10 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
     private const int MostHalvings = 30;
 
     /// <summary>
-    /// A method that bears changing graphs takes one round for each gossip step, and its default step size is halved until it is stable.
+    /// A method that bears changing graphs takes one round for each gossip step, and its default step size is halved until it is stable, if it is linear.
     /// A method that needs one symmetric matrix takes the product of a cycle.
     /// </summary>
-    /// <exception cref="Core.InputException">the rounds reach no consensus</exception>
+    /// <exception cref="InputException">the rounds reach no consensus</exception>
     public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place)
     {
         MixingRounds cycle = CycleProduct.Contracting(rounds, place);
@@ -27,7 +29,7 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle);
         Facts first = new(facts, new(1, 1), 1);
         RoundMethod method = options.Build(first).Checked();
-        if (!first.HasChosenStep || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
+        if (!first.HasChosenStep || !method.IsLinear || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
         double share = 1;
         for (int k = 0; k < MostHalvings && StabilityProbe.Grows(With(Margin * share), cycle, 1 / facts.Step(1)); k++) share /= 2;
         return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} may diverge with these weights at its usual step size, so it takes 1/{1 / share:0} of that"));
@@ -58,6 +60,14 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         public double Chi1 => others.Chi1;
 
         public double Chi2 => others.Chi2;
+
+        public int Dimension => others.Dimension;
+
+        public int Nodes => others.Nodes;
+
+        public IReadOnlyList<IObjective> Objectives => others.Objectives;
+
+        public InputException Refusal(string key, string expected) => others.Refusal(key, expected);
 
         public double Haste => others.Haste;
 

@@ -4,7 +4,7 @@ namespace Gossip.Methods.Rounds;
 
 /// <summary>
 /// A method in rounds as a value, of the shape of <see cref="Linear.LinearMethod"/>: a node holds R rows of length d, and a
-/// round is a list of steps, each linear in the rows. All nodes take each step at once. Runtimes execute this record and
+/// round is a list of steps, each linear in the rows unless it is <see cref="RoundStep.Local"/>. All nodes take each step at once. Runtimes execute this record and
 /// predictions can be computed from it, so the two cannot drift apart.
 /// </summary>
 public sealed record RoundMethod
@@ -46,7 +46,10 @@ public sealed record RoundMethod
     public Trust.Distrust? Distrust { get; init; }
 
     /// <summary>Gradients that a node takes in a round.</summary>
-    public int Gradients => Rounds[^1].Count(step => step.Kind == StepKind.Gradient);
+    public int Gradients => Rounds[^1].Sum(step => step.Evaluations);
+
+    /// <summary>Whether all steps are linear in the rows, as predictions assume.</summary>
+    public bool IsLinear => Rounds.All(round => round.All(step => step.Kind != StepKind.Local));
 
     /// <summary>The steps of round k.</summary>
     public ImmutableArray<RoundStep> Round(long k) => Rounds[(int)Math.Min(k, Rounds.Length - 1)];

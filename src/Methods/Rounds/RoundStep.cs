@@ -11,6 +11,21 @@ namespace Gossip.Methods.Rounds;
 /// <param name="Changes">The rows that change, and what they become in terms of the rows before and of the vectors.</param>
 public sealed record RoundStep(StepKind Kind, ImmutableArray<Combination> Takes, ImmutableArray<(int Row, Combination Value)> Changes)
 {
+    /// <summary>What a local step does at a node; null for the other kinds.</summary>
+    public Action<RoundNode>? Rule { get; private init; }
+
+    /// <summary>Gradients or values of fᵢ that a node takes in this step.</summary>
+    public int Evaluations { get => Kind == StepKind.Gradient ? 1 : field; private init; }
+
+    /// <summary>Whether messages leave.</summary>
+    public bool Sends => Kind is StepKind.Gossip or StepKind.Average;
+
+    /// <summary>
+    /// A step that need not be linear: <paramref name="rule"/> changes the rows of each node. It may take <paramref name="evaluations"/> gradients
+    /// or values of fᵢ, and so many are counted as gradients. A method with such a step has no forecast, no privacy and no simulated attacks.
+    /// </summary>
+    public static RoundStep Local(int evaluations, Action<RoundNode> rule) => new(StepKind.Local, [], []) { Evaluations = evaluations, Rule = rule };
+
     /// <summary>v = ∇fᵢ(<paramref name="at"/>).</summary>
     public static RoundStep Gradient(Combination at, params ReadOnlySpan<(Combination Row, Combination Value)> changes) => new(StepKind.Gradient, [at], Of(changes));
 
@@ -22,6 +37,9 @@ public sealed record RoundStep(StepKind Kind, ImmutableArray<Combination> Takes,
 
     /// <summary>v = (1/n) Σⱼ mⱼ, the message m being <paramref name="message"/>.</summary>
     public static RoundStep Average(Combination message, params ReadOnlySpan<(Combination Row, Combination Value)> changes) => new(StepKind.Average, [message], Of(changes));
+
+    /// <summary>Each of some rows becomes its mean over all nodes; they travel together.</summary>
+    public static RoundStep Means(params IReadOnlyList<int> rows) => new(StepKind.Average, [.. rows.Select(Combination.Row)], [.. rows.Select((row, k) => (row, Combination.Vector(k)))]);
 
     private static ImmutableArray<(int, Combination)> Of(ReadOnlySpan<(Combination Row, Combination Value)> changes)
     {

@@ -11,4 +11,7 @@ public enum StepKind
 
     /// <summary>v = (1/n) Σⱼ mⱼ over all nodes: an all-reduce up and down a spanning tree, n − 1 communications.</summary>
     Average,
+
+    /// <summary>None come: a rule changes the node's rows in any way, see <see cref="RoundStep.Local"/>.</summary>
+    Local,
 }

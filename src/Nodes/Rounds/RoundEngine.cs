@@ -30,12 +30,14 @@ internal sealed unsafe class RoundEngine : IDisposable
         _laplacians = definition.Laplacians();
         _traffic = [.. _laplacians.Select(weights => weights.Traffic())];
         _messages = new AlignedBuffer(2L * definition.Nodes * MessageSize);
-        _mean = new AlignedBuffer(Padded);
+        _mean = new AlignedBuffer(MessageSize);
     }
 
     public RoundState State { get; }
 
     public IReadOnlyList<IObjective> Objectives => _definition.Objectives;
+
+    public ulong Seed => _definition.Seed;
 
     public Methods.Trust.Distrust? Distrust => _definition.Method.Distrust;
 
@@ -107,9 +109,9 @@ internal sealed unsafe class RoundEngine : IDisposable
             VectorsSent += messages * sent.Messages;
         }
         _parity = 1 - _parity;
-        if (averages) Average();
+        if (averages) Average(round.Steps[round.Sends[Part]].Messages * Padded);
         if (++Part < round.Parts) return true;
-        Gradients += (long)State.Nodes * (round.Steps.Length - round.Sends.Length);
+        Gradients += (long)State.Nodes * round.Evaluations;
         (Part, Round) = (0, Round + 1);
         return Round < _until;
     }
@@ -122,11 +124,11 @@ internal sealed unsafe class RoundEngine : IDisposable
     }
 
     /// <summary>In the order of the nodes: the same bits for any workers.</summary>
-    private void Average()
+    private void Average(int length)
     {
-        Span<double> mean = new(Mean, Padded);
+        Span<double> mean = new(Mean, length);
         mean.Clear();
-        for (int j = 0; j < State.Nodes; j++) Vectors.Add(1, new(Incoming(j), Padded), mean);
+        for (int j = 0; j < State.Nodes; j++) Vectors.Add(1, new(Incoming(j), length), mean);
         Vectors.Scale(1.0 / State.Nodes, mean);
     }
 

@@ -36,6 +36,7 @@ internal sealed class RoundNodes : ProcessNodes
             Method = run.Method,
             Weights = run.Weights,
             Outbox = run.Outbox,
+            Seed = run.Seed,
             Objectives = [.. Enumerable.Range(0, run.Nodes).Select(i => _own.TryGetValue(i, out HostedNode? mine) ? mine.Objective : new RemoteObjective(run.Dimension))],
         };
         _state = RoundState.Start(definition);

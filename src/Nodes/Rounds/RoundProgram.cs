@@ -23,7 +23,7 @@ internal sealed unsafe class RoundProgram : IDisposable
         {
             string shape = RoundKernel.Shape(step);
             if (!kernels.TryGetValue(shape, out RoundKernel? kernel)) kernels[shape] = kernel = new(step, padded, stride);
-            Step compiled = new(step.Kind, kernel, (nint)next, step.Takes.Length, step.Takes.Length == 1 && step.Changes.Any(change => change.Value.Terms.ContainsKey(Combination.Sent.Terms.Keys.Single())));
+            Step compiled = new(step.Kind, kernel, (nint)next, step.Takes.Length, step.Takes.Length == 1 && step.Changes.Any(change => change.Value.Terms.ContainsKey(Combination.Sent.Terms.Keys.Single())), step.Evaluations, step.Rule);
             RoundKernel.Write(step, next);
             next += 8 * RoundKernel.Count(step);
             return compiled;
@@ -39,7 +39,7 @@ internal sealed unsafe class RoundProgram : IDisposable
     public void Dispose() => _factors.Dispose();
 
     /// <summary>A compiled step; its factors lie at an address.</summary>
-    internal readonly record struct Step(StepKind Kind, RoundKernel Kernel, nint Factors, int Messages, bool ReadsSent);
+    internal readonly record struct Step(StepKind Kind, RoundKernel Kernel, nint Factors, int Messages, bool ReadsSent, int Evaluations, Action<RoundNode>? Rule);
 
     /// <summary>A round, which falls into parts: each ends with messages that are sent, and the next begins when all are there.</summary>
     internal sealed class Round
@@ -47,13 +47,17 @@ internal sealed unsafe class RoundProgram : IDisposable
         public Round(ImmutableArray<Step> steps)
         {
             Steps = [.. steps];
-            Sends = [.. Enumerable.Range(0, steps.Length).Where(s => steps[s].Kind != StepKind.Gradient)];
+            Sends = [.. Enumerable.Range(0, steps.Length).Where(s => steps[s].Kind is StepKind.Gossip or StepKind.Average)];
+            Evaluations = steps.Sum(step => step.Evaluations);
         }
 
         public Step[] Steps { get; }
 
         /// <summary>The numbers of the steps that send.</summary>
         public int[] Sends { get; }
+
+        /// <summary>Gradients or values that a node takes.</summary>
+        public int Evaluations { get; }
 
         public int Parts => Sends.Length + 1;
     }

@@ -21,7 +21,7 @@ public sealed record RoundRunDefinition
     /// </summary>
     public required TimeVaryingGraph Weights { get; init; }
 
-    /// <summary>The root seed, for methods that begin at random (<see cref="RoundMethod.Drawn"/>).</summary>
+    /// <summary>The root seed, for methods that begin at random (<see cref="RoundMethod.Drawn"/>) or draw in local steps.</summary>
     public ulong Seed { get; init; }
 
     /// <summary>What messages go through before they leave; null where they travel as they are.</summary>

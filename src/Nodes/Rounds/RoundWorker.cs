@@ -12,6 +12,7 @@ namespace Gossip.Nodes.Rounds;
 internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDisposable
 {
     private readonly AlignedBuffer _memory = new(3L * Math.Max(engine.MessageSize, engine.Padded));
+    private readonly RuledNode _ruled = new(engine);
     private readonly ClippedGossip? _clipped = engine.Distrust is { } distrust ? new(distrust, engine.State.Dimension) : null;
 
     private double* Taken => _memory.Pointer;
@@ -36,7 +37,11 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
                 if (step.ReadsSent) new Span<double>(engine.Incoming(node), engine.Padded).CopyTo(new(Vectors + engine.Padded, engine.Padded));
                 step.Kernel.Change(rows, (double*)step.Factors, averages ? engine.Mean : Vectors);
             }
-            for (; s < round.Steps.Length && round.Steps[s].Kind == StepKind.Gradient; s++) Gradient(node, rows, round.Steps[s]);
+            for (; s < round.Steps.Length && round.Steps[s].Kind is StepKind.Gradient or StepKind.Local; s++)
+            {
+                if (round.Steps[s].Kind == StepKind.Local) _ruled.Take(node, s, weights);
+                else Gradient(node, rows, round.Steps[s]);
+            }
             if (s == round.Steps.Length)
             {
                 if (engine.Objectives[node] is Composite composite) composite.Term.Prox(new(rows, engine.Padded), engine.ProximalStep * engine.StepFactor * engine.ShareOf(node));
@@ -48,7 +53,11 @@ internal sealed unsafe class RoundWorker(RoundEngine engine, int[] nodes) : IDis
         }
     }
 
-    public void Dispose() => _memory.Dispose();
+    public void Dispose()
+    {
+        _memory.Dispose();
+        _ruled.Dispose();
+    }
 
     /// <summary>v = ∇f(q) where q is what the step takes.</summary>
     private void Gradient(int node, double* rows, in RoundProgram.Step step)

@@ -23,6 +23,9 @@ public sealed record VirtualRounds : VirtualRun
     /// <summary>d.</summary>
     public required int Dimension { get; init; }
 
+    /// <summary>The root seed of what local steps draw.</summary>
+    public ulong Seed { get; init; }
+
     /// <inheritdoc/>
     public override int Nodes => Weights.Nodes;
 
@@ -38,7 +41,7 @@ public sealed record VirtualRounds : VirtualRun
     private IEnumerable<RoundStep> Steps => Method.Rounds.SelectMany(round => round);
 
     /// <summary>The facts of a run.</summary>
-    public static VirtualRounds Of(RoundRunDefinition definition, ReadOnlyMemory<byte> digest) => new() { Method = definition.Method, Weights = definition.Weights, Dimension = definition.Dimension, Digest = digest, Outbox = definition.Outbox };
+    public static VirtualRounds Of(RoundRunDefinition definition, ReadOnlyMemory<byte> digest) => new() { Method = definition.Method, Weights = definition.Weights, Dimension = definition.Dimension, Digest = digest, Outbox = definition.Outbox, Seed = definition.Seed };
 
     internal override ProcessNodes Populate(IReadOnlyList<HostedNode> own, ITransport lane, uint incarnation, ActorOptions actors, TimeSpan patience, Action<RemoteProcess> lost) =>
         new RoundNodes(this, own, lane, incarnation, actors, patience, lost);
@@ -63,6 +66,7 @@ public sealed record VirtualRounds : VirtualRun
             Add(factors);
         }
         Add([.. Method.Estimate, .. Method.Start]);
+        if (!Method.IsLinear) hash.AppendData(BitConverter.GetBytes(Seed));
         if (Outbox is not null) hash.AppendData(Encoding.UTF8.GetBytes($"{Outbox}"));
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }

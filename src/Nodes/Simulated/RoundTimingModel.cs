@@ -47,12 +47,13 @@ public sealed class RoundTimingModel : TimingModel
 
     private void Run(ImmutableArray<RoundStep> steps)
     {
-        int sends = steps.Count(step => step.Kind != StepKind.Gradient), sent = 0;
+        int sends = steps.Count(step => step.Sends), sent = 0;
         foreach (RoundStep step in steps)
         {
-            if (step.Kind == StepKind.Gradient)
+            if (!step.Sends)
             {
-                for (int i = 0; i < _done.Length; i++) _done[i] = _spells.Back(i, _done[i]) + _times.Draw(_seed, i, _gradients[i]++).Time;
+                for (int i = 0; i < _done.Length; i++)
+                    for (int k = 0; k < step.Evaluations; k++) _done[i] = _spells.Back(i, _done[i]) + _times.Draw(_seed, i, _gradients[i]++).Time;
                 continue;
             }
             int graph = _definition.GraphOf(_round, sent++, sends);
