@@ -39,4 +39,7 @@ public enum Traits
 
     /// <summary>Nodes exchange their models and keep no sum, so clipped differences bound what a liar can do.</summary>
     Clips = 1024,
+
+    /// <summary>It changes the problem as it runs, so no error is measured against the optimum of the given one.</summary>
+    ChangesProblem = 16384,
 }

@@ -57,6 +57,7 @@ public sealed class Every_choice : IDisposable
             : path == "problem.stream.loss" ? "problem: { stream: { file: q.csv } }\nmethod: ogd"
             : path is "problem.loss" or "problem.regulariser" or "problem.domain" ? "problem: { data: q.csv }\ngraph: ring:3"
             : path == "method.outer" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: ad-psgd"
+            : path == "problem.perturbation" ? "problem: { loss: logistic, data: q.csv }\ngraph: ring:3"
             : path == "nodes.attack" ? "problem: { loss: logistic, data: q.csv }\ngraph: ring:3"
             : path == "nodes.gradient-times" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: extra"
             : hasServer ? "problem: { loss: quadratic, data: q.csv }\nmethod: fedavg" : "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3";

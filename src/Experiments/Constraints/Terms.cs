@@ -62,6 +62,7 @@ internal static class Terms
         if (((GossipOptions)experiment.Method).Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
         else if (experiment.Method is EventOptions) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
         ConvexSet?[] sets = [experiment.Problem.Domain, .. experiment.Local.Domain?.Values ?? []];
+        if (sets.Any(set => set is { IsConvex: false })) yield return $"{key} is not convex: the run may end at a local optimum or at none, and errors refer to one local optimum";
         if (experiment.Problem is not { Standardise: false, Scale: 1 } && sets.Any(set => set is not (null or AllSpace or Nonnegative or Bounds)))
             yield return $"{key} bounds the coefficients of the scaled features; model.json has those of the file's columns, which may lie outside";
     }

@@ -54,7 +54,7 @@ internal static class Problems
 
     /// <summary>Whether a run is measured against its exact optimum.</summary>
     public static bool KnowsOptimum(Experiment experiment, Problem problem) =>
-        problem.IsSmooth && experiment.Record.Optimum != RecordSettings.Never && (experiment.Record.Optimum == RecordSettings.Always || problem.Dimension <= SmallDimension);
+        problem.IsSmooth && (experiment.Method as GossipOptions)?.Is(Traits.ChangesProblem) != true && experiment.Record.Optimum != RecordSettings.Never && (experiment.Record.Optimum == RecordSettings.Always || problem.Dimension <= SmallDimension);
 
     /// <summary>Refuses a run that nothing would end: one that stops by its error alone, where no error is measured.</summary>
     public static void RequireEnd(Experiment experiment, Problem problem)

@@ -1,0 +1,54 @@
+using Gossip.Core;
+
+namespace Gossip.Papers.Tests;
+
+public sealed class Bilevel_methods : IDisposable
+{
+    private readonly Bench _bench = new("problem: { loss: least-squares }\ngraph: ring:16\nrecord: { state: true }");
+
+    [Theory]
+    [InlineData("linear", "linear-learned-40", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 1, 0.03)]
+    [InlineData("logistic", "logistic-learned-20", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 1, 0.03)]
+    [InlineData("linear", "linear-learned-40", "{ name: lv-hba, penalty: 5 }", 0, 0.02)]
+    [InlineData("logistic", "logistic-learned-20", "{ name: lv-hba, penalty: 5 }", 0, 0.02)]
+    public void Find_the_weight_that_validates_best(string data, string best, string method, double l2, double within)
+    {
+        Run(data, $"method={method}", $"problem.l2={l2}", "stop.time=6000");
+        (State("l2")[0] / Reference.Number(Reference.Rows("papers", "hypergradient.csv").Single(row => row["loss"] == best)["l2"])).ShouldBe(1, within);
+    }
+
+    [Fact]
+    public void Bo_rep_follows_the_true_hypergradient()
+    {
+        foreach (Dictionary<string, string> row in Reference.Rows("papers", "hypergradient.csv").Where(row => row["loss"] == "linear"))
+        {
+            Run("linear", "method={ name: bo-rep, beta: 0, warm-start: 199 }", $"problem.l2={row["l2"]}", "stop.time=200");
+            (State("momentum")[0] / Reference.Number(row["hypergradient"])).ShouldBe(1, 1e-7);
+        }
+    }
+
+    [Theory]
+    [InlineData("bo-rep")]
+    [InlineData("lv-hba")]
+    public void Have_the_same_bits_on_actors(string method)
+    {
+        string[] changes = [$"method={method}", "problem.l2=0.1", "stop.time=40"];
+        Run("linear", changes);
+        double[][] sequential = _bench.Estimates();
+        Run("linear", [.. changes, "runtime=actors"]);
+        _bench.Estimates().ShouldBe(sequential);
+    }
+
+    [Theory]
+    [InlineData("problem.batch=4", "exact gradients")]
+    [InlineData("problem.l2=0", "above 0")]
+    public void Refuse_what_they_cannot_do(string change, string cure) =>
+        Should.Throw<InputException>(() => Run("linear", "method=bo-rep", "problem.l2=1", "stop.time=2", change)).Message.ShouldContain(cure);
+
+    public void Dispose() => _bench.Dispose();
+
+    private void Run(string data, params string[] changes) =>
+        _bench.Run([$"problem.data={Repository.Data($"{data}_n16_s0")}", $"problem.loss={(data == "linear" ? "least-squares" : data)}", .. changes]);
+
+    private double[] State(string row) => Reference.Numbers(File.ReadLines(_bench["out/state.csv"]).Select(line => line.Split(',', 4)).First(cells => cells[2] == row)[3]);
+}
