@@ -3,4 +3,4 @@ problem: { data: ../data/diabetes.csv, loss: least-squares, l2: 0.1, standardise
 local: { domain: { 1: { quadrics: sphere.csv } } }
 graph: ring:8
 method: nids
-stop: { time: 300 }
+stop: { time: 100 }
