@@ -11,7 +11,7 @@ namespace Gossip.Torch;
 /// f(x) = (1/m) Σᵣ φᵣ(x) + (l2/2)|x|² over a node's rows and their targets, with x all of the model's parameters. Rows and targets stay on the
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
-internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed, IClippedRows
+internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed, IClippedRows
 {
     private torch.Tensor _rows, _targets;
 
@@ -98,6 +98,17 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         Sum(replica, _rows.index_select(0, index), _targets.index_select(0, index)).backward();
         replica.AddGradient(scale, gradient);
         Network.Return(replica);
+    }
+
+    /// <inheritdoc/>
+    public void RowLosses(ReadOnlySpan<double> x, Span<double> losses)
+    {
+        List<double> all = new(Rows);
+        Look(x, (replica, rows, targets) =>
+        {
+            for (int r = 0; r < rows.shape[0]; r++) all.Add(Sum(replica, rows.narrow(0, r, 1), targets.narrow(0, r, 1)).to(torch.ScalarType.Float64).item<double>());
+        });
+        all.CopyTo(losses);
     }
 
     /// <summary>A loss of all rows together has no gradient of one.</summary>

@@ -22,6 +22,17 @@ internal static class Clients
         return [.. rows.Select(each => each / rows.Sum())];
     }
 
+    /// <summary>Applies <c>clients.reweighting</c> to pᵢ, and returns its <see cref="Reweighting.Detour"/>.</summary>
+    public static Func<long, double[]?>? Reweigh(Experiment experiment, ref IReadOnlyList<double>? importance)
+    {
+        if (experiment.Clients.Reweighting is not { } rule) return null;
+        IReadOnlyList<double> given = importance ?? throw experiment.Refusal("clients.weights", $"{ClientSettings.Samples} or a list, with one server: clients.reweighting changes these");
+        importance = rule.Goal(given);
+        if (rule.Detour(given) is not { } detour) return null;
+        return experiment is { Method: ServerOptions { Weights: UnbiasedWeights, Local.Correction: not Scaffold }, Privacy: null or { IsOfRows: true }, Exchange.Secure: not true } and not { Method: FedAvg { Protocol: not null } } ? detour
+            : throw experiment.Refusal("clients.reweighting.kind", "weights that stay: changing ones need unbiased aggregation-weights, and no scaffold, protocol, secure sums or private clients");
+    }
+
     /// <summary>The clients' times.</summary>
     public static ClientDurations Times(Experiment experiment, int clients)
     {

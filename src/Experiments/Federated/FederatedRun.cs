@@ -40,7 +40,7 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.States.Count, (k, x) => State.States[k].Model.CopyTo(x), Time, stop,
         ("rounds", runtime.Rounds), ("updates", runtime.Updates), ("gradients", runtime.Gradients), ("bytes", setup.BytesSent(State, runtime.Rounds, runtime.Updates)),
-        ("simulated_time", Time * setup.Unit), ("batch", State.Batches?.Size ?? double.NaN));
+        ("simulated_time", Time * setup.Unit), ("batch", State.Batches?.Size ?? State.Protocol?.Batch ?? double.NaN));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);
 

@@ -105,9 +105,10 @@ public sealed class FederatedSetup : Setup
         if (own is null) Problems.RequireEnd(experiment, problem);
         IReadOnlyList<double>? importance = Clients.Importance(experiment, problem);
         if (graph is not null && importance is not null) throw InputException.At(experiment.Place("clients", "weights"), "weights", "no weights: on a graph, all clients have equal weights");
+        Func<long, double[]?>? detour = Clients.Reweigh(experiment, ref importance);
         if (importance is not null) problem = problem.Weighted(importance);
         ClientDurations times = Clients.Times(experiment, problem.Nodes);
-        FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph);
+        FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph) with { Detour = detour };
         double horizon = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
         Federation federation = Federation.ForHorizon(method, problem.Objectives, times, horizon, experiment.Seed, importance, graph, options.Shares("estimating participation", horizon));
         bool isRandom = times.IsRandom || method.Trigger is CohortTrigger { Sampling.Kind: not SamplingKind.All };
@@ -117,6 +118,7 @@ public sealed class FederatedSetup : Setup
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point), Distrust = experiment.Distrust } };
+        federation = federation with { Method = Protocols.In(experiment, federation) };
         PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
         problem = Liars.Without(experiment, problem);
@@ -205,7 +207,7 @@ public sealed class FederatedSetup : Setup
     internal long BytesSent(FederationState state, long rounds, long updates)
     {
         (long sent, long models) = Federation.Graph is { } graph ? (state.Deliveries - updates, 2L * graph.Edges.Length * rounds) : (updates, updates);
-        return sent * UpdateBytes + models * ModelBytes;
+        return sent * UpdateBytes + models * ModelBytes + sizeof(double) * (state.Protocol?.FurtherNumbers ?? 0);
     }
 
     /// <summary>How many gradients a unit of time lasts on simulated links: a local round of duration 1, and its share of the slowest client's messages.</summary>
@@ -219,7 +221,7 @@ public sealed class FederatedSetup : Setup
     private long FurtherBytes => Outbox.Bytes(null, Federation.Method.Local.Correction.HasControls ? Dimension : Federation.Method.Local.Growth is null ? 0 : 1);
 
     private static string ColumnsOf(Experiment experiment, Federation federation) =>
-        Measured + (experiment.HasSimulatedMachines ? ",simulated_time" : "") + (federation.Method.Local.Growth is null ? "" : ",batch");
+        Measured + (experiment.HasSimulatedMachines ? ",simulated_time" : "") + (federation.Method is { Local.Growth: not null } or { Protocol.Protocol.ChoosesBatches: true } ? ",batch" : "");
 
     /// <summary>What the processes of a cluster in real time agree on.</summary>
     public LiveFederation Live() => new()

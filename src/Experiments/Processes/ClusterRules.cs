@@ -57,6 +57,7 @@ internal static class ClusterRules
     {
         if (experiment.Graph.Specs.Count > 0) throw InputException.At(root.Place("graph"), $"'{experiment.Graph.Specs[0]}' with {experiment.Method.Name} on a cluster", $"no graph: on a cluster, all clients have one server; for a graph, use {RuntimeSettings.Sequential} or {RuntimeSettings.Actors}");
         if (experiment.HasSimulatedMachines) RefuseSimulated(root, "none");
+        if (experiment.Method is FedAvg { Protocol: not null }) throw experiment.Refusal("method.protocol.kind", OnlyInOneProcess);
         if (experiment.Method is ServerOptions { Local.NeedsOneProcess: { } key }) throw InputException.At(experiment.Place("method", $"local.{key}"), experiment.Source.Found($"method.local.{key}"), OnlyInOneProcess);
         if (experiment.Clients.IsMeasured && experiment.Method is ServerOptions { Weights: UnbiasedWeights or GivenWeights } and not FedAvg)
             throw InputException.At(root.Place("method") + ".aggregation-weights", $"{experiment.Source.Found("method.aggregation-weights")} with clients.round-times: {ClientSettings.Measured}", $"estimated: the times are unknown in advance");

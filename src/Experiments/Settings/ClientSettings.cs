@@ -22,6 +22,10 @@ public sealed partial record ClientSettings(
     /// <summary>Local rounds take as long as they take, on a cluster in real time.</summary>
     public const string Measured = "measured";
 
+    /// <summary>What is made of the weights; null for nothing.</summary>
+    [Key("a rule that changes the weights, which are samples or a list (docs/methods/papers.md)", Word = "kind", For = typeof(ServerOptions))]
+    public Reweighting? Reweighting { get; init; }
+
     /// <summary>P of the times F-P; null where <see cref="Times"/> or <see cref="File"/> say more.</summary>
     public double? Spread => RoundTimes is null ? 0 : RoundTimes is [var word] && SpreadName().Match(word) is { Success: true } spread ? double.Parse(spread.Groups[1].Value, CultureInfo.InvariantCulture) : null;
 

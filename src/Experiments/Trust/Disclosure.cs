@@ -17,7 +17,7 @@ internal static class Disclosure
     public static IEnumerable<ReportEntry> Table(Experiment e)
     {
         bool hasGraph = e.Graph.Specs.Count > 0, hasServer = e.Method is ServerOptions && !hasGraph, isSecure = e.Exchange.Secure == true;
-        string covered = e.HasSecretNoise ? Covered : "Covered by epsilon, but only in simulation: the seed gives the noise away.", ofNode = e.ProtectsRows ? covered : Open, ofModel = e.Privacy is null ? Open : covered;
+        string covered = e.HasSecretNoise ? Covered : "Covered by epsilon, but only in simulation: the seed gives the noise away.", ofNode = e.ProtectsRows && e.Method is not FedAvg { Protocol: not null } ? covered : Open, ofModel = e.Privacy is null ? Open : covered;
         if (hasGraph) yield return new("neighbours", "the vectors that a node sends", ofNode);
         if (hasServer) yield return new("the server", isSecure ? "the sum of each round's updates" : "each client's update", isSecure && !e.ProtectsRows ? "Single updates are hidden, but a sum can reveal rows." : ofNode);
         if (hasServer) yield return new("other clients", "the model of each round", e.Runtime.IsReal && !e.ProtectsRows ? "Any of their processes may host the server, or ask for its state." : ofModel);
@@ -31,6 +31,7 @@ internal static class Disclosure
     {
         if (e.Privacy is null) yield break;
         if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
+        if (e.Method is FedAvg { Protocol: not null }) yield return "the server adds the noise, and is trusted: epsilon covers its models, but not the updates that it receives or its checkpoints";
         if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
         if (TrustRules.StopKeyFromData(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
         if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";

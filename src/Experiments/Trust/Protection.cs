@@ -25,7 +25,8 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
 
     /// <summary>The releases of a client, or about it.</summary>
     public static double OfClient(FederatedMethod method, FederationState state, int client) =>
-        method.Privacy is null ? state.FinishedRounds(client) * method.Local.StepsOf(client) * method.Local.Correction.GradientsEach : state.Releases(client);
+        method.Protocol is { } facts ? facts.Protocol.Releases(state.Server.Rounds)
+        : method.Privacy is null ? state.FinishedRounds(client) * method.Local.StepsOf(client) * method.Local.Correction.GradientsEach : state.Releases(client);
 
     /// <summary>The objective of a node on a graph.</summary>
     public IObjective OnGraph(IObjective f, int node)
@@ -39,6 +40,7 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
     public Federation WithServer(Federation federation)
     {
         if (!account.Settings.IsOfRows) return OfClients(federation);
+        if (federation.Method.Protocol is { } facts) return OfProtocol(federation, facts);
         (double[] planned, LocalUpdate local) = (Plan(federation), federation.Method.Local);
         return federation with { Objectives = [.. federation.Objectives.Select((f, i) => f is RemoteObjective ? f : Private(f, i, planned[i], draw => Used(i, Math.Max(draw, ~draw))))] };
 
@@ -66,6 +68,15 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
 
     private GaussianMechanism Mechanism(int node) =>
         new(account[node].SamplingRate, account.Settings.Clip, account[node].Sigma, experiment.HasSecretNoise ? new SystemNoise() : new SeededNoise(experiment.Seed, node));
+
+    /// <summary>The server's noise covers the rows of all clients, so all have the same account.</summary>
+    private Federation OfProtocol(Federation federation, ProtocolFacts facts)
+    {
+        (int rows, double planned) = (Enumerable.Range(0, facts.Clients).Sum(i => facts.Rows(i).Rows), Plan(federation)[0]);
+        for (int i = 0; i < facts.Clients; i++) account.Open(i, rows, 1, planned);
+        ClientPrivacy privacy = new(account.Settings.Clip, account[0].Sigma, Mechanism(0).Noise) { Limit = account.Limit(0) };
+        return federation with { Method = federation.Method with { Protocol = facts with { Privacy = privacy } } };
+    }
 
     private Federation OfClients(Federation federation)
     {

@@ -14,6 +14,10 @@ public sealed record FedAvg : ServerOptions
     [Key("the number of clients per round, with sampling; below 1 their share, such as 0.1", Above = 0)]
     public double? Sample { get; init; }
 
+    /// <summary>What else the server and its clients do in a round; null for nothing.</summary>
+    [Key("what else the server and its clients do in a round, in one process (docs/methods/papers.md)", Word = "kind")]
+    public Protocol? Protocol { get; init; }
+
     /// <inheritdoc/>
     public override Trigger Trigger => new CohortTrigger(new(Sampling ?? SamplingKind.All, (int)(Sample ?? 0)));
 

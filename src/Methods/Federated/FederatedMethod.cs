@@ -42,6 +42,12 @@ public sealed record FederatedMethod
     /// <summary>Lies, and on a graph their clipping; null for none.</summary>
     public Distrust? Distrust { get; init; }
 
+    /// <summary>What else happens in a round; null for nothing. Only for cohorts of one server, in virtual time.</summary>
+    public ProtocolFacts? Protocol { get; init; }
+
+    /// <summary>See <see cref="Reweighting.Detour"/>. Only for unbiased weights at one server.</summary>
+    public Func<long, double[]?>? Detour { get; init; }
+
     /// <summary>The most updates that a round can have.</summary>
     public int MostUpdates(int clients) => Trigger switch { BufferTrigger buffer => buffer.Size, CohortTrigger { Sampling: { Kind: SamplingKind.Uniform, Size: var m } } => m, _ => clients };
 

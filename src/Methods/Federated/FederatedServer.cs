@@ -29,6 +29,9 @@ public sealed class FederatedServer(
     /// <summary>Its number among the servers of a graph.</summary>
     public int Number { get; init; }
 
+    /// <summary>The method's protocol at work; null where it has none, or rounds are played without a model.</summary>
+    public ProtocolRun? Protocol { get; init; }
+
     private Noise Noise => field ??= method.Privacy?.Secret?.For([Number]) ?? new SeededNoise(seed, ~Number);
 
     private RoundSum Sum => field ??= method.Privacy is { } privacy ? new PrivateSum(state, privacy, Noise, weights.Max(), _cohort?.Sampling ?? default)
@@ -52,6 +55,8 @@ public sealed class FederatedServer(
     public double Receive(int client, ReadOnlySpan<double> difference)
     {
         double ω = Weigh(client);
+        if (!_countsDraws && ω > 0 && method.Detour?.Invoke(state.Rounds) is { } shares) ω *= shares[client] / _importance[client];
+        ω = Protocol?.Receive(client, ω) ?? ω;
         Sum.Add(client, ω, difference);
         state.Updates[client]++;
         state.AllUpdates++;
@@ -76,7 +81,11 @@ public sealed class FederatedServer(
     /// <summary>Ends the open round, x ← x + η_g Σ ωᵢ δᵢ or what else the server's rule makes of the sum, and says who gets the new model.</summary>
     public ReadOnlySpan<int> Close()
     {
-        if (Sum.Close()) _step.Take(state.Sum, state.Model);
+        if (Sum.Close())
+        {
+            Protocol?.Close(state.Model, state.Sum);
+            _step.Take(state.Sum, state.Model);
+        }
         state.Sum.Clear();
         ReadOnlySpan<int> gathered = state.Next.AsSpan(0, state.Gathered);
         foreach (int client in gathered)
@@ -113,8 +122,10 @@ public sealed class FederatedServer(
         }
         else
         {
-            _cohort!.Sampling.Draw(ref draws, _probabilities, state.Times);
+            _cohort!.Sampling.Draw(ref draws, method.Detour?.Invoke(state.Rounds) ?? _probabilities, state.Times);
         }
+        Protocol?.Round = state.Rounds;
+        Protocol?.Open(state.Model, state.Times);
         state.Cohort = 0;
         for (int i = 0; i < state.Clients; i++)
             if (state.Times[i] > 0) state.Next[state.Cohort++] = i;

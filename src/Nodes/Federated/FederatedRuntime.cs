@@ -35,7 +35,7 @@ public abstract class FederatedRuntime : IDisposable
     public long Updates => State.Updates;
 
     /// <summary>Gradients behind these updates.</summary>
-    public long Gradients => Federation.Method.Local.Correction.GradientsEach
+    public long Gradients => (State.Protocol?.FurtherGradients ?? 0) + Federation.Method.Local.Correction.GradientsEach
         * (Federation.Method.Local.StepsEach is null ? Updates * Federation.Method.Local.Steps : State.UpdatesEach.Select((updates, client) => updates * Federation.Method.Local.StepsOf(client)).Sum());
 
     /// <summary>Told every update when a server has taken it in, with the server's number, on the thread that runs the servers.</summary>
@@ -72,7 +72,7 @@ public abstract class FederatedRuntime : IDisposable
     private protected FederatedEngine EngineWith(IClientWork work)
     {
         FederatedServer[] servers = [.. State.Servers.Select((state, s) =>
-            new FederatedServer(Federation.Method, Federation.ImportanceAt(s), Federation.Weights[s], Federation.Seed, Federation.IsAveraged, state) { Number = s })];
+            new FederatedServer(Federation.Method, Federation.ImportanceAt(s), Federation.Weights[s], Federation.Seed, Federation.IsAveraged, state) { Number = s, Protocol = State.Protocol })];
         return new(Federation.Method, Federation.Times, Federation.Seed, Federation.Graph, servers, State, work)
         {
             Received = (server, update) => Received?.Invoke(server, update),

@@ -39,7 +39,7 @@ public sealed class FederationState : IDisposable
     public static FederationState Start(Federation federation, ReadOnlySpan<double> start = default)
     {
         FederatedMethod method = federation.Method;
-        FederationState state = new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, method.Local, start, federation.Compression is not null) { Attack = method.Distrust?.Attack };
+        FederationState state = new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, method.Local, start, federation.Compression is not null) { Attack = method.Distrust?.Attack, Protocol = method.Protocol?.Protocol.Start(method.Protocol) };
         foreach (ServerState server in state.Servers) server.For(method);
         return state;
     }
@@ -98,6 +98,9 @@ public sealed class FederationState : IDisposable
 
     /// <summary>How large batches have grown; null where they do not grow.</summary>
     public GrowingBatches? Batches { get; }
+
+    /// <summary>The method's protocol at work; null where it has none.</summary>
+    public ProtocolRun? Protocol { get; private init; }
 
     /// <summary>The server's c of <see cref="Scaffold"/>, padded; empty for other methods.</summary>
     internal double[] Control { get; }
@@ -170,6 +173,7 @@ public sealed class FederationState : IDisposable
             to.Write(MemoryMarshal.AsBytes(References(i)));
         }
         Batches?.Save(to);
+        Protocol?.Save(to);
     }
 
     /// <summary>Reads what <see cref="Save"/> of a state of the same shape wrote.</summary>
@@ -189,6 +193,7 @@ public sealed class FederationState : IDisposable
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(References(i)));
         }
         Batches?.Load(from);
+        Protocol?.Load(from);
     }
 
     /// <inheritdoc/>

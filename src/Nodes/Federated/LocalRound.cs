@@ -32,7 +32,7 @@ internal sealed class LocalRound : IDisposable
         for (int k = 0; k < group.Length; k++)
         {
             (int client, long round) = group[k];
-            Run(client, round, state.Began[client], state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : [], state.Batches);
+            Run(client, round, state.Began[client], state.Slot(client), state.Memory(client), group.Length > 1 ? _trained!.Slice((long)k * _length, _length) : [], state.Batches, state.Protocol);
             Carry(client, 2 * round + 1, state);
         }
     }
@@ -48,9 +48,10 @@ internal sealed class LocalRound : IDisposable
     /// <param name="memory">What the client keeps from round to round, <see cref="LocalUpdate.MemoryLength"/> numbers.</param>
     /// <param name="trained">x_K, where the program has taken the steps before.</param>
     /// <param name="batches">Has the size of batches and takes their noise, where they grow.</param>
-    public void Run(int client, long round, double time, Span<double> slot, Span<double> memory, Span<double> trained = default, GrowingBatches? batches = null)
+    /// <param name="protocol">Makes the gradients, where there is one.</param>
+    public void Run(int client, long round, double time, Span<double> slot, Span<double> memory, Span<double> trained = default, GrowingBatches? batches = null, ProtocolRun? protocol = null)
     {
-        IObjective objective = _federation.Objectives[client];
+        IObjective objective = protocol?.ObjectiveOf(client) ?? _federation.Objectives[client];
         int steps = _local.StepsOf(client);
         double rate = _local.Rate * (_local.Schedule?.Over(time, _federation.Times.Nominal[client]) ?? 1);
         Span<double> x = _memory.Slice(0, _length), g = _memory.Slice(_length, _length);

@@ -10,7 +10,7 @@ namespace Gossip.Objectives;
 /// f(x) = (1/m) Σᵣ φ(aᵣᵀx; bᵣ) + (l2/2)|x|², one loss φ of a linear prediction. With λ the eigenvalues of AᵀA,
 /// μ = min φ″·λmin/m + l2 and L = max φ″·λmax/m + l2.
 /// </summary>
-public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, IClippedRows
+public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, IClippedRows, IRowLosses
     where TLink : struct, IPointwiseLoss
 {
     private readonly TLink _link;
@@ -69,6 +69,12 @@ public abstract unsafe class LinearModel<TLink> : IRowHessians, IPrefetchable, I
         for (int r = 0; r < Rows; r++) sum += _link.Value(Predict(r, x), _targets.Pointer[r]);
         for (int k = 0; k < Dimension; k++) square += x[k] * x[k];
         return sum / Rows + L2 / 2 * square;
+    }
+
+    /// <inheritdoc/>
+    public void RowLosses(ReadOnlySpan<double> x, Span<double> losses)
+    {
+        for (int r = 0; r < Rows; r++) losses[r] = _link.Value(Predict(r, x), _targets.Pointer[r]);
     }
 
     /// <inheritdoc/>

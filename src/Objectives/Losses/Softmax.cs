@@ -11,7 +11,7 @@ namespace Gossip.Objectives;
 /// of class c at x[c·p], …, x[c·p + p − 1] for p features, d = C·p. μ = l2 and L = λmax(AᵀA)/(2m) + l2, since the Hessian
 /// of log-sum-exp, diag(q) − qqᵀ, is at most 1/2 (Böhning, 1992).
 /// </summary>
-public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows
+public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IRowLosses
 {
     [ThreadStatic]
     private static AlignedMatrix? _scratch;
@@ -74,6 +74,19 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows
         }
         for (int k = 0; k < Dimension; k++) square += x[k] * x[k];
         return sum / Rows + L2 / 2 * square;
+    }
+
+    /// <inheritdoc/>
+    public void RowLosses(ReadOnlySpan<double> x, Span<double> losses)
+    {
+        var t = new double[Classes];
+        for (int r = 0; r < Rows; r++)
+        {
+            Predict(r, x, t);
+            double max = t.Max(), exps = 0;
+            foreach (double each in t) exps += Math.Exp(each - max);
+            losses[r] = Math.Log(exps) + max - t[_labels[r]];
+        }
     }
 
     /// <inheritdoc/>

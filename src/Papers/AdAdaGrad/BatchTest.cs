@@ -1,0 +1,17 @@
+namespace Gossip.Papers;
+
+/// <summary>Which part of the noise of a gradient makes batches grow.</summary>
+public enum BatchTest
+{
+    /// <summary>All of it.</summary>
+    Norm,
+
+    /// <summary>That along the gradient.</summary>
+    Inner,
+
+    /// <summary>That across it.</summary>
+    Orthogonal,
+
+    /// <summary>The larger of these two.</summary>
+    Augmented,
+}

@@ -1,0 +1,17 @@
+namespace Gossip.Papers;
+
+/// <summary>Which rows or clients come into play first.</summary>
+public enum Ranking
+{
+    /// <summary>All at once.</summary>
+    All,
+
+    /// <summary>Those with the least loss.</summary>
+    Easy,
+
+    /// <summary>Those with the largest.</summary>
+    Anti,
+
+    /// <summary>Any, drawn anew in each round.</summary>
+    Random,
+}
