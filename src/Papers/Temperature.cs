@@ -13,16 +13,19 @@ namespace Gossip.Papers;
 [Choice("temperature", "weights to the power 1/tau, between rows and clients counting alike; Cooldown (Li et al., 2024)")]
 public sealed record Temperature(
     [Key("the temperature: 1 keeps the weights, and a large one makes them equal", Above = 0)] double Tau = 2,
-    [Key("the temperature until the cooldown", Above = 0, Beside = "cooldown")] double FirstTau = 5,
-    [Key("the rounds after which the temperature drops from first-tau to tau", Least = 1)] int? Cooldown = null) : Reweighting
+    [Key("the temperature until the cooldown; default 5", Above = 0)] double? FirstTau = null,
+    [Key("the rounds after which the temperature drops from first-tau to tau", Least = 1)] int? Cooldown = null) : Reweighting, IChecked
 {
+    /// <inheritdoc/>
+    public IEnumerable<Mistake> Mistakes() => FirstTau is not null && Cooldown is null ? [new("first-tau", "cooldown as well")] : [];
+
     /// <inheritdoc/>
     public override IReadOnlyList<double> Goal(IReadOnlyList<double> given) => Shares(given, Tau);
 
     /// <inheritdoc/>
     public override Func<long, double[]?>? Detour(IReadOnlyList<double> given)
     {
-        double[] hot = Shares(given, FirstTau);
+        double[] hot = Shares(given, FirstTau ?? 5);
         return Cooldown is null ? null : round => round < Cooldown ? hot : null;
     }
 

@@ -113,8 +113,9 @@ public sealed class Protocols_of_servers : IDisposable
         {
             (double s1, double s2) = (Number(row["s1"]), Number(row["s2"]));
             string[] privacy = s1 > 0 ? [$"privacy={{ noise: {Key.Text(s1 * 568)}, clip: {row["c1"]} }}"] : [];
+            string differences = row["every"] == "1" ? "" : $", difference-clip: {row["c2"]}, split: {Key.Text(s2 > 0 ? 1 + Number(row["every"]) * s1 * s1 / (s2 * s2) : 2)}";
             Played(facts => facts with { Privacy = facts.Privacy is { } some ? some with { Secret = new GivenNoise() } : null }, (int)Number(row["round"]), null,
-                [.. privacy, $"method.protocol={{ kind: diff2, every: {row["every"]}, difference-clip: {row["c2"]}, split: {Key.Text(s2 > 0 ? 1 + Number(row["every"]) * s1 * s1 / (s2 * s2) : 2)} }}"]).ShouldBe(ModelOf(row), 1e-12);
+                [.. privacy, $"method.protocol={{ kind: diff2, every: {row["every"]}{differences} }}"]).ShouldBe(ModelOf(row), 1e-12);
         }
     }
 

@@ -31,9 +31,10 @@ internal static class Protocols
         if (e.Audit is not null) yield return new("method.protocol.kind", "none: an audit cannot attack the noise of a protocol");
         if (e.HasSimulatedMachines) yield return new("method.protocol.kind", "none with simulated links: they would not carry its further messages");
         if (local.BatchNoise is not null) yield return new("method.local.batch-noise", $"none: {name} chooses the rows");
+        if (local.Optimizer is ProgramOptimizer or { HasOwnDirection: true }) yield return new("method.local.optimizer", $"one that follows plain gradients: {name} makes these");
         if (protocol.SendsGradients)
             foreach (string key in Given(("method.local.steps", local.Steps > 1), ("method.local.epochs", local.Epochs is not null), ("method.local.optimizer", local.Optimizer is not Sgd),
-                ("method.local.correction", local.Correction is not NoCorrection), ("method.local.clip", local.Clip is not null), ("method.local.decay", local.Decay > 0), ("method.local.warm-up", local.WarmUp > 0),
+                ("method.local.correction", local.Correction is not NoCorrection), ("method.local.clip", local.Clip is not null), ("method.local.decay", local.Decay > 0), ("method.local.warm-up", local.WarmUp > 0), ("method.local.shape.kind", local.Shape is not null),
                 ("method.local.batch", local.Batch is not null), ("problem.batch", e.Problem.Batch is not null), ("method.aggregator.kind", method.Aggregator is not null),
                 ("nodes.attack.kind", e.Nodes.Attack is not null), ("exchange.bits", e.Exchange.Bits is not null), ("messages.name", e.Messages is not null)))
                 yield return new(key, $"its default: with {name}, each client sends one plain gradient of rows that the protocol chooses");

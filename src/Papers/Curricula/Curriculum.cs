@@ -15,7 +15,7 @@ public sealed record Curriculum(
     [Key("how more come into play: linear | quad | sqrt | step | exp | log")] Pacing Pacing = Pacing.Linear,
     [Key("the share of the steps or rounds after which all are in play", Name = "a", Above = 0, Most = 1)] double A = 0.8,
     [Key("the share that is in play at first", Name = "b", Above = 0, Most = 1)] double B = 0.2,
-    [Key("the rounds over which clients are paced", Least = 1, Without = "clients: all")] int Rounds = 100) : Protocol
+    [Key("the rounds over which clients are paced; default 100", Least = 1)] int? Rounds = null) : Protocol
 {
     /// <inheritdoc/>
     public override bool ChoosesClients => Clients != Ranking.All;
@@ -39,6 +39,7 @@ public sealed record Curriculum(
     public override IEnumerable<Mistake> Mistakes(FedAvg method, ProtocolFacts facts)
     {
         if (Rows == Ranking.All && !ChoosesClients) yield return new("method.protocol.rows", "easy, anti or random, or an order of clients");
+        if (Rounds is not null && !ChoosesClients) yield return new("method.protocol.rounds", "an order of clients as well: rows are paced over the steps of each round");
         if (Rows is Ranking.Easy or Ranking.Anti && facts.Rows(0) is not IRowLosses) yield return new("method.protocol.rows", "random or all: this loss does not tell the losses of its rows");
         if (Rows != Ranking.All && facts.Local.Steps == 1) yield return new("method.local.steps", "2 or more: rows come into play over the steps of a local round");
         if (ChoosesClients && method.Weights is not UnbiasedWeights) yield return new("method.aggregation-weights", "unbiased: the clients in play share the weight of all");

@@ -18,7 +18,7 @@ internal sealed class CurriculumRun : ProtocolRun
 
     public override void Open(ReadOnlySpan<double> x, Span<int> times)
     {
-        int s = _rule.ChoosesClients ? _rule.InPlay(times.Length, Round, _rule.Rounds) : times.Length;
+        int s = _rule.ChoosesClients ? _rule.InPlay(times.Length, Round, _rule.Rounds ?? 100) : times.Length;
         _share[0] = 0;
         if (s == times.Length) return;
         if (_rule.Clients != Ranking.Random)
