@@ -9,9 +9,11 @@ internal static class PlotCommand
 {
     private static readonly Argument<string[]> Runs = new("RUN") { Description = "Folders of runs, or the folder of one sweep.", Arity = ArgumentArity.OneOrMore };
 
-    private static readonly Option<string> X = new("--x") { Description = "The quantity on the x-axis.", HelpName = string.Join('|', FigureSettings.Abscissas), DefaultValueFactory = _ => "time" };
+    private static readonly Option<string> X = new("--x") { Description = "The quantity on the x-axis; or a swept key with numbers, for the last measurements against it.", HelpName = $"{string.Join('|', FigureSettings.Abscissas)}|KEY", DefaultValueFactory = _ => "time" };
 
     private static readonly Option<string?> Y = new("--y") { Description = "Columns of metrics.csv, separated by commas; each has its panel. Default: the error, the regret or the loss.", HelpName = "COLUMN" };
+
+    private static readonly Option<bool> Together = new("--together") { Description = "Draw all columns of --y in one panel." };
 
     private static readonly Option<bool> Log = new("--log") { Description = "A logarithmic y-axis." };
 
@@ -27,7 +29,7 @@ internal static class PlotCommand
 
     public static Command Create()
     {
-        Command command = new("plot", "Draw several runs, or a sweep, in one figure.") { Runs, X, Y, Log, Linear, Grid, Width, Labels, Out };
+        Command command = new("plot", "Draw several runs, or a sweep, in one figure.") { Runs, X, Y, Together, Log, Linear, Grid, Width, Labels, Out };
         command.SetAction(Run);
         return command;
     }
@@ -40,8 +42,8 @@ internal static class PlotCommand
             Options.RefuseAsArgument(run, parsed.CommandResult.Command);
             if (!Directory.Exists(run)) throw InputException.At(run, "no such folder", "the folder of a run or of a sweep");
         }
-        (string x, bool isLog, bool isLinear, string path) = (parsed.GetValue(X)!.Replace('-', '_'), parsed.GetValue(Log), parsed.GetValue(Linear), parsed.GetValue(Out)!);
-        if (!FigureSettings.Abscissas.Contains(x)) throw InputException.At("--x", $"'{x}'", $"one of {string.Join(", ", FigureSettings.Abscissas)}{Nearest.Hint(x, FigureSettings.Abscissas)}");
+        (string x, bool isLog, bool isLinear, string path) = (parsed.GetValue(X)!, parsed.GetValue(Log), parsed.GetValue(Linear), parsed.GetValue(Out)!);
+        if (FigureSettings.Abscissas.Contains(x.Replace('-', '_'))) x = x.Replace('-', '_');
         if (isLog && isLinear) throw InputException.At("--log", "--linear as well", "one of them");
         FigureFile.Check(path, "--out");
         OutputFile written = OutputFile.Of(parsed, Out)!;
@@ -49,6 +51,7 @@ internal static class PlotCommand
         {
             X = x,
             Y = List(Y),
+            IsTogether = parsed.GetValue(Together),
             IsLog = isLog ? true : isLinear ? false : null,
             Grid = parsed.GetValue(Grid),
             Millimetres = parsed.GetValue(Width) is { } width ? FigureSettings.WidthOf(width, "--width") : null,

@@ -22,6 +22,7 @@ public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
         string? sweep = folders.FirstOrDefault(folder => File.Exists(new SweepFolder(folder)[SweepFolder.Sweep]));
         if (sweep is not null && folders.Count > 1) throw InputException.At(sweep, "a sweep and other folders", "one sweep, or runs");
         IReadOnlyList<FigureCurve> curves = sweep is null ? RunCurves.Read(folders, settings) : SweepCurves.Read(sweep, settings);
+        if (settings.IsTogether) curves = Together(curves);
         string[] names = [.. curves.Select(curve => curve.Name).Distinct()];
         if (names.Length > PagePlan.MostCurves) throw InputException.At(folders[0], $"{names.Length} curves", $"at most {PagePlan.MostCurves}; --grid KEY draws a panel for each value of a key");
 
@@ -54,6 +55,14 @@ public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
         }
 
         BandPanel.Series Series(FigureCurve curve) => new(curve.Name, PagePlan.StyleOf(Array.IndexOf(names, curve.Name)), curve.X, curve.Values);
+    }
+
+    /// <summary>The curves on the axis of the first, each named by what it shows.</summary>
+    private static FigureCurve[] Together(IReadOnlyList<FigureCurve> curves)
+    {
+        if (curves.All(curve => curve.Axis == curves[0].Axis)) throw InputException.At("--together", "curves that share a panel anyway", "further columns in --y");
+        bool isOne = curves.GroupBy(curve => (curve.Y, curve.Panel)).All(alike => alike.Count() == 1);
+        return [.. curves.Select(curve => curve with { Name = isOne ? curve.Y.Heading : $"{curve.Name}, {curve.Y.Heading}", Y = curves[0].Y })];
     }
 
     private static string XName(string x) => x switch

@@ -13,11 +13,14 @@ public sealed record FigureSettings
     /// <summary>What may stand along the x-axis.</summary>
     public static IReadOnlyList<string> Abscissas { get; } = ["time", "gradients", "messages", "exchanges", "bytes", "simulated_time", "round"];
 
-    /// <summary>One of <see cref="Abscissas"/>.</summary>
+    /// <summary>One of <see cref="Abscissas"/>; or what a sweep gives numbers, for the last measurements against them.</summary>
     public string X { get; init; } = "time";
 
     /// <summary>Columns of metrics.csv, each in a panel; none takes the error, the regret or the loss, whichever is measured.</summary>
     public IReadOnlyList<string> Y { get; init; } = [];
+
+    /// <summary>Whether all of <see cref="Y"/> are in the panel of the first.</summary>
+    public bool IsTogether { get; init; }
 
     /// <summary>Whether the y-axis is logarithmic; null decides by the column.</summary>
     public bool? IsLog { get; init; }

@@ -21,6 +21,7 @@ internal static class RunCurves
     /// <summary>Reads them.</summary>
     public static IReadOnlyList<FigureCurve> Read(IReadOnlyList<string> folders, FigureSettings settings)
     {
+        if (!FigureSettings.Abscissas.Contains(settings.X)) throw InputException.At("--x", $"'{settings.X}'", $"one of {string.Join(", ", FigureSettings.Abscissas)}{Nearest.Hint(settings.X, FigureSettings.Abscissas)}");
         MetricsTable[] tables = [.. folders.Select(TableOf)];
         Column[] measures = MeasuresOf(tables, folders, settings.Y);
         if (settings.Labels.Count > 0 && settings.Labels.Count != folders.Count) throw InputException.At("--labels", $"{settings.Labels.Count} names", $"{folders.Count}, one for each run");

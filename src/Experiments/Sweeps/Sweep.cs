@@ -78,6 +78,9 @@ public sealed class Sweep
     /// <summary>How many runs it is.</summary>
     public int Cells => Combinations.Count * Seeds.Count;
 
+    /// <summary>What the seeds say of one number, with the band that the sweep asks for.</summary>
+    internal Estimate EstimateOf(IEnumerable<double> values, bool ofLogarithms) => IsOfMeans ? Estimate.OfMean(values, Confidence, ofLogarithms) : Estimate.OfQuantiles(values, MiddleShare);
+
     /// <summary>Reads a sweep file. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="path">The file.</param>
     /// <param name="changes">What <c>--set</c> was given, for keys of the sweep or of its experiment.</param>

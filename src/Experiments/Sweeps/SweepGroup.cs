@@ -12,9 +12,7 @@ internal sealed class SweepGroup
         // runs that were measured by something else have no place in the same band
         Measure = rows.Select(r => r.Result?.Measure).FirstOrDefault(m => m is not null);
         Runs = [.. rows.Select(r => r.Result).OfType<CellResult>().Where(r => r.Measure == Measure)];
-        Func<IEnumerable<double>, bool, Estimate> estimate = (values, ofLogarithms) => sweep.IsOfMeans
-            ? Estimate.OfMean(values, sweep.Confidence, ofLogarithms)
-            : Estimate.OfQuantiles(values, Sweep.MiddleShare);
+        Func<IEnumerable<double>, bool, Estimate> estimate = sweep.EstimateOf;
         Bands = Runs.Count == 0 ? [] : QuantileBand.Of([.. Runs.Select(r => r.Curve)], values => estimate(values, Measure!.IsLog));
         Accuracies = Runs.Count == 0 || !Runs.All(r => r.Curve.Any(p => double.IsFinite(p.Accuracy))) ? [] : QuantileBand.Of([.. Runs.Select(r => r.Curve.Select(p => p with { Value = p.Accuracy }).ToArray())], values => estimate(values, false));
         Needed = Quantity.All.ToDictionary(q => q.Name, q => Runs.Count == 0 ? Estimate.None : estimate(Runs.Select(q.Needed), false));
