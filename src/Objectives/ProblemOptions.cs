@@ -78,6 +78,9 @@ public sealed record ProblemOptions
     /// <summary>How many <see cref="Models.Gates"/> add features, drawn by the seed; null for none.</summary>
     public int? Gates { get; init; }
 
+    /// <summary>A table with the direction of a gate in each row, to be taken instead of drawn ones; null for none.</summary>
+    public string? GateDirections { get; init; }
+
     /// <summary>The weights of the nodes' objectives on a graph, summing to 1; null: all equal, or by <see cref="CountsRows"/>.</summary>
     public IReadOnlyList<double>? Weights { get; init; }
 
@@ -133,8 +136,8 @@ public sealed record ProblemOptions
             Notes = notes,
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             Test = test,
-            Features = tables?.Features,
-            OfRows = loss is "quadratic" or Network ? null : OfRows ?? RowsLoss.Named(loss),
+            Features = FeaturesOf(tables, loss),
+            OfRows = loss == "quadratic" || LossOfRows(loss) is NonlinearLoss ? null : LossOfRows(loss),
         };
         // equal but for rounding is right: all nodes may be the same parabola
         return problem.Mu <= problem.L * (1 + 1e-12)
@@ -204,7 +207,7 @@ public sealed record ProblemOptions
         if (start is not null && start.Length != Nodes)
             throw InputException.At(Path.Combine(mine.Folder, ProblemFacts.FileName) + ", x0", $"{start.Length} points", $"{Nodes}, one per node");
         double[][]? points = model is not null ? [.. own.Select(_ => model)] : start is null ? null : CheckStart([.. own.Select(node => start[node])], mine, objectives);
-        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = tables.Features };
+        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = FeaturesOf(tables, loss) };
         return Batch is null || L is not null ? local : local with { Curvature = new(local.Mu, local.L, () => throw InputException.At("problem.l", "nothing", "a number, or method.step-size: the default for minibatches requires the rows of all nodes")) };
     }
 
@@ -232,6 +235,8 @@ public sealed record ProblemOptions
         return PreparedTables.Of(this, source, LossOfRows(Loss ?? ProblemLoss(ProblemFacts.TryRead(source.Folder))), null, reading)!;
     }
 
+    private FeatureMap? FeaturesOf(PreparedTables? tables, string loss) => tables is null || LossOfRows(loss) is NonlinearLoss ? null : tables.Features;
+
     private RowsLoss? LossOfRows(string loss) => loss == Network ? null : OfRows ?? RowsLoss.Named(loss);
 
     /// <summary>The nodes' objectives, that of the test set, and the point that a model starts from; of some nodes alone where <paramref name="own"/> says which.</summary>
@@ -242,7 +247,7 @@ public sealed record ProblemOptions
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
         notes.AddRange(data.Notes);
         notes.AddRange(model?.Notes ?? []);
-        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(Objective(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, l2, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start);
+        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(Objective(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, l2, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
 
         int Node(int k) => own?[k] ?? k;
 

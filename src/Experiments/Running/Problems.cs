@@ -95,6 +95,7 @@ internal static class Problems
             Given = (settings.Means ?? settings.Deviations) is null ? null : new(settings.Means ?? [], settings.Deviations ?? []),
             Bias = settings.Bias,
             Gates = settings.Features?.Gates,
+            GateDirections = settings.Features?.Directions,
             Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,
             Flipped = experiment.Nodes.Attack is { FlipsLabels: true, Nodes: var liars } ? liars : null,
             Mu = settings.Mu,

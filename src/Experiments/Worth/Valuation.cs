@@ -57,7 +57,7 @@ public static class Valuation
 
     private static void Require(Experiment experiment, string path)
     {
-        if (experiment.Problem is not { IsOfNodes: false, Network: null, Program: null }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
+        if (experiment.Problem is not { IsOfNodes: false, Network: null, Program: null, OfRows: not NonlinearLoss }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
         if (experiment.Method is not GossipOptions method || method.Is(Traits.Averages) || method.Is(Traits.Biased)) throw InputException.At(path, $"a run of {experiment.Method.Name}", "an exact method on a graph, such as dadao or extra");
         if (Terms.KeyOf(experiment) is { } key) throw InputException.At(path, key, "a smooth problem: run it with problem.l2 instead");
         Runner.RefuseMeasuredCosts(experiment);

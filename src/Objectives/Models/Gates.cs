@@ -15,6 +15,16 @@ public static class Gates
         return Enumerable.Range(0, length).Select(_ => draws.Normal()).ToArray();
     })];
 
+    /// <summary>The first <paramref name="count"/> rows of a table, as gates of a length.</summary>
+    /// <exception cref="InputException">it has fewer rows, or another width</exception>
+    public static double[][] Read(string path, int count, int length)
+    {
+        IReadOnlyList<NumberRow> rows = DataFile.ReadNumbers(path);
+        if (rows.Count < count) throw InputException.At(path, $"{rows.Count} rows", $"{count}, one for each gate");
+        if (rows[0].Values.Length != length) throw InputException.At(rows[0].Place, $"{rows[0].Values.Length} numbers", $"{length}, one for each feature and any bias");
+        return [.. rows.Take(count).Select(row => row.Values)];
+    }
+
     /// <summary>Prepared rows without a bias, followed by their copies for the gates of <paramref name="map"/>.</summary>
     public static Table Apply(FeatureMap map, Table rows)
     {
