@@ -202,6 +202,7 @@ public sealed record Experiment
         foreach (Mistake mistake in experiment.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
             (method is ServerOptions ? chosen.Child("local") : chosen).Refuse(mistake.Key, mistake.Expected);
         if (read.Record.OneProcess is not null && read.Problem.Network is null) root.Child("record").Refuse("one-process", "problem.loss: torch: other runs are compared with their optimum");
+        if (read.Record.Curvature is not null && read.Problem.Network is null) root.Child("record").Refuse("curvature", "problem.loss: torch: the worth of other models needs no approximation");
         if (method is ServerOptions server) RefuseBesideServer(root, chosen, experiment, server);
         if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
         if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
@@ -211,6 +212,7 @@ public sealed record Experiment
         Terms.Refuse(experiment);
         if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
         document.Check();
+        Running.EarlierTasks.Refuse(experiment);
         TrustRules.Refuse(experiment);
         return experiment;
     }
@@ -349,7 +351,7 @@ public sealed record Experiment
     internal void RequireMeasures(Row start)
     {
         if (Source.Root.Child("record").Has("measures") && Measure.All.FirstOrDefault(measure => Record.Measures.Contains(measure.Name) && double.IsNaN(start[Column.Of(measure).Name])) is { } missing)
-            throw InputException.At(Place("record", "measures"), $"'{missing.Name}'", "measures of this problem: accuracy is for classifiers, r2 for regressions, epsilon for private runs");
+            throw InputException.At(Place("record", "measures"), $"'{missing.Name}'", missing.Needs ?? "measures of this problem: accuracy is for classifiers, r2 for regressions, epsilon for private runs");
         // regressions have no accuracy, and quadratics no rows
         string[] ofTests = Problem.OfRows is { Labels: not (Labels.Signs or Labels.Classes) } ? ["test_loss"] : Problem.IsOfNodes ? [] : ["test_loss", "test_accuracy"];
         foreach ((string name, double goal) in Stop.Goals ?? [])

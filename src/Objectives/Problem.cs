@@ -10,6 +10,7 @@ public sealed class Problem
     private readonly ITwiceDifferentiable[] _exact;
     private readonly Lazy<Optimum> _optimum;
     private readonly IReadOnlyList<double>? _weights;
+    private double[][]? _start;
 
     /// <summary>
     /// The problem of the given objectives, all of one dimension; <paramref name="mu"/> and <paramref name="l"/>
@@ -50,7 +51,7 @@ public sealed class Problem
     public Curvature Curvature { get; }
 
     /// <summary>x0, one point a node without padding, where the data came with one.</summary>
-    public double[][]? Start { get; init; }
+    public double[][]? Start { get => _start; init => _start = value; }
 
     /// <summary>What a user should know about the data, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
@@ -60,6 +61,9 @@ public sealed class Problem
 
     /// <summary>The loss of rows that no node learns from, without the quadratic term; null where there are none.</summary>
     public IObjective? Test { get; init; }
+
+    /// <summary>The tasks that the model has learned before this one, the first one first.</summary>
+    public IReadOnlyList<EarlierTask> Earlier { get; private set; } = [];
 
     /// <summary>What its objectives measure of a model under names of their own.</summary>
     public IReadOnlyList<Measure> Measures { get; init; } = [];
@@ -87,6 +91,14 @@ public sealed class Problem
 
     /// <summary>The same objectives with other weights.</summary>
     public Problem Weighted(IReadOnlyList<double>? weights) => Copy(weights, Term);
+
+    /// <summary>The same as the task after another: all nodes start from its model.</summary>
+    public Problem After(EarlierTask task)
+    {
+        Problem next = Copy(_weights, Term);
+        (next._start, next.Earlier) = ([.. Enumerable.Repeat(task.Model[..Dimension], Nodes)], [.. task.Problem.Earlier, task]);
+        return next;
+    }
 
     /// <summary>The same objectives with a term.</summary>
     public Problem With(IProximal? term) => term == Term ? this : Copy(_weights, term);
@@ -176,7 +188,7 @@ public sealed class Problem
     }
 
     private Problem Copy(IReadOnlyList<double>? weights, IProximal? term) =>
-        new(Objectives, Mu, L, weights, Curvature) { Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
+        new(Objectives, Mu, L, weights, Curvature) { Earlier = Earlier, Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
 
     private ITwiceDifferentiable[] Twice() => IsSmooth
         ? _exact

@@ -23,10 +23,16 @@ internal sealed class RowNorms : IDisposable
             }).remove);
     }
 
+    /// <summary>The inputs of the layers in the pass that it has seen.</summary>
+    public IEnumerable<torch.Tensor> Inputs => _seen.Select(each => each.Input);
+
+    /// <summary>The gradients of the losses [rows] at the outputs of these layers.</summary>
+    public IList<torch.Tensor> Slopes(torch.Tensor losses) => torch.autograd.grad([losses.sum()], [.. _seen.Select(each => each.Output)], retain_graph: true);
+
     /// <summary>The lengths, [rows], for the losses [rows] of the pass that it has seen.</summary>
     public torch.Tensor Of(torch.Tensor losses)
     {
-        IList<torch.Tensor> slopes = torch.autograd.grad([losses.sum()], [.. _seen.Select(each => each.Output)], retain_graph: true);
+        IList<torch.Tensor> slopes = Slopes(losses);
         using IDisposable off = torch.no_grad();
         // a transformer adds its places to the output of its patches
         return _seen.Zip(slopes, (each, g) => Squares(each.Layer, each.Input, g) + (each.Name == "patches" ? Square(g) : 0)).Aggregate((sum, part) => sum + part).sqrt();

@@ -15,6 +15,7 @@ internal sealed class ThreadModule
     private readonly torch.nn.Module _module;
     private readonly torch.Tensor _x, _gradient;
     private readonly torch.Tensor? _host;
+    private readonly torch.Tensor[] _trained;
     private readonly bool _isSingle, _isScript;
 
     public ThreadModule(torch.nn.Module module, torch.Device device, bool isSingle)
@@ -25,6 +26,7 @@ internal sealed class ThreadModule
         // dropout draws from a generator that all threads share, and running statistics are no parameters: neither takes part
         module.eval();
         Parameters = [.. parameters.Select(p => new NamedArray(p.Name, p.Value.shape))];
+        _trained = [.. parameters.Select(p => p.Value)];
         Dimension = checked((int)Parameters.Sum(p => p.Size));
         _x = torch.zeros(Dimension, type, device);
         _gradient = torch.zeros(Dimension, type, device);
@@ -96,6 +98,10 @@ internal sealed class ThreadModule
 
     /// <summary>y ← y + scale·(the gradients since they were last cleared).</summary>
     public void AddGradient(double scale, Span<double> y) => Read(_gradient, y[..Dimension], add: true, scale);
+
+    /// <summary>Adds the product of a loss's Hessian with v [d] to the gradients: it is the gradient of ∇lossᵀv (Pearlmutter, 1994).</summary>
+    public void BackTwice(torch.Tensor loss, torch.Tensor v) =>
+        torch.cat([.. torch.autograd.grad([loss], _trained, retain_graph: true, create_graph: true).Select(part => part.flatten())]).dot(v).backward();
 
     /// <summary>The module's scores for a batch.</summary>
     public torch.Tensor Scores(torch.Tensor batch)

@@ -5,10 +5,17 @@ using TorchSharp;
 namespace Gossip.Torch;
 
 /// <summary>The cross-entropy of the model's scores for each row, and its label.</summary>
-internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IClassifier
+internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IClassifier, ILayered
 {
     /// <inheritdoc/>
     public int Classes => Network.Classes;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<Layer> Layers => field ??= DenseLayers.Of(Network);
+
+    /// <inheritdoc/>
+    public IEnumerable<IReadOnlyList<LayerView>> Pass(double[] x, bool withGradients) =>
+        Layers.Count > 0 ? Parts(x, (replica, rows) => DenseLayers.See(replica, rows, withGradients)) : throw new InvalidOperationException("this network does not show its layers");
 
     /// <inheritdoc/>
     public override double Value(ReadOnlySpan<double> x) => Measure(x).Value;

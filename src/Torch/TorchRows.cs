@@ -11,7 +11,7 @@ namespace Gossip.Torch;
 /// f(x) = (1/m) Σᵣ φᵣ(x) + (l2/2)|x|² over a node's rows and their targets, with x all of the model's parameters. Rows and targets stay on the
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
-internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed, IClippedRows
+internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed, IClippedRows, IHessianProducts
 {
     private torch.Tensor _rows, _targets;
 
@@ -100,6 +100,35 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         Network.Return(replica);
     }
 
+    /// <inheritdoc/>
+    public bool TryAddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
+    {
+        ThreadModule replica = Network.Borrow(Device, x);
+        using DisposeScope all = torch.NewDisposeScope();
+        torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
+        try
+        {
+            for (int first = 0; first < Rows; first += RowsAtOnce)
+            {
+                using DisposeScope scope = torch.NewDisposeScope();
+                int count = Math.Min(RowsAtOnce, Rows - first);
+                replica.BackTwice(Sum(replica, _rows.narrow(0, first, count), _targets.narrow(0, first, count)), along);
+            }
+            replica.AddGradient(scale / Rows, result);
+            Conversion.Add(scale * L2, v[..Dimension], result);
+            return true;
+        }
+        catch (ExternalException)
+        {
+            // libtorch differentiates some operators only once, such as its attention
+            return false;
+        }
+        finally
+        {
+            Network.Return(replica);
+        }
+    }
+
     /// <summary>A loss of all rows together has no gradient of one.</summary>
     int IClippedRows.Rows => this is TorchLoss { Network.LosesByRow: false } ? 0 : Rows;
 
@@ -145,6 +174,16 @@ internal abstract class TorchRows : IFiniteSum, INamedParameters, IContentHashed
         }
         Network.Return(replica);
     }
+
+    /// <summary>What <paramref name="see"/> makes of each part of the rows with the parameters x, when it is asked for.</summary>
+    private protected IEnumerable<T> Parts<T>(double[] x, Func<ThreadModule, torch.Tensor, T> see) => Enumerable.Range(0, 1 + (Rows - 1) / RowsAtOnce).Select(part =>
+    {
+        ThreadModule replica = Network.Borrow(Device, x);
+        using DisposeScope scope = torch.NewDisposeScope();
+        T seen = see(replica, _rows.narrow(0, part * RowsAtOnce, Math.Min(RowsAtOnce, Rows - part * RowsAtOnce)));
+        Network.Return(replica);
+        return seen;
+    });
 
     /// <summary>(l2/2)|x|².</summary>
     private protected double Penalty(ReadOnlySpan<double> x)

@@ -15,7 +15,7 @@ public sealed class Every_choice : IDisposable
 
     public static TheoryData<string, string> Choices => [.. Group.All.SelectMany(group => group.Choices.Select(choice => (group.Path, choice.Name)))];
 
-    public static TheoryData<string, string> Steppers => [.. Group.All.Where(group => group.Path is "method.server" or "method.local.optimizer").SelectMany(group => group.Choices.Where(choice => choice.Type != typeof(ProgramOptimizer)).Select(choice => (group.Path, choice.Name)))];
+    public static TheoryData<string, string> Steppers => [.. Group.All.Where(group => group.Path is "method.server" or "method.local.optimizer").SelectMany(group => group.Choices.Where(choice => choice.Type != typeof(ProgramOptimizer) && choice.Name != "orthogonal").Select(choice => (group.Path, choice.Name)))];
 
     [Theory]
     [MemberData(nameof(Choices))]
@@ -56,6 +56,7 @@ public sealed class Every_choice : IDisposable
         string text = isOnline ? "problem: { stream: { kind: iid } }\nmethod: ogd"
             : path == "problem.stream.loss" ? "problem: { stream: { file: q.csv } }\nmethod: ogd"
             : path is "problem.loss" or "problem.regulariser" or "problem.domain" ? "problem: { data: q.csv }\ngraph: ring:3"
+            : path == "record.curvature" ? "problem: { loss: torch, model: mlp, data: q.csv }\nmethod: fedavg"
             : path == "method.outer" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: ad-psgd"
             : path == "nodes.attack" ? "problem: { loss: logistic, data: q.csv }\ngraph: ring:3"
             : path == "nodes.gradient-times" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: extra"

@@ -7,13 +7,14 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip worth</c>.</summary>
 internal static class WorthCommand
 {
-    private static readonly Argument<string> Folder = new("DIR") { Description = "The folder of a run that has reached its optimum." };
+    private static readonly Argument<string> Folder = new("DIR") { Description = "The folder of a run that has reached its optimum, or has trained a network." };
     private static readonly Option<string?> Validation = new("--validation") { Description = "Rows with checked labels to judge by; default: the run's problem.test.", HelpName = "FILE" };
     private static readonly Option<bool> Retrain = new("--retrain") { Description = "Check the estimates: train without each node in turn, with all rows in one place." };
+    private static readonly Option<string?> Curvature = new("--curvature") { Description = "For networks: another record.curvature, which approximates the inverse Hessian.", HelpName = "VALUE" };
 
     public static Command Create()
     {
-        Command command = new("worth", "Estimate what each node and each row contributes to a trained model.") { Folder, Validation, Retrain, Options.Json };
+        Command command = new("worth", "Estimate what each node and each row contributes to a trained model.") { Folder, Validation, Retrain, Curvature, Options.Json };
         command.SetAction(Run);
         return command;
     }
@@ -22,7 +23,7 @@ internal static class WorthCommand
     {
         string folder = parsed.GetValue(Folder)!;
         Options.RefuseAsArgument(folder, parsed.CommandResult.Command);
-        WorthReport report = ProgressView.Watch("worth", "reading", (told, stop) => Valuation.Of(folder, new(parsed.GetValue(Validation), parsed.GetValue(Retrain), told, stop)));
+        WorthReport report = ProgressView.Watch("worth", "reading", (told, stop) => Valuation.Of(folder, new(parsed.GetValue(Validation), parsed.GetValue(Retrain), told, stop) { Curvature = parsed.GetValue(Curvature) }));
         Options.Tell([.. report.Notes, .. report.PrivateNotes]);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? report.ToJson() : string.Join('\n', Lines(report, folder)));
         return ExitCode.Done;

@@ -61,6 +61,9 @@ public sealed class FederatedSetup : Setup
     internal override Problem Data => Problem;
 
     /// <inheritdoc/>
+    internal override double StepSize => Federation.Method.Local is { Optimizer.IsNormalised: false } local ? local.Rate : double.NaN;
+
+    /// <inheritdoc/>
     internal override RunWords Words => new("time", KnowsOptimum ? "error" : "loss", "updates", "client");
 
     /// <inheritdoc/>
@@ -108,6 +111,7 @@ public sealed class FederatedSetup : Setup
         if (importance is not null) problem = problem.Weighted(importance);
         ClientDurations times = Clients.Times(experiment, problem.Nodes);
         FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph);
+        method = method with { Server = method.Server.ForProblem(problem, experiment.Seed) };
         double horizon = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
         Federation federation = Federation.ForHorizon(method, problem.Objectives, times, horizon, experiment.Seed, importance, graph, options.Shares("estimating participation", horizon));
         bool isRandom = times.IsRandom || method.Trigger is CohortTrigger { Sampling.Kind: not SamplingKind.All };

@@ -22,7 +22,7 @@ internal static class Problems
         ProblemOptions options = Options(experiment, nodes);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
         // steps in proportion to 1/L would be endless
-        return problem.L > 0 ? problem : throw NothingToLearn(experiment.Place("problem", "data"));
+        return problem.L > 0 ? EarlierTasks.Before(problem, experiment, setup) : throw NothingToLearn(experiment.Place("problem", "data"));
     }
 
     /// <summary>Of a step size that nothing tells.</summary>
@@ -37,6 +37,7 @@ internal static class Problems
     /// <summary>The part of the problem that some nodes need, with μ and L of the whole where they are needed.</summary>
     public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
+        : experiment.Problem.Network?.After is not null ? throw EarlierTasks.OnCluster(experiment)
         : experiment.Problem.Program is null ? Options(experiment, nodes).BuildFor(own, needsConstants, setup?.Reading)
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 

@@ -51,7 +51,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
         setup.Snap(problem, _mean);
-        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean));
+        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
         if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(distance);

@@ -57,6 +57,9 @@ public abstract class Setup : IDisposable
     /// <summary>The size of a safe gradient step on a graph: 1/L, or the method's where L is not known.</summary>
     internal double PlainStep => double.IsFinite(Data!.L) ? 1 / Data.L : (Experiment.Method as Methods.GossipOptions)?.StepSize ?? 0;
 
+    /// <summary>See <see cref="Snapshot.StepSize"/>.</summary>
+    internal virtual double StepSize => (Experiment.Method as Methods.GossipOptions)?.StepSize ?? double.NaN;
+
     /// <summary>How people speak of it.</summary>
     internal abstract RunWords Words { get; }
 

@@ -17,6 +17,9 @@ public sealed record SetupOptions
     /// <summary>The problem, where it has been read before.</summary>
     internal Problem? Problem { get; init; }
 
+    /// <summary>The tasks that wait for this one, by their paths.</summary>
+    internal IReadOnlyList<string> Later { get; init; } = [];
+
     /// <summary>Whether what the method's matrices predict is wanted beside the run; many small runs do without.</summary>
     public bool Predicts { get; init; } = true;
 

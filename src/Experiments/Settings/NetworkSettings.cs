@@ -12,6 +12,10 @@ public sealed record NetworkSettings(
     [Key("cpu | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices)")] string Device = "cpu",
     [Key("the precision of computations", Name = "dtype", Words = "float32 | float64")] string Type = "float32") : IChecked
 {
+    /// <summary>The task before this one; null for none.</summary>
+    [Key("the task that this network has learned before: the folder of a finished run, or an experiment file, which then runs first. Training starts from its model")]
+    public string? After { get; init; }
+
     /// <summary>Whether the module has a loss of its own.</summary>
     public bool ReturnsLoss => Returns == "loss";
 

@@ -4,6 +4,7 @@ using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
+using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Settings;
@@ -41,6 +42,10 @@ public sealed record RecordSettings(
 
     /// <summary>Pictures of dots.</summary>
     public const string Png = "png";
+
+    /// <summary>What stands for H⁻¹ in the worth of a network's nodes; null takes the first of a plug-in.</summary>
+    [Key("for networks: how 'gossip worth' inverts the curvature afterwards; default: the first that a plug-in adds (docs/how-to/worth.md)")]
+    public InverseCurvature? Curvature { get; init; }
 
     /// <summary>Further times at which a row is recorded, ascending.</summary>
     public IReadOnlyList<double> At => [.. (Further ?? []).Distinct().Order()];

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
@@ -9,21 +10,30 @@ using Gossip.Objectives.Models;
 namespace Gossip.Experiments.Worth;
 
 /// <summary>Finds what the nodes and rows of a finished run are worth, by one further run of its method over its edges; see <see cref="Influence"/>.</summary>
-public static class Valuation
+public static partial class Valuation
 {
     /// <summary>The largest error of a run that still gives three digits, and the share of rows that is held out where a run has none.</summary>
     private const double Near = 1e-6, HeldOut = 0.3;
 
+    private const string SharedMistakes = "the validation rows come from the nodes and share their mistakes; to find wrong labels, give checked rows with --validation";
+
     /// <summary>Writes worth.html and worth.json into the folder of a run, and what is for each node alone into its folder worth. All runs in this process.</summary>
-    /// <exception cref="InputException">The run is not one of a linear model on a graph that has reached its optimum.</exception>
+    /// <exception cref="InputException">The run is neither one of a linear model on a graph that has reached its optimum, nor of a network that an <see cref="InverseCurvature"/> covers.</exception>
     public static WorthReport Of(string path, WorthOptions options)
     {
         RunFolder folder = new(path, options.Stop);
         if (!File.Exists(folder[RunFolder.Experiment]) || !File.Exists(folder[RunFolder.Summary])) throw InputException.At(path, "no finished run", "the folder of one, such as runs/hospitals");
         using FolderLock held = FolderLock.Take(path);
-        Experiment experiment = Experiment.Read(folder[RunFolder.Experiment]);
-        Require(experiment, path);
+        Experiment experiment = Experiment.Read(folder[RunFolder.Experiment], options.Curvature is { } given ? [new("record.curvature", given, "--curvature")] : (Change[])[]);
+        if (experiment.Problem.Network is null) Require(experiment, path);
         if (experiment.Privacy is not null || experiment.Distrust is not null) throw InputException.At(path, "a run with privacy, an attack or a clip", "one without: worth needs the exact optimum, and tells about single rows");
+        WorthReport report = experiment.Problem.Network is null ? OfLinear(experiment, folder, path, options) : OfNetwork(experiment, folder, path, options);
+        WorthFiles.Write(folder, report);
+        return report;
+    }
+
+    private static WorthReport OfLinear(Experiment experiment, RunFolder folder, string path, WorthOptions options)
+    {
         bool trainsAgain = experiment.Problem.HeldOut is null && options.Validation is null;
         experiment = Here(trainsAgain ? experiment.With("problem.test", HeldOut) : experiment);
         SetupOptions how = new() { Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
@@ -33,31 +43,36 @@ public static class Valuation
 
         PreparedTables tables = Problems.Options(experiment, setup.Nodes).ReadTables(how.Reading);
         List<string> notes = trainsAgain ? [$"the run held out no rows, so it was repeated with problem.test: {Key.Text(HeldOut)}; all numbers refer to that model"] : [], ofRows = [];
-        IFiniteSum validation = options.Validation is { } file ? RowsOf(file, setup.Problem, w, tables, ofRows) : (IFiniteSum)setup.Problem.Test!;
-        if (options.Validation is null && experiment.Problem.TestShare is not null) notes.Add("the validation rows come from the nodes and share their mistakes; to find wrong labels, give checked rows with --validation");
+        IFiniteSum validation = options.Validation is not { } file ? (IFiniteSum)setup.Problem.Test!
+            : setup.Problem.OfRows!.Of(RowsOf(file, TrainedModel.Of(setup.Problem.OfRows, setup.Problem.Features!, w.AsSpan(0, setup.Dimension)), tables, ofRows), 0, tables.Classes);
+        if (options.Validation is null && experiment.Problem.TestShare is not null) notes.Add(SharedMistakes);
 
         Influence influence = new(setup.Problem, validation, w);
         if (Math.Abs(influence.Loss / influence.LossAtOptimum - 1) > Math.Sqrt(Near))
             throw InputException.At(path, $"a validation loss of {influence.Loss:G5}", $"{influence.LossAtOptimum:G5} as at the optimum: run again with a smaller stop.error, such as 1e-20");
         using GossipSetup further = GossipSetup.Of(experiment with { Start = new() }, how with { Problem = influence.Adjoint() });
         (double[] p, long exchanges) = Solve(further, "the further run", how);
-        WorthReport report = new(experiment.Name, influence.Loss, validation.Rows, ((IFiniteSum)Minibatch.WholeOf(setup.Problem.Objectives[0])).L2, influence.OfL2(p), exchanges, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows };
-        WorthFiles.Write(folder, report);
-        return report;
+        return new(experiment.Name, influence.Loss, validation.Rows, ((IFiniteSum)Minibatch.WholeOf(setup.Problem.Objectives[0])).L2, influence.OfL2(p), exchanges, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows };
 
         NodeWorth OfNode(Table rows, int node)
         {
             how.Begin($"node {node + 1} of {setup.Nodes}");
-            RowWorth[] own = [.. influence.OfRows(node, p).Select((worth, r) => new RowWorth(Path.GetFileName(rows.Source), rows.NumberOf(r), LabelOf(rows, r, tables.Features.Classes), worth)).OrderBy(row => row.Worth)];
-            bool hasOwnFile = setup.Schedule.Graphs[0].Graph.Names.IsEmpty && tables.Nodes[0].Source != tables.Nodes[1].Source;
-            string name = rows.Owner ?? (hasOwnFile ? Path.GetFileNameWithoutExtension(rows.Source) : setup.Schedule.Graphs[0].Graph.NameOf(node));
-            return new(name, rows.Rows, own.Sum(row => row.Worth), options.Retrains ? influence.Retrained(node) : null) { Own = own };
+            return WorthOf(tables, node, setup.Schedule.Graphs[0].Graph is { Names.IsEmpty: false } graph ? graph.NameOf(node) : $"{node}", influence.OfRows(node, p), options.Retrains ? influence.Retrained(node) : null);
         }
+    }
+
+    /// <summary>A node that has only a number is called by its own file, if it has one.</summary>
+    private static NodeWorth WorthOf(PreparedTables tables, int node, string name, IEnumerable<double> ofRows, double? retrained)
+    {
+        Table rows = tables.Nodes[node];
+        RowWorth[] own = [.. ofRows.Select((worth, r) => new RowWorth(Path.GetFileName(rows.Source), rows.NumberOf(r), LabelOf(rows, r, tables.Features.Classes), worth)).OrderBy(row => row.Worth)];
+        bool hasOwnFile = name == $"{node}" && tables.Nodes[0].Source != tables.Nodes[1].Source;
+        return new(rows.Owner ?? (hasOwnFile ? Path.GetFileNameWithoutExtension(rows.Source) : name), rows.Rows, own.Sum(row => row.Worth), retrained) { Own = own };
     }
 
     private static void Require(Experiment experiment, string path)
     {
-        if (experiment.Problem is not { IsOfNodes: false, Network: null, Program: null }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
+        if (experiment.Problem is not { IsOfNodes: false, Program: null }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
         if (experiment.Method is not GossipOptions method || method.Is(Traits.Averages) || method.Is(Traits.Biased)) throw InputException.At(path, $"a run of {experiment.Method.Name}", "an exact method on a graph, such as dadao or extra");
         if (Terms.KeyOf(experiment) is { } key) throw InputException.At(path, key, "a smooth problem: run it with problem.l2 instead");
         Runner.RefuseMeasuredCosts(experiment);
@@ -90,13 +105,13 @@ public static class Valuation
 
     private static InputException TooFar(string place, double error) => InputException.At(place, $"an error of {NumberFormat.Number(error)} on the present data", "at most 1e-6: run again with exact gradients until stop.error: 1e-8");
 
-    private static IFiniteSum RowsOf(string file, Problem problem, double[] w, PreparedTables training, List<string> notes)
+    private static Table RowsOf(string file, IPredictor model, PreparedTables training, List<string> notes)
     {
         if (DataSource.Find(file).Files.Select(Path.GetFullPath).Intersect(training.Nodes.Select(own => Path.GetFullPath(own.Source))).Any())
             throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
-        ModelRows read = ModelRows.Read(file, TrainedModel.Of(problem.OfRows!, problem.Features!, w.AsSpan(0, problem.Dimension)));
+        ModelRows read = ModelRows.Read(file, model);
         notes.AddRange(read.Notes);
-        return read.IsLabelled ? problem.OfRows!.Of(problem.Features!.Prepare(read.Rows), 0, training.Classes) : throw InputException.At(file, "no targets", "the columns of the training data");
+        return read.IsLabelled ? model.Features.Prepare(read.Rows) : throw InputException.At(file, "no targets", "the columns of the training data");
     }
 
     private static string LabelOf(Table rows, int row, IReadOnlyList<string> classes) =>

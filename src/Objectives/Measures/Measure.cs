@@ -20,6 +20,9 @@ public abstract record Measure
     /// <summary>What kind of number it is.</summary>
     public virtual MeasureKind Kind => MeasureKind.Number;
 
+    /// <summary>What a run must have for it, for the message to those that do not; null for the usual words.</summary>
+    public virtual string? Needs => null;
+
     /// <summary>The number now; NaN where these models have none.</summary>
     public abstract double Of(Snapshot now);
 }

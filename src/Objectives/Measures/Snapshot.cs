@@ -32,6 +32,9 @@ public sealed class Snapshot
     /// <summary>The mean of the nodes' models, or the server's model; padded.</summary>
     public ReadOnlySpan<double> Mean => _mean;
 
+    /// <summary>η of the run's steps along gradients, before any warm-up or decay; NaN where it has none, or their length does not follow the gradient's.</summary>
+    public double StepSize { get; init; } = double.NaN;
+
     /// <summary>How good that is as a model of the nodes' rows.</summary>
     public ModelMetrics Score => _score.Value;
 

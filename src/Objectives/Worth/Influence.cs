@@ -6,7 +6,7 @@ namespace Gossip.Objectives;
 /// How the validation loss V changes without a node or a row, to first order (Koh and Liang, 2017). All follows from p = H⁻¹∇V(w), H the Hessian of F at
 /// its optimum w. Nodes find p together, as the optimum of <see cref="Adjoint"/>; each needs only its own rows for the rest. Vectors are padded.
 /// </summary>
-/// <param name="problem">A linear model of rows with μ above 0, without a term.</param>
+/// <param name="problem">A linear model of rows with μ above 0, without a term. <see cref="OfRows"/> and <see cref="OfL2"/> take any model of rows.</param>
 /// <param name="validation">V, without a quadratic term.</param>
 /// <param name="w">The optimum.</param>
 public sealed class Influence(Problem problem, IFiniteSum validation, double[] w)
@@ -56,5 +56,5 @@ public sealed class Influence(Problem problem, IFiniteSum validation, double[] w
     private int First(int node) => (int)((long)node * validation.Rows / problem.Nodes);
 
     private (IFiniteSum Rows, double Weight) Part(int node) =>
-        WeightedRows.Split(Minibatch.WholeOf(problem.Objectives[node])) is var (plain, weight) ? ((IFiniteSum)plain, weight / problem.Nodes) : default;
+        WeightedRows.Split(Minibatch.WholeOf(problem.Objectives[node])) is var (plain, weight) ? ((IFiniteSum)plain, weight * problem.Weight(node)) : default;
 }

@@ -1,3 +1,5 @@
+using Gossip.Objectives;
+
 namespace Gossip.Methods.Federated;
 
 /// <summary>
@@ -19,6 +21,12 @@ public abstract record ServerRule
 
     /// <summary>Whether the length of its steps does not follow from D.</summary>
     public virtual bool IsNormalised => false;
+
+    /// <summary>The rule with what it has to know of the problem, before the run. On a cluster, the objectives of other processes are <see cref="RemoteObjective"/>.</summary>
+    /// <param name="problem">What the clients minimise.</param>
+    /// <param name="seed">The root seed.</param>
+    /// <exception cref="Core.InputException">It cannot work on this problem.</exception>
+    public virtual ServerRule ForProblem(Problem problem, ulong seed) => this;
 
     /// <summary>The rule at work on a model of so many numbers.</summary>
     /// <param name="rate">η_g.</param>
