@@ -6,12 +6,19 @@ using TorchSharp;
 namespace Gossip.Torch;
 
 /// <summary>The cross-entropy of the model's scores for each row, and its label.</summary>
-internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IMovableRows
+internal sealed class TorchObjective(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, Labels(data), l2, device), IMovableRows, ILayered
 {
     private InputMove? _move;
 
     /// <inheritdoc/>
     public int Classes => Network.Classes;
+
+    /// <inheritdoc/>
+    public IReadOnlyList<Layer> Layers => field ??= DenseLayers.Of(Network);
+
+    /// <inheritdoc/>
+    public IEnumerable<IReadOnlyList<LayerView>> Pass(double[] x, bool withGradients) =>
+        Layers.Count > 0 ? Parts(x, (replica, rows) => DenseLayers.See(replica, rows, withGradients)) : throw new InvalidOperationException("this network does not show its layers");
 
     /// <inheritdoc/>
     public override double Value(ReadOnlySpan<double> x) => Measure(x).Value;
