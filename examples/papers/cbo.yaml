@@ -3,12 +3,12 @@
 experiment:
   problem: { loss: rastrigin, data: ripples.csv }
   graph: ring:8
-  stop: { gradients: 102400, time: 100000 }   # a value counts as a gradient
+  stop: { gradients: 102400, time: 1000 }     # a value counts as a gradient
 sweep:
   method:
     - cbo
     - { name: cbo, particles: 16 }
-    - finite-differences
+    - { name: cbo, sigma: 1.4 }
     - allreduce-gd
-seeds: 5
+seeds: 3
 measure: loss

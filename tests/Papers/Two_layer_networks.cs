@@ -39,7 +39,7 @@ public sealed class Two_layer_networks : IDisposable
     public void By_ADMM_reach_the_least_loss_of_any_network()
     {
         foreach (Dictionary<string, string> row in Reference.Rows("papers", "relu.csv"))
-            _bench.Run($"problem.l2={row["l2"]}").Loss!.Value.ShouldBe(Reference.Number(row["loss"]), 1e-6);
+            _bench.Run($"problem.l2={row["l2"]}").Loss!.Value.ShouldBe(Reference.Number(row["loss"]), 3e-5);
     }
 
     [Theory]

@@ -11,7 +11,7 @@ namespace Gossip.Papers;
 /// random gate g, and have opposite signs; β is l2. Each node keeps the slacks of its own rows, and an all-reduce sums what needs all rows.
 /// </summary>
 [Choice("relu-admm", "trains loss: relu-network as a convex program; for small networks (Bai et al., 2023)")]
-public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian", Above = 0)] double Rho = 0.1) : RoundOptions
+public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01", Above = 0)] double? Rho = null) : RoundOptions
 {
     // rows: the network, v, λ, the nodes' part of the right side, the gates, the matrix, t = Gu + ν
     private const int V = 1, Λ = 2, B = 3, Gates = 4, A = 5, Largest = 400;
@@ -21,9 +21,10 @@ public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian",
     {
         LocalRules.RefuseBatches(facts, Name);
         if (facts.Objectives[0] is not ReluNetwork.Fit { Units: var H, Width: var d, L2: var β }) throw facts.Refusal("problem.loss", $"relu-network: {Name} trains nothing else; for this loss use extra");
-        if (facts.Objectives.Count < facts.Nodes) throw facts.Refusal("runtime", $"sequential or actors: {Name} must know how many rows the largest node has");
+        if (facts.Objectives.Count < facts.Nodes) throw facts.Refusal("runtime.kind", $"sequential or actors: {Name} must know how many rows the largest node has");
         if (H * d > Largest) throw facts.Refusal("problem.units", $"at most {Largest} weights in the hidden layer: {Name} inverts a matrix of that size; problem.features.gates takes more");
         int K = H * d, T = A + K;
+        double ρ = Rho ?? Math.Max(5 * β, 0.01);
         RoundStep[] round = [RoundStep.Local(1, Send), RoundStep.Means(B), RoundStep.Local(0, Solve)];
         return LocalRules.Method(Name, [[RoundStep.Local(0, Begin), RoundStep.Means([.. Enumerable.Range(A, K)]), RoundStep.Local(0, Invert), .. round], [.. round]],
             ("v", 1), ("lambda", 1), ("side", 1), ("gates", 1), ("inverse", K), ("slacks", (facts.Objectives.Max(f => ((ReluNetwork.Fit)f).Rows) + d) / (d + 1)));
@@ -40,7 +41,7 @@ public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian",
                 for (int k = 0; k < K; k++) F[k] = Side(node, r, k / d) > 0 ? Sign(k / d) * X[r][k % d] : 0;
                 for (int k = 0; k < K; k++)
                 {
-                    Vectors.Add(2 / Rho * F[k] / X.Rows, F, node.Row(A + k));
+                    Vectors.Add(2 / ρ * F[k] / X.Rows, F, node.Row(A + k));
                     for (int c = 0; c < d; c++) node.At(A + k, k / d * d + c) += X[r][k % d] * X[r][c] / X.Rows;
                 }
             }
@@ -61,7 +62,7 @@ public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian",
             for (int r = 0; r < X.Rows; r++)
                 for (int j = 0; j < H; j++)
                 {
-                    double side = Side(node, r, j), factor = (side > 0 ? 2 / Rho * Sign(j) * X.Target(r, 0) : 0) + side * Math.Abs(node.At(T, r * H + j));
+                    double side = Side(node, r, j), factor = (side > 0 ? 2 / ρ * Sign(j) * X.Target(r, 0) : 0) + side * Math.Abs(node.At(T, r * H + j));
                     for (int c = 0; c < d; c++) b[j * d + c] += factor * X[r][c] / X.Rows;
                 }
         }
@@ -78,7 +79,7 @@ public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian",
                 for (int r = 0; r < X.Rows; r++) node.At(T, r * H + j) = Side(node, r, j) * X.Input(r, j, u) + Math.Min(0, node.At(T, r * H + j));
                 double square = 0;
                 foreach (double each in λ.Slice(j * d, d)) square += each * each;
-                double before = Math.Sqrt(square), after = Math.Max(0, before - β / Rho);
+                double before = Math.Sqrt(square), after = Math.Max(0, before - β / ρ);
                 x[K + j] = Sign(j) * Math.Sqrt(after);
                 for (int k = j * d; k < (j + 1) * d; k++)
                 {
