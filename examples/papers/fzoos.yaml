@@ -8,6 +8,6 @@ sweep:
   method:
     - { name: fzoos, step-size: 0.3 }
     - { name: fzoos, step-size: 0.3, features: 0 }
-    - { name: finite-differences, step-size: 2 }
+    - { name: finite-differences, step-size: 3 }
     - { name: finite-differences, step-size: 0.1, directions: 2 }
 seeds: 3
