@@ -102,7 +102,7 @@ public sealed partial class Docs_commands : IDisposable
 
     private List<string> Short(List<string> words, string page)
     {
-        if (words[0] == "design") return [.. words, "--steps", "300"];
+        if (words[0] == "design") return words.Contains("--effort") ? words : [.. words, "--steps", "300"];
         if (words[0] is not ("run" or "cluster") || !File.Exists(_shell[words[1]])) return words;
         // worth is refused for a run that was cut short
         if (words[1] == "examples/hospitals.yaml") return words;
