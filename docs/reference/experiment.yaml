@@ -15,15 +15,23 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   Networks without one have other defaults, also for graph, batch and bits (docs/how-to/neural-networks.md). A list of
                             #   online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
-                            #   chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix | gossip | gradient-tracking
-                            #   | lead | msda | nids | oftl | ogd | optimistic-ftrl | sea-ensemble | sea-omd
+                            #   bo-rep | cbo | chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix |
+                            #   finite-differences | fzoos | gossip | gradient-tracking | lead | lv-hba | msda | nids | oftl | ogd | optimistic-ftrl |
+                            #   relu-admm | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
                             #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
+                            #   finite-differences: η; default 1/(steps·L), less with random directions | fzoos: η; default 1/(2·steps·L) |
                             #   gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
   decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the last share of stop.time, in which the step size falls to zero: 1 for
                             #   convex losses, 0.25 for networks
   warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the first share of stop.time, in which the step size rises from zero
+  shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the course of the step size over stop.time, instead of decay and warm-up
+    kind: null              # refined
+    norms: null             # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
+                            #   (required)
+    power: null             # refined: weights are the norms to minus this power: 2 for sgd, 1 for adam; default 2
+    smoothing: null         # refined: the width of the running median of the norms, as a share of the run; default 0.1
   memory: null              # ad-psgd: nodes remember their drift and reach the exact optimum, with the same bytes; measured, not proven; default
                             #   false
   kappa: null               # ad-psgd: (memory: true) how fast the memory learns; default 1/(step-size (4 chi2 + 1)), half of the stable limit
@@ -49,7 +57,9 @@ method:                     # the method: on a graph (docs/methods), with a serv
   smoothness: null          # the smoothness L of the expected losses; default as for G
   strong-convexity: null    # λ; default 1 for quadratic losses, none for others
   exp-concavity: null       # α; default from the stream
-  beta: null                # exp-concave: the weight of the gradient matrix; default ½ min(1/(4GD), α)
+  beta: null                # for an online learner: exp-concave: the weight of the gradient matrix; default ½ min(1/(4GD), α) | bo-rep: β: the
+                            #   momentum of the hypergradient; default 0.9
+  # for an online learner:
   ridge: null               # exp-concave: the multiple of the identity; default 1 + βG²/2
   mixing: null              # on a graph (sea-omd, optimistic-ftrl, ogd, adagrad): adapt-then-combine (default; step, then average with the
                             #   neighbours) | gradient-tracking (average gradients too: two vectors) | combine-then-adapt (average, then step;
@@ -66,12 +76,13 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   | a list of the clients' shares in the result, summing to 1
   server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03
   server:                   # how the server applies the aggregated update
-    kind: null              # adagrad | adam | delayed-nesterov | momentum | nesterov | plain | sea-omd | yogi
+    kind: null              # adagrad | adam | delayed-nesterov | momentum | nesterov | orthogonal | plain | sea-omd | yogi
     tau: null               # adagrad, adam, yogi: added to the denominator; default 0.001
     beta: null              # adam, momentum, nesterov, yogi: the decay of the direction per round; default 0.9 | delayed-nesterov: the decay of the
                             #   direction per step of momentum; default 0.5
     beta2: null             # adam, yogi: the decay of the squares per round; default 0.99
     every: null             # delayed-nesterov: rounds with updates between two steps of momentum: as many as the slowest client takes; default 4
+    energy: null            # orthogonal: the share of the squares of a layer's earlier inputs that is protected; default 0.95
     optimism: null          # sea-omd: the predicted next update: last-gradient (default) | none (the plain step) | average
     averaging: null         # sea-omd: the decay of the average per round; default 0.9
     diameter: null          # sea-omd: the largest distance between models; replaces server-step-size
@@ -88,11 +99,29 @@ method:                     # the method: on a graph (docs/methods), with a serv
     step-size: null         # the step size; default 1/(2 L steps), less for small batches or stale models (docs/methods/federated.md)
     decay: null             # the last share of stop.time, in which the step size falls to zero: 1 for convex losses, 0.25 for networks
     warm-up: null           # the first share of stop.time, in which the step size rises from zero
-    optimizer: null         # the local optimizer: adam | adamw | diffgrad | momentum | program | sgd; default sgd
-    beta: null              # adam, adamw, diffgrad: the decay of the gradient average; default 0.9 | momentum: the decay of the velocity; default 0.9
-    beta2: null             # adam, adamw, diffgrad: the decay of the squares' average; default 0.999
-    epsilon: null           # adam, adamw, diffgrad: added to the denominator; default 1E-08
+    shape:                  # the course of the step size over stop.time, instead of decay and warm-up
+      kind: null            # refined
+      norms: null           # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
+                            #   (required)
+      power: null           # refined: weights are the norms to minus this power: 2 for sgd, 1 for adam; default 2
+      smoothing: null       # refined: the width of the running median of the norms, as a share of the run; default 0.1
+    optimizer: null         # the local optimizer: adam | adamw | diffgrad | frugal | harpg | igt | m-fac | momentum | program | sgd | sso; default
+                            #   sgd
+    beta: null              # adam, adamw, diffgrad, frugal: the decay of the gradient average; default 0.9 | m-fac, momentum: the decay of the
+                            #   velocity
+    beta2: null             # adam, adamw, diffgrad, frugal: the decay of the squares' average; default 0.999
+    epsilon: null           # adam, adamw, diffgrad, frugal: added to the denominator; default 1E-08
     weight-decay: null      # adamw: each step shrinks the model by this times the step size; default 0.01
+    density: null           # frugal: the share of coordinates with adam's state, rounded to 1/n; default 0.25
+    gap: null               # frugal: steps until the next block has its turn; default 200
+    free: null              # frugal: the factor on the step size of the other coordinates; default 1
+    eta: null               # harpg, igt: the weight of a new gradient; with it, the step size is constant. Default: both fall with the steps, as in
+                            #   the paper
+    normalised: null        # harpg, igt: whether a step is as long as the step size; default true
+    window: null            # m-fac: how many gradients make the Fisher matrix; default 16
+    damping: null           # m-fac: added to the diagonal of the Fisher matrix; default 1
+    inner: null             # sso: steps on the surrogate for each gradient of the loss; default 5
+    target-step: null       # sso: the step size in the model's outputs; default 1 / the greatest curvature of the loss
     state: null             # restart (default): every local round starts with a new optimizer | keep: clients keep its state
     clip: null              # the largest norm of a step's direction, corrections included; longer ones are clipped
     batch: null             # rows per gradient; replaces problem.batch; default full
@@ -103,15 +132,63 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   stale models
     ascent: null            # fedspeed: the ascent step to the perturbed gradient; default 0.1
     mix: null               # fedspeed: the share of the perturbed gradient; default 1
+  upper-step-size: null     # bo-rep: η: the step of log l2; default 0.02
+  period: null              # bo-rep: the rounds for one step of l2; default 2
+  warm-start: null          # bo-rep: the rounds before l2 moves; default 20
+  validation: null          # bo-rep, lv-hba: the share of each node's rows, its last ones, that validate; default 0.3
+  shared: null              # cbo: true: all nodes have the same f, and particles of their own; false: f is the mean of the nodes' objectives, and all
+                            #   nodes move the same particles; default false
+  particles: null           # cbo: the particles at a node; default 8 if shared, or else 128
+  alpha: null               # cbo: α: how strongly the mean prefers low values; default 30
+  lambda: null              # cbo: λ: the drift towards the mean; default 1
+  dt: null                  # cbo: the time of a round; at most 1/λ; default 0.1
+  sigma: null               # cbo: σ: the noise; default √λ, or √(λ/d) if isotropic
+  isotropic: null           # cbo: whether noise follows a particle's whole distance to the mean, and not each coordinate's; default false
+  spread: null              # cbo: the standard deviation of the first particles around the start; default 3
+  gossip-steps: null        # cbo: if shared: the gossip steps of a round; default 1
   consensus-step: null      # choco: the step towards the neighbours; default 0.5 | lead: the step of the correction towards the neighbours; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
                             #   client by its own coin)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1
+  protocol:                 # fedavg: what else the server and its clients do in a round, in one process (docs/methods/papers.md)
+    kind: null              # adadagrad | adadagrad-norm | curriculum | diff2
+    initial: null           # adadagrad, adadagrad-norm: the sum of squared gradients before the first step
+    test: null              # adadagrad, adadagrad-norm: the noise that counts: norm (all) | inner (along the gradient) | orthogonal (across it) |
+                            #   augmented (the larger of these two); default norm
+    bound: null             # adadagrad, adadagrad-norm: the most noise, as a share of the gradient's length; default 0.9
+    first: null             # adadagrad, adadagrad-norm: the rows of each client's first batch; default 2
+    largest: null           # adadagrad, adadagrad-norm: the most rows of a batch, drawn with replacement; default: each client ends with its exact
+                            #   gradient
+    as-published: null      # adadagrad, adadagrad-norm: (test: norm) differences between clients count as noise too, as in the authors' distributed
+                            #   code; default false
+    rows: null              # curriculum: the rows that a local round begins with: easy | anti (hard ones) | random | all; default easy
+    clients: null           # curriculum: the clients that a run begins with: all | easy | anti (hard ones) | random; default all
+    pacing: null            # curriculum: how more come into play: linear | quad | sqrt | step | exp | log; default linear
+    a: null                 # curriculum: the share of the steps or rounds after which all are in play; default 0.8
+    b: null                 # curriculum: the share that is in play at first; default 0.2
+    rounds: null            # curriculum: the rounds over which clients are paced; default 100
+    every: null             # diff2: the rounds from one whole gradient to the next; 1 is private gradient descent; default 10
+    difference-clip: null   # diff2: the largest length of a row's difference of gradients, in lengths of the last step; default 1
+    split: null             # diff2: the authors' u: whole gradients spend about 1/u of the privacy; default 1.25
+    row: null               # diff2: replaced: epsilon covers one changed row, as in the paper | removed: one row that is there or not, as in other
+                            #   runs, with half the noise; default replaced
   buffer: null              # fedbuff: the number of updates per round (required)
   clients: null             # fedbuff: wait (default; until the round ends) | continue (at once, as in the paper)
   interval: null            # fedfix: the duration of a round (required)
+  steps: null               # finite-differences, fzoos: local steps in a round
+  radius: null              # finite-differences: h: how far from x values are taken; default 0.0001 | fzoos: how far from x these others lie, at
+                            #   most, in each coordinate; default 0.01
+  directions: null          # finite-differences: k: random directions of a step, two values each; default: all axes
+  queries: null             # fzoos: values taken before each step: one at x, the others around it; default 3
+  window: null              # fzoos: how many of its latest queries a node keeps; default 60
+  length: null              # fzoos: ℓ: the length of the kernel; default 1
+  nugget: null              # fzoos: λ: the noise of values, on the diagonal of the kernel matrix; default 1E-06
+  features: null            # fzoos: M: random features of the correction against drift; 0 for no correction; default 200
+  penalty: null             # lv-hba: c in the penalty c(k + 1)^p of round k; more is slower and more exact; default 1
+  penalty-growth: null      # lv-hba: p in that penalty; default 0.3
   largest-step-size: null   # nids: each node takes 1/L of its own objective, up to this; faster if a few nodes have a much larger L
+  rho: null                 # relu-admm: ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01
 
 problem:                    # the objective and its data
   data: shards              # a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines,
@@ -119,9 +196,11 @@ problem:                    # the objective and its data
                             #   node. mu, L and x0 come from a problem.json in the folder, unless set below
   loss: null                # optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours
                             #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md): huber | least-squares
-                            #   | logistic | multi-output-least-squares | poisson | softmax | squared-hinge | quadratic | dispatch | torch | process
+                            #   | logistic | multi-output-least-squares | poisson | rastrigin | relu-network | softmax | squared-hinge | quadratic |
+                            #   dispatch | torch | process
   delta: null               # huber: the residual beyond which the loss is linear; default 1
   outputs: null             # multi-output-least-squares: the number of targets y per live line; files define it
+  units: null               # relu-network: H: the hidden units; default 16
   target: null              # the target column, by its name or its number from 1; default: y, or else the last. A list names several, for
                             #   multi-output-least-squares
   client-column: null       # the column of a single file with the number or name of each row's node or client
@@ -151,9 +230,11 @@ problem:                    # the objective and its data
     file: null              # a data file, read in order; target, scale, standardise and bias above apply
     input: null             # live: stdin, or tcp:PORT of this machine: lines of JSON, {"x": [1, 2], "y": 0.5}
     loss: null              # the loss of synthetic streams: quadratic | linear | regression | experts; default quadratic | (file | input) (required)
-                            #   the loss of rows: huber | least-squares | logistic | multi-output-least-squares | poisson | softmax | squared-hinge
+                            #   the loss of rows: huber | least-squares | logistic | multi-output-least-squares | poisson | rastrigin | relu-network |
+                            #   softmax | squared-hinge
     delta: null             # huber: (file | input) the residual beyond which the loss is linear; default 1
     outputs: null           # multi-output-least-squares: (file | input) the number of targets y per live line; files define it
+    units: null             # relu-network: (file | input) H: the hidden units; default 16
     dimension: null         # the dimension of synthetic losses; default 5
     sigma: null             # the norm of their noise; default 0.5
     heterogeneity: null     # on a graph, for quadratic and linear: the distance between the nodes' means; default 0
@@ -189,6 +270,8 @@ problem:                    # the objective and its data
                             #   vector for others
   device: null              # (loss: torch) cpu | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices); default cpu
   dtype: null               # (loss: torch) the precision of computations: float32 | float64; default float32
+  after: null               # (loss: torch) the task that this network has learned before: the folder of a finished run, or an experiment file, which
+                            #   then runs first. Training starts from its model
   command: null             # (loss: process) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs
                             #   in the folder of this file, with your permissions (required)
   devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices): the program runs once for each;
@@ -205,7 +288,7 @@ problem:                    # the objective and its data
     l1: null                # l1: c in c|x|₁; for least squares, twice scikit-learn's alpha (required)
     nuclear: null           # nuclear: c, the factor of the sum of singular values (required)
   domain:                   # the set that the coefficients lie in, such as nonnegative or { box: [0, 1] }; the intercept stays free
-    kind: null              # all | ball | bounds | box | ellipsoid | equality | nonnegative | simplex
+    kind: null              # all | ball | bounds | box | ellipsoid | equality | nonnegative | quadrics | simplex
     ball: null              # ball: the radius; default 1
     at-least: null          # bounds: lower bounds by column, as { age: 0, dose_*: -1 }
     at-most: null           # bounds: upper bounds by column
@@ -214,10 +297,19 @@ problem:                    # the objective and its data
     radius: null            # ellipsoid: the radius; default 1
     equality: null          # equality: a table with a row per equation: the factors of the coefficients, then b. With a header, features that it does
                             #   not name have the factor 0 (required)
+    quadrics: null          # quadrics: a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b (required)
     simplex: null           # simplex: the sum of all coordinates; default 1
   features:                 # further features, made of the columns
     gates: null             # the number of random gates, each with a copy of the columns: a two-layer network with one optimum
                             #   (docs/how-to/constraints.md)
+    directions: null        # (gates) a table with the direction of a gate in each row, instead of random ones
+  perturbation:             # what moves the inputs of rows, such as an attack (docs/methods/papers.md)
+    kind: null              # adversarial
+    radius: null            # adversarial: ε: how far an input may move, after scaling; default 0.1
+    norm: null              # adversarial: the norm of the radius: inf | 2; default inf
+    steps: null             # adversarial: J: the steps of the attack; default 10
+    step-size: null         # adversarial: α: the length of such a step; default 2.5ε/J
+    train: null             # adversarial: false trains on the rows as they are; only attacked-accuracy sees the attack; default true
   means: null               # instead of standardise: subtract these numbers from features, as { age: 60 } or a list from the first on. Public numbers
                             #   keep rows private
   deviations: null          # then divide features by these numbers, as { age: 15 }
@@ -265,6 +357,11 @@ clients:                    # the clients of a server; weights also applies to t
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   lost-updates: null        # the probability that an update is lost and its client starts again; default 0
   weights: uniform          # the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1
+  reweighting:              # a rule that changes the weights, which are samples or a list (docs/methods/papers.md)
+    kind: null              # temperature
+    tau: null               # temperature: the temperature: 1 keeps the weights, and a large one makes them equal; default 2
+    first-tau: null         # temperature: the temperature until the cooldown; default 5
+    cooldown: null          # temperature: the rounds after which the temperature drops from first-tau to tau
 
 start:                      # the starting point
   kind: zero                # zero: all rows but x are zero | gradient: one local gradient first, a better start | a file: zero, from that file
@@ -282,7 +379,9 @@ actors:                     # options of runtime: actors
   nodes-per-actor: auto     # nodes per actor; auto: chosen for speed
 
 messages:                   # the compression of messages; default: none (docs/how-to/run-an-experiment.md)
-  name: null                # dither | float32
+  name: null                # codebook | dither | float32
+  bits: null                # codebook: bits per number; default 4
+  codebooks: null           # codebook: equally long parts of a message, each with levels of its own; default 1
   levels: null              # dither: levels on each side of zero; 127 take 8 bits per number, 7 take 4; default 127
 
 exchange:                   # compressed (docs/methods/compression.md), clipped or secure exchanges
@@ -361,10 +460,15 @@ stop:                       # a run ends when it reaches the first of these limi
   accuracy: null            # accuracy to reach
   accuracy-least: null      # accuracy of the worst node to reach
   accuracy-median: null     # accuracy of the median node to reach
+  attacked-accuracy: null   # attacked accuracy to reach
+  earlier-accuracy: null    # earlier accuracy to reach
   epsilon: null             # the most epsilon to spend
   gradient-norm: null       # gradient norm to reach
+  hessian-trace: null       # trace of H to reach
   loss: null                # loss to reach
   r2: null                  # R² to reach
+  sharpness: null           # sharpness λ₁ to reach
+  stability-edge: null      # edge 2/η to reach
 
 record:                     # the output in addition to the summary
   every: 1                  # time between rows of metrics.csv; stop.error is checked at these times | rounds between rows; default 500 rows per run
@@ -377,7 +481,8 @@ record:                     # the output in addition to the summary
   optimum: always           # measure against the exact optimum: always (the default on a graph) | auto (the default with a server; where d <= 1000) |
                             #   never: measure only the loss, as for networks
   measures: null            # further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all: accuracy |
-                            #   accuracy-least | accuracy-median | epsilon | gradient-norm | loss | r2
+                            #   accuracy-least | accuracy-median | attacked-accuracy | earlier-accuracy | epsilon | gradient-norm | hessian-trace |
+                            #   loss | r2 | sharpness | stability-edge
   average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
                             #   cohorts
   predictions: null         # for rows: write predictions.csv; default true for live streams
@@ -385,6 +490,11 @@ record:                     # the output in addition to the summary
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on
   one-process: null         # for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true, except on
                             #   clusters and with privacy. Sweeps never do
+  curvature:                # for networks: how 'gossip worth' inverts the curvature afterwards; default: the first that a plug-in adds
+                            #   (docs/how-to/worth.md)
+    name: null              # ek-fac | identity
+    damping: null           # ek-fac: what is added to the eigenvalues of a layer, as a share of their mean; default 0.1
+    absolute: null          # ek-fac: add the damping as it is instead; default false
 
 checkpoint:                 # checkpoints, to resume an interrupted run
   every: null               # units of time between checkpoints; Ctrl-C and kill always save one
