@@ -4,17 +4,26 @@ namespace Gossip.Papers.Tests;
 
 public sealed class Bilevel_methods : IDisposable
 {
-    private readonly Bench _bench = new("problem: { loss: least-squares }\ngraph: ring:16\nrecord: { state: true }");
+    private readonly Bench _bench = new("problem: { loss: least-squares }\ngraph: ring:16\nrecord: { state: true, every: 500 }");
 
+    /// <summary>A greater penalty would leave lv-hba less bias, but it takes as many times more rounds.</summary>
     [Theory]
-    [InlineData("linear", "linear-learned-40", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 1, 0.03)]
-    [InlineData("logistic", "logistic-learned-20", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 1, 0.03)]
-    [InlineData("linear", "linear-learned-40", "{ name: lv-hba, penalty: 5 }", 0, 0.02)]
-    [InlineData("logistic", "logistic-learned-20", "{ name: lv-hba, penalty: 5 }", 0, 0.02)]
-    public void Find_the_weight_that_validates_best(string data, string best, string method, double l2, double within)
+    [InlineData("linear", "linear-learned-40", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 1, 2500, 0.03)]
+    [InlineData("logistic", "logistic-learned-20", "{ name: bo-rep, upper-step-size: 0.005, period: 4 }", 0.1, 2000, 0.03)]
+    [InlineData("linear", "linear-learned-40", "lv-hba", 0, 1500, 0.012)]
+    [InlineData("logistic", "logistic-learned-20", "{ name: lv-hba, penalty: 2 }", 0, 2000, 0.04)]
+    public void Find_the_weight_that_validates_best(string data, string best, string method, double l2, int rounds, double within)
     {
-        Run(data, $"method={method}", $"problem.l2={l2}", "stop.time=6000");
+        Run(data, $"method={method}", $"problem.l2={l2}", $"stop.time={rounds}");
         (State("l2")[0] / Reference.Number(Reference.Rows("papers", "hypergradient.csv").Single(row => row["loss"] == best)["l2"])).ShouldBe(1, within);
+    }
+
+    /// <summary>Exact Newton solutions put the best weight at 4e-5. A model needs some 100,000 rounds to follow it there.</summary>
+    [Fact]
+    public void Bo_rep_does_not_run_ahead_of_its_model()
+    {
+        _bench.Run($"problem={{ data: {Repository.Path("examples", "data", "breast_cancer.csv")}, loss: logistic, l2: 0.1, standardise: true, bias: true, test: 0.2 }}", "graph=ring:8", "method=bo-rep", "stop.time=2000");
+        State("l2")[0].ShouldBeInRange(4e-5, 0.01);
     }
 
     [Fact]

@@ -17,6 +17,9 @@ internal static class Terms
     /// <summary>The key that gives an experiment its terms; null where it has none.</summary>
     public static string? KeyOf(Experiment experiment) => Given(experiment).Select(at => $"{at.Section}.{at.Key}").FirstOrDefault();
 
+    /// <summary>Whether one node alone knows a set that is not convex.</summary>
+    public static bool IsLocalAndNotConvex(Experiment experiment) => experiment.Local.Domain?.Values.Any(set => !set.IsConvex) == true;
+
     /// <summary>Notes what does not go with them.</summary>
     public static void Refuse(Experiment experiment)
     {
@@ -27,6 +30,7 @@ internal static class Terms
         else if (experiment.Method is GossipSgd { Outer: not null }) section.Refuse(key, $"no {key} with method.outer, which has no proximal step");
         else if (!Takes(experiment.Method)) section.Refuse(key, $"no {key}: {experiment.Method.Name} has no proximal step; use one of {string.Join(", ", Catalogue.Of<GossipOptions>().Where(entry => Takes(entry.Make(_ => null))).Select(entry => entry.Name))}");
         else if (others is [var first, ..]) section.Refuse(key, $"no {key} with {first.Section}.{first.Key}: a node takes one proximal step{(first.Key == key ? "; give each set to another node in local.domain" : "; l1 and elastic-net have positive: true")}");
+        else if (IsLocalAndNotConvex(experiment) && experiment.Local.Domain!.Values.Count(set => set is not AllSpace) > 1) section.Refuse(key, "no other node's set beside one that is not convex: give all equations to one node");
 
         static bool Takes(object method) => (method as GossipOptions)?.Is(Traits.Proximal) == true;
     }
@@ -71,7 +75,8 @@ internal static class Terms
     public static IEnumerable<string> Shortfall(Experiment experiment, Summary run)
     {
         if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || ((GossipOptions)experiment.Method).Is(Traits.Biased)) yield break;
-        yield return "not converged: the coefficients and their zeros may be wrong; raise stop.time" + (experiment.Problem is { Standardise: false, OfRows: not null } ? ", or set problem.standardise: true"
+        yield return "not converged: the coefficients and their zeros may be wrong; raise stop.time" + (IsLocalAndNotConvex(experiment) ? ", or take a smaller step: long ones never settle on a set that is not convex"
+            : experiment.Problem is { Standardise: false, OfRows: not null } ? ", or set problem.standardise: true"
             : experiment.Method is not Dadao ? ", or try dadao with a small problem.l2" : "");
     }
 

@@ -33,7 +33,8 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
 
     public LaplacianRange Range => LaplacianRange.Of(weights!.Graphs);
 
-    public double Step(double share) => double.IsFinite(curvature.L) ? curvature.Step(share)
+    /// <summary>A node with a set of its own holds back the steps of all n. Unless the set is convex, only a step up to 1/L is sure to be projected back to the optimum.</summary>
+    public double Step(double share) => double.IsFinite(curvature.L) ? curvature.Step(share) / (weights is not null && Terms.IsLocalAndNotConvex(experiment) ? weights.Nodes : 1)
         : throw Problems.NoStepSize(experiment, "step-size");
 
     public double Accelerated(double tolerance) => curvature.ForAcceleration(tolerance);

@@ -11,6 +11,7 @@ namespace Gossip.Papers;
 /// y ← y − γ∇g      z ← z − γ(∇²g z − ∇f)      m ← βm + (1 − β)(−eᵗ y·z)      t ← t − η m/|m|.
 /// </code>
 /// m and t move once in a period, after a warm start. ∇²g z is a central difference of gradients, and γ = (1 − validation)/(L + eᵗ).
+/// y needs about L/l2 rounds to follow t, and a y that lags always asks for less l2. So t waits: η is divided by 1 + (10|∇g|/(l2|y|))⁴.
 /// </summary>
 /// <param name="Eta">η.</param>
 /// <param name="Beta">β.</param>
@@ -50,17 +51,19 @@ public sealed record BoRep(
 
     private void Step(RoundNode node, double l)
     {
-        Span<double> y = node.Row(Y), z = node.Row(Z);
+        Span<double> y = node.Row(Y), z = node.Row(Z), ofY = node.Row(OfY);
         ref double l2 = ref node.At(L2), m = ref node.At(M);
         if (node.Round == 0) l2 = GivenL2(node);
         double gamma = (1 - Validation) / (l + l2);
-        Vectors.Scale(1 - gamma * l2, y);
-        Vectors.Add(-gamma, node.Row(OfY), y);
+        Vectors.Add(l2, y, ofY);
+        Vectors.Add(-gamma, ofY, y);
         Vectors.Scale(1 - gamma * l2, z);
         Vectors.Add(-gamma, node.Row(OfZ), z);
         if (node.Round < WarmStart || (node.Round - WarmStart) % Period != 0) return;
         m = Beta * m - (1 - Beta) * l2 * Vectors.Dot(y, z);
+        if (m == 0) return;
+        double lag = Vectors.Norm(ofY) / (l2 * Vectors.Norm(y));
         // where the best weight is 0 or infinite, t would run out of numbers
-        l2 = Math.Clamp(l2 * Math.Exp(-Eta * Dense.Sign(m)), 1e-12 * l, 1e12 * l);
+        l2 = Math.Clamp(l2 * Math.Exp(-Eta / (1 + Math.Pow(10 * lag, 4)) * Dense.Sign(m)), 1e-12 * l, 1e12 * l);
     }
 }

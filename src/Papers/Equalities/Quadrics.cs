@@ -9,6 +9,8 @@ namespace Gossip.Papers;
 [Choice("quadrics", "quadratic equations xᵀQx + aᵀx = b, by Newton steps with sketching (Hong, Na, Mahoney and Kolar, 2023)")]
 public sealed record Quadrics([Key("a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b", Name = "quadrics")] string File) : ConvexSet
 {
+    private const int Most = 100;
+
     /// <inheritdoc/>
     public override bool IsConvex => false;
 
@@ -16,6 +18,7 @@ public sealed record Quadrics([Key("a table without a header, with a row per equ
     public override IProximal On(Coefficients coefficients)
     {
         int d = coefficients.Count;
+        if (d > Most) throw InputException.At(coefficients.Place, $"quadrics for {d} coefficients", $"at most {Most}: every Newton step takes dense matrices");
         IReadOnlyList<NumberRow> rows = coefficients.Read(File);
         if (rows.Count == 0 || rows.Count >= d) throw InputException.At(coefficients.Place, $"{rows.Count} equations", $"at least one, and fewer than the {d} coefficients");
         return new SketchedNewton([.. rows.Select(Equation)], coefficients.Place);
