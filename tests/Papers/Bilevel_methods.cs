@@ -22,7 +22,7 @@ public sealed class Bilevel_methods : IDisposable
     [Fact]
     public void Bo_rep_does_not_run_ahead_of_its_model()
     {
-        _bench.Run($"problem={{ data: {Repository.Path("examples", "data", "breast_cancer.csv")}, loss: logistic, l2: 0.1, standardise: true, bias: true, test: 0.2 }}", "graph=ring:8", "method=bo-rep", "stop.time=2000");
+        _bench.Run($"problem={{ data: {Repository.PathOf("examples/data/breast_cancer.csv")}, loss: logistic, l2: 0.1, standardise: true, bias: true, test: 0.2 }}", "graph=ring:8", "method=bo-rep", "stop.time=2000");
         State("l2")[0].ShouldBeInRange(4e-5, 0.01);
     }
 
