@@ -24,5 +24,5 @@ variants:
     N-HARPG: { method.local: { optimizer: harpg, eta: 0.5, state: keep, steps: 5, step-size: 0.3 } }
     SSO: { method.local: { optimizer: sso, inner: 5, steps: 10, step-size: 0.1 } }
   problem:
-    clients alike: { problem.split: iid }
-    one class each: { problem.split: sorted }
+    cancer: { problem.split: iid }
+    digits: { problem: { loss: softmax, l2: 0.001, data: ../data/digits.csv, scale: 16, batch: 16, split: dirichlet } }
