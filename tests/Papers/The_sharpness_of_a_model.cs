@@ -10,7 +10,7 @@ public sealed class The_sharpness_of_a_model : IDisposable
 {
     private readonly Bench _bench = new($$"""
         problem: { loss: logistic, l2: 0.1, data: '{{Path.Combine(Repository.Root, "examples/data/breast_cancer.csv")}}', standardise: true }
-        clients: { count: 3, weights: rows }
+        clients: { count: 3, weights: samples }
         method: { name: fedavg, local: { steps: 1, step-size: 0.02 } }
         stop: { time: 1 }
         record: { every: 1000, measures: [hessian-trace, sharpness, stability-edge] }

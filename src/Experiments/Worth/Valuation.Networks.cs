@@ -27,7 +27,7 @@ public static partial class Valuation
             throw InputException.At(path, $"a loss of {loss:G5} on the present data", $"{run.Loss:G5} as at the end of the run: run it again");
 
         PreparedTables tables = Problems.Options(experiment, setup.Nodes).ReadTables(how.Reading);
-        List<string> notes = [$"these are rough estimates for a network, by {Catalogue.NameOf(inverse)}: trust the largest ones, and check them with --retrain"], ofRows = [];
+        List<string> notes = [$"these are rough estimates for a network, by {Catalogue.NameOf(inverse)}: their sizes can be far off, which --retrain shows"], ofRows = [];
         if (inverse is IdentityCurvature) notes.Add("without a curvature, the sizes of the estimates mean nothing: read only their signs and their order");
         IFiniteSum validation = options.Validation is not { } file ? (IFiniteSum)problem.Test!
             : NetworkModels.Of(experiment)(tables.Nodes[0].Width, tables.Classes).Objective(RowsOf(file, TrainedModels.Read(path), tables, ofRows), 0, 0);
@@ -39,7 +39,7 @@ public static partial class Valuation
         problem.Gradient(w, g);
         Influence influence = new(problem, validation, w);
         double common = Vectors.Dot(g, p), withAll = options.Retrains ? LossWithout(null) : double.NaN;
-        return new(experiment.Name, influence.Loss, validation.Rows, Whole(problem, 0).L2, influence.OfL2(p), 0, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows };
+        return new(experiment.Name, influence.Loss, validation.Rows, Whole(problem, 0).L2, influence.OfL2(p), 0, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows, IsRough = !options.Retrains };
 
         NodeWorth OfNode(Table rows, int node)
         {

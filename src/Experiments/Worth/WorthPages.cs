@@ -30,7 +30,7 @@ internal static class WorthPages
     /// <summary>The page of one node: it has nothing of any other.</summary>
     public static string For(NodeWorth node, bool isHarmful, WorthReport report)
     {
-        string verdict = isHarmful ? "Your rows make the model worse: please check them." : node.Best < 0 ? "Such differences between nodes are usual." : "Your rows make the model better.";
+        string verdict = isHarmful ? "Your rows make the model worse: please check them." : report.IsRough ? "This estimate is rough." : node.Best < 0 ? "Such differences between nodes are usual." : "Your rows make the model better.";
         Markup page = Begin(report, $"For node {node.Node} alone", $"Without your rows, the loss would change by about {report.Percent(node.Best)}. {verdict}",
             ("your rows in training", Display.Count(node.Rows)), ("loss without you", Display.Number(report.LossAfter(node.Best))));
         Rows("harm", "Rows to check first", $"{Loss} Without these rows it would fall most. Every node has such rows. Look for a wrong label or a typing error. A rare but correct case can stand here too: do not delete it.", node.Own.Where(row => row.Worth < 0));

@@ -29,9 +29,12 @@ public sealed record WorthReport(string Name, double ValidationLoss, int Validat
         get
         {
             double median = Median(Nodes.Select(node => node.Worth)), limit = median - 6 * Median(Nodes.Select(node => Math.Abs(node.Worth - median)));
-            return [.. Nodes.Where(node => node.Best < -(node.Worth < limit ? Small : Large) * Math.Abs(ValidationLoss)).Select(node => node.Node)];
+            return [.. Nodes.Where(node => !IsRough && node.Best < -(node.Worth < limit ? Small : Large) * Math.Abs(ValidationLoss)).Select(node => node.Node)];
         }
     }
+
+    /// <summary>Whether the numbers are a network's estimates alone, which are too rough to call a node harmful.</summary>
+    public bool IsRough { get; init; }
 
     /// <summary>Notes that may quote validation rows. They are for whoever runs it, and stand in no file.</summary>
     [JsonIgnore]
@@ -40,6 +43,7 @@ public sealed record WorthReport(string Name, double ValidationLoss, int Validat
     /// <summary>The result in a sentence or two.</summary>
     public string Outcome => $"Node {Nodes.MaxBy(node => node.Best)!.Node} helps most. " + Harmful switch
     {
+        [] when IsRough => "For a network, only --retrain tells whether a node harms.",
         [] => "No node stands out as harmful.",
         [var one] => $"Node {one} makes the model worse: check its rows.",
         var several => $"Nodes {WordList.Of(several)} make the model worse: check their rows.",
