@@ -17,7 +17,8 @@ internal static class DenseLayers
     public static LayerView[] See(ThreadModule replica, torch.Tensor rows, bool withGradients)
     {
         using RowNorms heard = replica.Listen();
-        torch.Tensor logarithms = replica.Scores(rows).log_softmax(1), losses = -(logarithms.detach() / 2).exp() * logarithms;
+        using Scalar two = 2;
+        torch.Tensor logarithms = replica.Scores(rows).log_softmax(1), losses = -logarithms.detach().div(two).exp() * logarithms;
         IList<torch.Tensor>[] ofClasses = [.. Enumerable.Range(0, withGradients ? (int)losses.shape[1] : 0).Select(c => heard.Slopes(losses.select(1, c)))];
         return [.. heard.Inputs.Select((a, layer) => new LayerView(MatrixOf(torch.nn.functional.pad(a, [0L, 1L], value: 1)), [.. ofClasses.Select(slopes => MatrixOf(slopes[layer]))]))];
     }

@@ -35,7 +35,7 @@ internal sealed class RowNorms : IDisposable
         IList<torch.Tensor> slopes = Slopes(losses);
         using IDisposable off = torch.no_grad();
         // a transformer adds its places to the output of its patches
-        return _seen.Zip(slopes, (each, g) => Squares(each.Layer, each.Input, g) + (each.Name == "patches" ? Square(g) : 0)).Aggregate((sum, part) => sum + part).sqrt();
+        return _seen.Zip(slopes, (each, g) => each.Name == "patches" ? Squares(each.Layer, each.Input, g).Plus(Square(g)) : Squares(each.Layer, each.Input, g)).Aggregate(Sums.Plus).sqrt();
     }
 
     public void Dispose()
@@ -46,18 +46,22 @@ internal sealed class RowNorms : IDisposable
 
     private static torch.Tensor Squares(torch.nn.Module layer, torch.Tensor a, torch.Tensor g) => layer switch
     {
-        Linear when a.dim() == 2 => (Square(a) + 1) * Square(g),
+        Linear when a.dim() == 2 => Square(a).add(Sums.One, Sums.One) * Square(g),
         Linear => OfProduct(a.transpose(1, 2), g.transpose(1, 2), hasBias: true),
         Conv2d c => OfProduct(torch.nn.functional.unfold(a, Pair(c.kernel_size), (1, 1), Pair(c.padding!), Pair(c.stride!)), g.flatten(2), c.bias is not null),
-        LayerNorm norm => Square((g * torch.nn.functional.layer_norm(a, norm.normalized_shape)).sum(1)) + Square(g.sum(1)),
-        GroupNorm norm => Square((g * torch.nn.functional.group_norm(a, norm.num_groups)).flatten(2).sum(2)) + Square(g.flatten(2).sum(2)),
+        LayerNorm norm => Square((g * torch.nn.functional.layer_norm(a, norm.normalized_shape)).sum(1)).Plus(Square(g.sum(1))),
+        GroupNorm norm => Square((g * torch.nn.functional.group_norm(a, norm.num_groups)).flatten(2).sum(2)).Plus(Square(g.flatten(2).sum(2))),
         _ => throw new NotSupportedException($"no row norms for {layer.GetName()}"),
     };
 
     /// <summary>|g aᵀ|² for [rows, channels, places], by the smaller of two products.</summary>
-    private static torch.Tensor OfProduct(torch.Tensor a, torch.Tensor g, bool hasBias) => (hasBias ? Square(g.sum(2)) : 0) + (a.shape[2] * (a.shape[1] + g.shape[1]) < a.shape[1] * g.shape[1]
-        ? (a.transpose(1, 2).bmm(a) * g.transpose(1, 2).bmm(g)).flatten(1).sum(1).clamp_min(0)
-        : Square(g.bmm(a.transpose(1, 2))));
+    private static torch.Tensor OfProduct(torch.Tensor a, torch.Tensor g, bool hasBias)
+    {
+        torch.Tensor ofWeights = a.shape[2] * (a.shape[1] + g.shape[1]) < a.shape[1] * g.shape[1]
+            ? (a.transpose(1, 2).bmm(a) * g.transpose(1, 2).bmm(g)).flatten(1).sum(1).clamp_min(Sums.Zero)
+            : Square(g.bmm(a.transpose(1, 2)));
+        return hasBias ? Square(g.sum(2)).Plus(ofWeights) : ofWeights;
+    }
 
     private static torch.Tensor Square(torch.Tensor each) => each.square().flatten(1).sum(1);
 

@@ -13,6 +13,7 @@ internal sealed class TorchLoss(Network network, Table data, double l2, torch.De
     private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets)
     {
         torch.Tensor losses = replica.Losses(rows, targets);
-        return Network.LosesByRow ? losses.sum() : losses.sum() * rows.shape[0];
+        using Scalar count = rows.shape[0];
+        return Network.LosesByRow ? losses.sum() : losses.sum().mul(count);
     }
 }

@@ -87,19 +87,17 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
     private torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor labels)
     {
         using IDisposable on = torch.enable_grad();
-        // the factor that + makes for itself may be collected while libtorch reads it
-        using Scalar one = 1;
         torch.Tensor found = torch.zeros(rows.shape, torch.ScalarType.Float64);
         _move!(MemoryMarshal.Cast<byte, double>(found.bytes), (int)(rows.numel() / rows.shape[0]), (delta, gradient) =>
         {
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor shift = torch.empty(rows.shape, torch.ScalarType.Float64);
             delta.CopyTo(MemoryMarshal.Cast<byte, double>(shift.bytes));
-            torch.Tensor moved = rows.add(shift.to(rows.dtype, Device), one).requires_grad_();
+            torch.Tensor moved = rows.Plus(shift.to(rows.dtype, Device)).requires_grad_();
             torch.Tensor slope = torch.autograd.grad([Sum(replica.Scores(moved), labels)], [moved])[0];
             MemoryMarshal.Cast<byte, double>(slope.to(torch.ScalarType.Float64).cpu().contiguous().bytes).CopyTo(gradient);
         });
-        return rows.add(found.to(rows.dtype, Device), one);
+        return rows.Plus(found.to(rows.dtype, Device));
     }
 
     private static torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);

@@ -216,7 +216,8 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
         using (RowNorms norms = replica.Listen())
             lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(_rows.index_select(0, index)), _targets.index_select(0, index), reduction: torch.nn.Reduction.None));
         bool isFinite = lengths.isfinite().all().item<bool>();
-        if (isFinite) (losses * (lengths.reciprocal() * clip).clamp_max(1)).sum().backward();
+        using Scalar longest = clip;
+        if (isFinite) (losses * lengths.reciprocal().mul(longest).clamp_max(Sums.One)).sum().backward();
         replica.AddGradient(1, sum);
         Network.Return(replica);
         return isFinite;

@@ -17,7 +17,7 @@ internal sealed class AttentionBlock : Module<Tensor, Tensor>
     public override Tensor forward(Tensor input)
     {
         Tensor[] parts = qkv.call(norm1.call(input)).view(-1, Side * Side, 3 * Heads, Width / Heads).transpose(1, 2).chunk(3, 1);
-        Tensor x = input + mix.call(functional.scaled_dot_product_attention(parts[0], parts[1], parts[2]).transpose(1, 2).flatten(2));
-        return x + fc2.call(functional.relu(fc1.call(norm2.call(x))));
+        Tensor x = input.Plus(mix.call(functional.scaled_dot_product_attention(parts[0], parts[1], parts[2]).transpose(1, 2).flatten(2)));
+        return x.Plus(fc2.call(functional.relu(fc1.call(norm2.call(x)))));
     }
 }

@@ -29,6 +29,6 @@ internal sealed class ResidualBlock : Module<Tensor, Tensor>
     {
         Tensor x = functional.relu(norm1.call(conv1.call(input)));
         x = norm2.call(conv2.call(x));
-        return functional.relu(x + (downsample is null ? input : downsample.call(input)));
+        return functional.relu(x.Plus(downsample is null ? input : downsample.call(input)));
     }
 }

@@ -26,5 +26,5 @@ internal sealed class VisionTransformer : Module<Tensor, Tensor>
         RegisterComponents();
     }
 
-    public override Tensor forward(Tensor input) => fc.call(norm.call(block2.call(block1.call(patches.call(input).flatten(2).transpose(1, 2) + places))).mean([1L]));
+    public override Tensor forward(Tensor input) => fc.call(norm.call(block2.call(block1.call(patches.call(input).flatten(2).transpose(1, 2).Plus(places)))).mean([1L]));
 }
