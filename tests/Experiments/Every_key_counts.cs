@@ -34,7 +34,6 @@ public sealed class Every_key_counts : IDisposable
         ["problem.regulariser.positive"] = "true", ["problem.domain.at-least"] = "{ a: 1 }", ["problem.domain.at-most"] = "{ a: -1 }", ["local.domain"] = "{ 1: simplex }", ["problem.features.gates"] = "2", ["method.domain.simplex"] = "2", ["method.largest-step-size"] = "0.01",
         ["problem.perturbation.kind"] = "adversarial", ["problem.perturbation.radius"] = "0.3", ["problem.perturbation.norm"] = "2", ["problem.perturbation.steps"] = "2", ["problem.perturbation.step-size"] = "0.001", ["problem.perturbation.train"] = "false",
         ["problem.domain.quadrics"] = "x0.csv", ["method.validation"] = "0.5", ["method.upper-step-size"] = "0.1", ["method.period"] = "3", ["method.warm-start"] = "1", ["method.penalty"] = "3", ["method.penalty-growth"] = "0.1",
-        ["problem.units"] = "3", ["problem.features.directions"] = "x0.csv", ["method.rho"] = "2",
         ["problem.units"] = "3", ["problem.stream.units"] = "3", ["problem.features.directions"] = "x0.csv", ["method.rho"] = "2",
         ["method.shared"] = "true", ["method.particles"] = "5", ["method.alpha"] = "0.5", ["method.lambda"] = "2", ["method.dt"] = "0.2", ["method.sigma"] = "0.5", ["method.isotropic"] = "true", ["method.spread"] = "1", ["method.gossip-steps"] = "2",
         ["method.steps"] = "3", ["method.queries"] = "4", ["method.radius"] = "0.1", ["method.window"] = "5", ["method.length"] = "2", ["method.nugget"] = "0.01", ["method.features"] = "10", ["method.directions"] = "2",
