@@ -32,6 +32,9 @@ internal sealed class MembershipView
     /// <summary>The edges in force and their rates.</summary>
     public RatedGraph Rated { get; }
 
+    /// <summary>χ₁ of these rates.</summary>
+    public double Chi1 { get; init; } = 1;
+
     /// <summary>The method, compiled.</summary>
     public LinearKernel Kernel { get; }
 

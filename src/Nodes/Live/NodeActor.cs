@@ -129,7 +129,7 @@ internal sealed class NodeActor : UntypedActor
         return longest * Math.Min(1, rate);
     }
 
-    private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(), (load, link) => load.With(_node.Rate(link) * Seconds(link, now)));
+    private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(_node.Epoch.Chi1), (load, link) => load.With(_node.Rate(link), Seconds(link, now)));
 
     /// <summary>How long an exchange takes; 0 while that is not known. The first one of a long vector may take seconds, and the run must not race ahead of it.</summary>
     private double Seconds(Link link, double now) => !link.Initiates ? link.Shared

@@ -47,7 +47,7 @@ internal sealed class ViewPlanner
         RatedGraph dense = _rate(new(members.Length, whole.Edges.Select(e => Edge.Between(place[e.I], place[e.J])), _graph.Name), Costs(whole, table), order);
         RatedGraph rated = new(whole, dense.Rates);
         Spectrum spectrum = Spectrum.Of(dense);
-        return new(id, incarnations, rated, _method(spectrum.Chi1, spectrum.Chi2), _dimension);
+        return new(id, incarnations, rated, _method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1 };
     }
 
     /// <summary>The costs of a graph's edges; one that mends the graph costs what the dearest other does.</summary>

@@ -41,8 +41,8 @@ public sealed record Machines
     public double StableUnit(TimeVaryingGraph schedule)
     {
         (RatedGraph rated, Graph graph) = (schedule.Graphs[0], schedule.Graphs[0].Graph);
-        return Enumerable.Range(0, graph.Nodes).Max(node => graph.NeighboursOf(node).ToArray().Aggregate(new Live.NodeLoad(),
-            (load, next) => load.With(rated.Rates[next.Edge] * (ExchangeTimes.IsDefault ? 1 : ExchangeTimes[schedule.Union.IndexOf(node, next.Node)]))).Stable);
+        return Enumerable.Range(0, graph.Nodes).Max(node => graph.NeighboursOf(node).ToArray().Aggregate(new Live.NodeLoad(schedule.Chi1),
+            (load, next) => load.With(rated.Rates[next.Edge], ExchangeTimes.IsDefault ? 1 : ExchangeTimes[schedule.Union.IndexOf(node, next.Node)])).Stable);
     }
 
     /// <summary>The time that each node spends on exchanges in a unit of time; the most in any graph of a schedule.</summary>

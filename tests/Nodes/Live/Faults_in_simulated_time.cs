@@ -38,14 +38,15 @@ public class Faults_in_simulated_time
     [InlineData("star:16", false)]
     [InlineData("complete:16", true)]
     [InlineData("hypercube:6", true)]
-    [InlineData("torus:8x8", true, 5.0)] // the rule is too weak for tori: this is the figure of the docs
+    [InlineData("torus:8x8", true)]
+    [InlineData("torus:11x11", true)]
     [InlineData("regular:64,d=3", true)]
     [InlineData("exponential:64", true)]
-    public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore, double? loads = null)
+    public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
     {
         RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(spec, 1));
-        NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(), (sum, other) => sum.With(rated.Rates[other.Edge]));
-        Error(loads * load.Sum ?? load.Stable).ShouldBeLessThan(3);
+        NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(Spectrum.Of(rated).Chi1), (sum, other) => sum.With(rated.Rates[other.Edge], 1));
+        Error(load.Stable).ShouldBeLessThan(3);
         (Error(load.Sum) < 3).ShouldBe(!needsMore);
 
         double Error(double roundTrips)
