@@ -127,6 +127,19 @@ public sealed class Client_optimizers : IDisposable
     }
 
     [Fact]
+    public void Linear_decay_meets_its_rows()
+    {
+        foreach (Dictionary<string, string> row in Reference.Rows("papers", "refined.csv").Where(row => row["case"] != "refined"))
+        {
+            Dictionary<string, string> s = Settings(row);
+            (int steps, double warmUp) = ((int)Reference.Number(s["steps"]), Reference.Number(s.GetValueOrDefault("warm-up", "0")));
+            double[] factors = [.. Enumerable.Range(0, steps).Select(t => new Methods.StepSchedule(steps, 1 - warmUp, warmUp).Over(t, 1))], expected = Reference.Numbers(row["values"]);
+            if (row["case"] == "factors") factors.ShouldBe(expected, 1e-12);
+            if (row["name"] == "x") Walk(new Sgd(), new Drawn((int)Reference.Number(s["batch"]), 1), steps, t => Reference.Number(s["rate"]) * factors[t])[..30].ShouldBe(expected, 1e-10);
+        }
+    }
+
+    [Fact]
     public void The_constant_norms_of_a_run_give_linear_decay()
     {
         _bench.Run("method.local.step-size=1e-18", "record.measures=[gradient-norm]", "record.every=1", "stop.time=10");
