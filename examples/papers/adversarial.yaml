@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/reference/schema.json
 # Accuracy under attack, with and without training against it: gossip sweep examples/papers/adversarial.yaml
 experiment:
   problem:

@@ -1,7 +1,8 @@
-# The l2 weight is learned from each node's last rows: see the row l2 of state.csv. The best is 0.0038.
+# yaml-language-server: $schema=../../docs/reference/schema.json
+# The l2 weight is learned from each node's last rows. The best is 0.0038.
 # Try --set method.name=lv-hba --set problem.l2=0
 problem: { data: ../data/breast_cancer.csv, loss: logistic, l2: 0.1, standardise: true, bias: true, test: 0.2 }
 graph: ring:8
 method: { name: bo-rep, validation: 0.5 }
 stop: { time: 4000 }
-record: { state: true, every: 100 }
+record: { every: 100 }

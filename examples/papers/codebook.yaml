@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/reference/schema.json
 # Learned levels beside the core's short messages, all with about 4 bits a number (docs/methods/papers.md).
 experiment:
   problem: { loss: softmax, data: ../data/digits.csv, scale: 16, l2: 0.05, batch: 16 }

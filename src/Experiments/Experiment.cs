@@ -350,6 +350,9 @@ public sealed record Experiment
         _ => null,
     };
 
+    /// <summary>Whether the file or the method asks for a measure.</summary>
+    internal bool Records(string measure) => Record.Measures.Contains(measure) || Method.Measures.Contains(measure);
+
     /// <summary>Throws <see cref="InputException"/> where a run is to end with a number that it does not have, or to record it.</summary>
     internal void RequireMeasures(Row start)
     {

@@ -7,4 +7,7 @@ public abstract record MethodOptions
 {
     /// <summary>The name in files.</summary>
     public string Name => Catalogue.NameOf(this);
+
+    /// <summary>The names of measures that its runs record unasked.</summary>
+    public virtual IReadOnlyList<string> Measures => [];
 }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Sweeps;
 
 namespace Gossip.Papers.Tests;
 
@@ -15,6 +16,7 @@ public sealed class Bilevel_methods : IDisposable
     public void Find_the_weight_that_validates_best(string data, string best, string method, double l2, int rounds, double within)
     {
         Run(data, $"method={method}", $"problem.l2={l2}", $"stop.time={rounds}");
+        (_bench.Column("metrics.csv", "learned_l2")[0], _bench.Column("metrics.csv", "learned_l2")[^1]).ShouldBe((l2, State("l2")[0]));
         (State("l2")[0] / Reference.Number(Reference.Rows("papers", "hypergradient.csv").Single(row => row["loss"] == best)["l2"])).ShouldBe(1, within);
     }
 
@@ -53,6 +55,19 @@ public sealed class Bilevel_methods : IDisposable
     [InlineData("problem.l2=0", "above 0")]
     public void Refuse_what_they_cannot_do(string change, string cure) =>
         Should.Throw<InputException>(() => Run("linear", "method=bo-rep", "problem.l2=1", "stop.time=2", change)).Message.ShouldContain(cure);
+
+    [Fact]
+    public void A_sweep_has_the_weight_and_does_not_take_a_loss_for_an_error()
+    {
+        Sweep sweep = Sweep.Parse($"experiment:\n  problem: {{ data: {Repository.Data("linear_n16_s0")}, l2: 0.1 }}\n  graph: ring:16\n  stop: {{ time: 4 }}\nsweep: {{ method: [extra, bo-rep] }}", _bench["sweep.yaml"]);
+        SweepRunner.Run(sweep, new() { Folder = _bench["out"] }).Outcome.ShouldContain("measure: loss");
+        Reference.Rows(_bench["out"], "results.csv").Last()["learned_l2"].ShouldBe("0.1");
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("its loss: ");
+    }
+
+    [Fact]
+    public void A_choice_in_the_wrong_place_is_told_its_own() =>
+        Should.Throw<InputException>(() => Run("linear", "method=frugal")).Message.ShouldEndWith("frugal belongs in method.local.optimizer");
 
     public void Dispose() => _bench.Dispose();
 

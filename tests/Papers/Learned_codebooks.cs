@@ -35,6 +35,8 @@ public sealed class Learned_codebooks
         var summary = bench.Run("messages={ name: codebook, bits: 3 }");
         summary.Error.ShouldBeLessThan(1e-4);
         summary.BytesSent.ShouldBe(summary.Communications * 2 * (8 * 4 + (3 * summary.Dimension + 7) / 8));
+        summary.Warnings.ShouldNotContain(note => note.Contains("as they are"));
+        bench.Run("messages={ name: codebook, bits: 8 }", "stop.time=1").Warnings.ShouldContain(note => note.Contains("as they are"));
     }
 
     private static double[] Normal(int d)

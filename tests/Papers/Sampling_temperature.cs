@@ -40,6 +40,15 @@ public sealed class Sampling_temperature : IDisposable
             .EffectiveClientWeights!.ToArray().ShouldBe([.. s_sizes.Select((n, i) => hot[i] / 3 + 2.0 / 3 * n / 569)], tolerance);
     }
 
+    [Fact]
+    public void Has_a_bias_only_until_the_cooldown()
+    {
+        const string Cooled = "clients.reweighting={ kind: temperature, tau: 1, cooldown: 50 }";
+        _bench.Run(Cooled, "stop.time=40").SurrogateOptimumDistance!.Value.ShouldBeGreaterThan(0.1);
+        _bench.Run(Cooled).SurrogateOptimumDistance.ShouldBeNull();
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("by fedavg, with temperature");
+    }
+
     [Theory]
     [InlineData("clients.weights", "clients.weights=uniform")]
     [InlineData("weights that stay", "clients.reweighting.cooldown=3", "privacy={ noise: 1, protects: clients }")]

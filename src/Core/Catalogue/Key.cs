@@ -15,11 +15,14 @@ public sealed record Key(string Name, Type Type, KeyAttribute Facts, object? Def
     /// <summary>Whether it takes a number, a word or a list, and has no keys below it.</summary>
     public bool IsSimple => Type.IsEnum || Type.Namespace!.StartsWith(nameof(System), StringComparison.Ordinal);
 
+    /// <summary>Whether it has keys below it that are always the same.</summary>
+    public bool IsSection => !IsSimple && !Type.IsAbstract;
+
     /// <summary>What may be chosen there; nothing for simple values and for sections that stand alone.</summary>
     public IReadOnlyList<Entry> Choices => IsSimple || !Type.IsAbstract ? [] : Catalogue.Of(Type);
 
     /// <summary>What may stand below it, or beside it where it is flat: the choices, or the one section; nothing for simple values.</summary>
-    public IReadOnlyList<Entry> Inner => IsSimple ? [] : Choices is { Count: > 0 } choices ? choices : [Catalogue.Section(Type)];
+    public IReadOnlyList<Entry> Inner => IsSection ? [Catalogue.Section(Type)] : Choices;
 
     /// <summary>The words that it takes; null where it takes others too.</summary>
     public IReadOnlyList<string>? Options =>

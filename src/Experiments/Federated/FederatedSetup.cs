@@ -163,7 +163,8 @@ public sealed class FederatedSetup : Setup
         $" (a local.step-size below {NumberFormat.Number(Federation.Method.Local.Rate)} or a smaller server-step-size may help)"));
 
     /// <inheritdoc/>
-    internal override string Subtitle(Summary summary) => $"{Experiment.Problem.Loss ?? "data"} on {summary.Nodes} clients, by {summary.Method}";
+    internal override string Subtitle(Summary summary) => $"{Experiment.Problem.Loss ?? "data"} on {summary.Nodes} clients, by {summary.Method}"
+        + string.Concat(Experiment.Source.Chosen.Where(chosen => chosen is not Methods.MethodOptions && Catalogue.AddedBy(chosen.GetType()) is not null).Select(chosen => $", with {Catalogue.NameOf(chosen)}"));
 
     /// <inheritdoc/>
     internal override IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary) => FederatedReport.Facts(this, summary);
@@ -199,7 +200,8 @@ public sealed class FederatedSetup : Setup
             R2 = Summary.Known(score.R2),
             ConfusionMatrix = score.Confusion,
             EffectiveClientWeights = surrogate,
-            SurrogateOptimumDistance = Summary.Known(SurrogateDistance(surrogate)),
+            // the weights of a detour that is over leave no bias
+            SurrogateOptimumDistance = Federation.Method.Detour is { } detour && detour(rounds - 1) is null ? null : Summary.Known(SurrogateDistance(surrogate)),
             AveragedModel = Dimension <= MostNumbers ? state.MeanOverRounds() : null,
             MeanRounds = state.Server.Averaged,
             SlowdownCauses = Federation.Method.Aggregator is { } rule && state.Server.SkippedRounds is > 0 and var skipped
@@ -281,6 +283,7 @@ public sealed class FederatedSetup : Setup
             yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set local.state: keep, or more local.steps";
         if (Experiment.HasSimulatedMachines && (Federation.Times.IsRandom || Federation.Method.Trigger is not CohortTrigger { Sampling.Kind: SamplingKind.All }))
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
+        if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
             yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";

@@ -51,7 +51,7 @@ public static class ListText
         foreach (Key key in entry.Keys)
         {
             KeyText.AddLine(text, $"{indent}{key.Name}: {(key.IsNeeded ? "(required)" : key.Usual)}", KeyText.Meaning(key));
-            if (!key.IsSimple && key.Choices.Count == 0) Add(text, Catalogue.Section(key.Type), indent + "  ");
+            if (key.IsSection) Add(text, Catalogue.Section(key.Type), indent + "  ");
         }
     }
 

@@ -55,7 +55,7 @@ public static class Schema
     private static JsonObject Value(Key key)
     {
         if (key.Choices.Count > 0) return Of(key, key.Facts.Word ?? "name");
-        if (!key.IsSimple)
+        if (key.IsSection)
         {
             Entry section = Catalogue.Section(key.Type);
             return key.Facts.Word is { } word ? Either(Value(section.Keys.First(inner => inner.Name == word)), Section(section)) : Section(section);

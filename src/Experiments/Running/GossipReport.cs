@@ -22,7 +22,7 @@ internal static class GossipReport
         new("bytes sent", Display.Count(summary.BytesSent)),
         new("proven rate", summary.ProvenRate is { } proven ? Display.Number(proven) : "none", "of −d ln(error)/dt"),
         .. setup.Forecast is { } forecast && summary.ForecastRate is { } expected ? [new("predicted rate", Display.Number(expected), How(setup, forecast))] : (ReportEntry[])[],
-        new("measured rate", summary.ConvergenceRate is { } measured ? Display.Number(measured) : "the run is too short"),
+        new("measured rate", summary.ConvergenceRate is { } measured ? Display.Number(measured) : setup.KnowsOptimum ? "the run is too short" : "none"),
         new("μ, L", $"{Display.Number(summary.Mu)}, {Display.Number(summary.L)}", "strong convexity and smoothness of the nodes' objectives"),
         new("χ₁, χ₂", $"{Display.Number(summary.Chi1)}, {Display.Number(summary.Chi2)}", "of the edge rates"),
         new("total rate", Display.Number(summary.TotalRate), "expected exchanges per unit of time"),

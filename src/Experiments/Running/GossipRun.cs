@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Running;
 /// <summary>Nodes on a graph in virtual time, by events or in rounds.</summary>
 internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 {
-    private readonly Recorder _recorder = new(setup, setup.Problem, setup.Theory);
+    private readonly Recorder _recorder = new(setup, setup.Problem, setup.Theory) { State = runtime.State };
     private readonly TimingModel _wall = setup.Wall();
     private readonly long _bytesEach = setup.Experiment.BytesOf(setup.Dimension);
 

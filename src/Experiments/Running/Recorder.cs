@@ -28,6 +28,9 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
     /// <summary>Whether the distance is that of the mean of the models; else the mean of their distances.</summary>
     public bool IsOfMean { get; init; }
 
+    /// <summary>The rows of the nodes, where they are at hand.</summary>
+    public Nodes.StateVectors? State { get; init; }
+
     /// <summary>Measures <paramref name="models"/> models, which <paramref name="model"/> writes one by one, after so much time and with so many of whatever is counted.</summary>
     public Row Measure(int models, ModelOf model, double time, CancellationToken stop, params IEnumerable<(string, double)> counts)
     {
@@ -51,7 +54,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         }
         distance = knowsOptimum && IsOfMean ? SquaredDistance(_mean, optimum) : distance / models;
         setup.Snap(problem, _mean);
-        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize };
+        Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize, State = name => State?.Names.IndexOf(name) is >= 0 and int row ? State.Row(0, row)[0] : double.NaN };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
         if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(distance);

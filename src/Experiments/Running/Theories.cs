@@ -45,6 +45,7 @@ internal static class Theories
             yield return $"method.largest-step-size is more than any node takes, which weakens the gossip: {NumberFormat.Number(1 / least)} is faster";
         if (setup.Experiment.Messages is not null && (setup.Options is Dadao || setup.Experiment.Messages is not Methods.Messages.SinglePrecision))
             yield return "messages are rounded: the error may level off above zero, or grow if they are too coarse, and no convergence proof applies";
+        if (LongMessages(setup.Experiment, setup.Dimension) is { } longer) yield return longer;
         if (setup is { Machines.Overlap: false, Experiment.Runtime.IsReal: false, Busiest.Load: var b } && setup.Options.Is(Traits.UsesBothChi) && setup.Machines.StableUnit(setup.Schedule) is var unit && unit > 1.1 * (1 + b))
             yield return $"a unit of simulated time lasts 1 + B = {NumberFormat.Number(1 + b)} gradients; a real cluster takes {NumberFormat.Number(unit)} to keep {setup.Options.Name} stable";
         if (setup.Options is not Dadao) yield break;
@@ -99,4 +100,8 @@ internal static class Theories
         }
         return sum;
     }
+
+    /// <summary>A note where a transform makes messages of d numbers longer; else null.</summary>
+    public static string? LongMessages(Experiment experiment, int d) => experiment.Messages?.Bytes(d) is { } bytes && bytes > (long)sizeof(double) * d
+        ? $"messages: {Catalogue.NameOf(experiment.Messages)} takes {bytes} bytes for {d} numbers, which take only {(long)sizeof(double) * d} as they are" : null;
 }

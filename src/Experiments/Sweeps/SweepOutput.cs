@@ -41,10 +41,12 @@ internal static class SweepOutput
         SweepRow[] failed = [.. rows.Where(r => r.Result is null)];
         int diverged = rows.Count(IsDiverged);
         int early = sweep.Penalties is null ? 0 : rows.Count(row => row.Result?.Summary is { StopReason: StopReason.Time } run && run.Error > sweep.Experiments[row.Cell.Group]!.Stop.Error);
+        string[] measures = [.. groups.Select(group => group.Measure?.Key).OfType<string>().Distinct()];
+        string mixed = measures is [var drawn, var other, ..] ? $"; some are measured by {other}, not by {drawn}, and are not drawn: set 'measure: loss' to compare all" : "";
         return new()
         {
             Name = sweep.Name,
-            Outcome = $"{(failed.Length == 0 ? $"all {rows.Count}" : $"{rows.Count - failed.Length} of {rows.Count}")} cells done{(failed.Length == 0 ? "" : $", {failed.Length} could not run")}{(diverged == 0 ? "" : $", {diverged} diverged")}{(early == 0 ? "" : $", {early} ended before stop.error was reached")}",
+            Outcome = $"{(failed.Length == 0 ? $"all {rows.Count}" : $"{rows.Count - failed.Length} of {rows.Count}")} cells done{(failed.Length == 0 ? "" : $", {failed.Length} could not run")}{(diverged == 0 ? "" : $", {diverged} diverged")}{(early == 0 ? "" : $", {early} ended before stop.error was reached")}{mixed}",
             Cells = rows.Count,
             Done = rows.Count - failed.Length,
             Failed = [.. failed.Select(r => new SweepSummary.Failure(ByAxis(r.Cell.Values), r.Cell.Seed, r.Failure))],

@@ -28,7 +28,8 @@ internal static class Binder
         string[] names = [.. key.Options!];
         // a set may be named by its own key: { ball: 2 }
         string? usual = section.Has(word) ? key.Usual : names.FirstOrDefault(section.Has) ?? key.Usual;
-        string? name = (string?)section.Value(word, usual, ValueFormat.Of(names, text => text) with { Advice = "docs/add-a-method.md shows how to add one" }) ?? usual;
+        string? misplaced = section.Word(word) is { } given && !names.Contains(given) ? Elsewhere(given) : null;
+        string? name = (string?)section.Value(word, usual, ValueFormat.Of(names, text => text) with { Advice = misplaced ?? "docs/add-a-method.md shows how to add one" }) ?? usual;
         Entry? chosen = choices.FirstOrDefault(choice => choice.Name == name);
         foreach (IGrouping<string, (Key Key, Entry Owner)> other in choices.SelectMany(choice => choice.Keys.Select(each => (Key: each, Owner: choice))).GroupBy(pair => pair.Key.Name))
         {
@@ -37,7 +38,7 @@ internal static class Binder
             if (!section.Has(other.Key)) continue;
             string owners = Series([.. other.Select(pair => pair.Owner.Name)]);
             // what is meant may have its place further in: local.step-size
-            Key? around = chosen?.Keys.FirstOrDefault(own => !own.IsSimple && own.Choices.Count == 0 && Catalogue.Section(own.Type).Keys.Any(inner => inner.Name == other.Key));
+            Key? around = chosen?.Keys.FirstOrDefault(own => own.IsSection && Catalogue.Section(own.Type).Keys.Any(inner => inner.Name == other.Key));
             section.Refuse(other.Key, owners == other.Key && !section.Has(word) ? $"only one of {name} and {other.Key}" : around is null ? $"no {other.Key}: it belongs to {owners}" : $"{around.Name}.{other.Key}; {other.Key} alone belongs to {owners}");
         }
         if (chosen is null) return null;
@@ -45,6 +46,10 @@ internal static class Binder
         section.Document.Chosen.Add(made);
         return made;
     }
+
+    /// <summary>Where a word is a choice; null where it is none.</summary>
+    private static string? Elsewhere(string word) =>
+        KnownKey.All.FirstOrDefault(known => known.Key.Choices.Any(choice => choice.Name == word)) is { } home ? $"{word} belongs in {home.Path}" : null;
 
     /// <summary>Why a key does not belong beside what else is there, told of one of its names; null where it does.</summary>
     private static string? Obstacle(Section section, Entry entry, Key key, string told)
@@ -78,6 +83,11 @@ internal static class Binder
         if (!key.IsSimple)
         {
             section.Know(key.Names);
+            if (!key.IsSection)
+            {
+                if (section.Has(name)) section.Refuse(name, $"no {name}, or a plug-in that has one, such as Gossip.Papers");
+                return null;
+            }
             // a section without a default is there where somebody says something of it
             if (key.Default is null && facts is { IsFlat: false, For: null } && !key.IsNeeded && !section.Has(name)) return null;
             return Make(facts.IsFlat ? section : section.Child(name, facts.Word), Catalogue.Section(type));

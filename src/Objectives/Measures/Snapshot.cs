@@ -35,6 +35,9 @@ public sealed class Snapshot
     /// <summary>η of the run's steps along gradients, before any warm-up or decay; NaN where it has none, or their length does not follow the gradient's.</summary>
     public double StepSize { get; init; } = double.NaN;
 
+    /// <summary>The first number in a row of the method's state, by the row's name, at the first node; NaN where there is no such row.</summary>
+    public Func<string, double> State { get; init; } = _ => double.NaN;
+
     /// <summary>How good that is as a model of the nodes' rows.</summary>
     public ModelMetrics Score => _score.Value;
 

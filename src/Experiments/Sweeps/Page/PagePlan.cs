@@ -58,6 +58,9 @@ internal sealed class PagePlan
     /// <summary>What is measured.</summary>
     public Column Measure { get; }
 
+    /// <summary>Whether a combination was measured by something else, and so has no place in a plot.</summary>
+    public bool IsApart(SweepGroup group) => (group.Measure ?? Measure) != Measure;
+
     /// <summary>Whether anything was to be reached.</summary>
     public bool HasTarget { get; }
 

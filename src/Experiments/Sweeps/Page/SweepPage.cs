@@ -144,7 +144,7 @@ internal static class SweepPage
                 page.Add($"<td>{group.Reached} of {group.Rows.Count}</td>");
                 foreach (Quantity quantity in plan.Quantities) page.Add($"<td>{PagePlan.Read(group.Needed[quantity.Name])}</td>");
             }
-            page.Add($"<td>{PagePlan.Read(group.Final)}</td></tr>");
+            page.Add($"<td>{(plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "")}{PagePlan.Read(group.Final)}</td></tr>");
         }
         page.Add($"</tbody></table></div></details>");
         if (report.Groups.Count > MostTableRows) page.Add($"<p>The first {MostTableRows} of {report.Groups.Count} combinations; all are in summary.json.</p>");

@@ -40,7 +40,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
                 string what = quantity is null ? plan.Measure.Title : $"{quantity.Title} to the target";
                 HeatMap drawn = new(map.Key.Length > 0 ? Picture.Short($"{map.Key}: {what}", 90) : what, axes[down].Name, axes[across].Name,
                     [.. axes[down].Values.Select(v => v.Label)], [.. axes[across].Values.Select(v => v.Label)],
-                    [.. axes[down].Values.Select(row => (IReadOnlyList<double>)[.. axes[across].Values.Select(column => map.First(g => g.Values[down] == row && g.Values[across] == column) is var found && quantity is null ? found.Final.Center : found.Needed[quantity.Name].Center)])]);
+                    [.. axes[down].Values.Select(row => (IReadOnlyList<double>)[.. axes[across].Values.Select(column => map.First(g => g.Values[down] == row && g.Values[across] == column) is var found && plan.IsApart(found) ? double.NaN : quantity is null ? found.Final.Center : found.Needed[quantity.Name].Center)])]);
                 yield return new(drawn.Width, drawn.Height, drawn.Description, drawn.Draw());
             }
     }
@@ -66,9 +66,9 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
 
     private static string Heading(PagePlan.PictureOf picture, string otherwise) => Picture.Short(picture.Name.Length > 0 ? picture.Name : otherwise);
 
-    private IEnumerable<SweepGroup> Drawable(PagePlan.PictureOf picture) => picture.Groups.Where(g => plan.CurveOf(g) >= 0);
+    private IEnumerable<SweepGroup> Drawable(PagePlan.PictureOf picture) => picture.Groups.Where(g => plan.CurveOf(g) >= 0 && !plan.IsApart(g));
 
-    private IEnumerable<BandPanel.Series> Series(PagePlan.PictureOf picture, Quantity against, Func<SweepGroup, IReadOnlyList<QuantileBand>> bands) => Drawable(picture).Where(g => g.Measure == plan.Measure)
+    private IEnumerable<BandPanel.Series> Series(PagePlan.PictureOf picture, Quantity against, Func<SweepGroup, IReadOnlyList<QuantileBand>> bands) => Drawable(picture).Where(g => g.Measure is not null)
         .Select(g => new BandPanel.Series(plan.Curves[plan.CurveOf(g)], PagePlan.StyleOf(plan.CurveOf(g)), [.. bands(g).Select(band => against.Of(band.Point))], [.. bands(g).Select(band => band.Value)]));
 
     private string Reached(SweepGroup g) => plan.HasTarget && g.Reached < g.Rows.Count ? $" ({g.Reached} of {g.Rows.Count} runs reached it)" : "";
