@@ -21,8 +21,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
                             #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
-                            #   finite-differences: η; default 1/(steps·L), less with random directions | fzoos: η; default 1/(2·steps·L) |
-                            #   gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
+                            #   finite-differences: η; default 1/(steps·L), less with random directions | fzoos: η; default 1/(2·steps·L), and then no
+                            #   step is longer than length | gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
   decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the last share of stop.time, in which the step size falls to zero: 1 for
                             #   convex losses, 0.25 for networks
   warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the first share of stop.time, in which the step size rises from zero
@@ -169,7 +169,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
     b: null                 # curriculum: the share that is in play at first; default 0.2
     rounds: null            # curriculum: the rounds over which clients are paced; default 100
     every: null             # diff2: the rounds from one whole gradient to the next; 1 is private gradient descent; default 10
-    difference-clip: null   # diff2: the largest length of a row's difference of gradients, in lengths of the last step; default 1
+    difference-clip: null   # diff2: the largest length of a row's difference of gradients, in lengths of the last step; default 1 with privacy, else
+                            #   none
     split: null             # diff2: the authors' u: whole gradients spend about 1/u of the privacy; default 1.25
     row: null               # diff2: replaced: epsilon covers one changed row, as in the paper | removed: one row that is there or not, as in other
                             #   runs, with half the noise; default replaced
@@ -465,6 +466,7 @@ stop:                       # a run ends when it reaches the first of these limi
   epsilon: null             # the most epsilon to spend
   gradient-norm: null       # gradient norm to reach
   hessian-trace: null       # trace of H to reach
+  learned-l2: null          # learned l2 to reach
   loss: null                # loss to reach
   r2: null                  # R² to reach
   sharpness: null           # sharpness λ₁ to reach
@@ -482,7 +484,7 @@ record:                     # the output in addition to the summary
                             #   never: measure only the loss, as for networks
   measures: null            # further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all: accuracy |
                             #   accuracy-least | accuracy-median | attacked-accuracy | earlier-accuracy | epsilon | gradient-norm | hessian-trace |
-                            #   loss | r2 | sharpness | stability-edge
+                            #   learned-l2 | loss | r2 | sharpness | stability-edge
   average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
                             #   cohorts
   predictions: null         # for rows: write predictions.csv; default true for live streams

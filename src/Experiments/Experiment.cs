@@ -339,7 +339,7 @@ public sealed record Experiment
     /// <summary>The largest χ₁χ₂ of the rates that a method on a graph converges with.</summary>
     internal double LargestChiProduct => ((GossipOptions)Method).LargestChiProduct / (Exchange.RateFactor * Exchange.RateFactor);
 
-    private IScheduled? Scheduled => (Method as ServerOptions)?.Local ?? Method as IScheduled;
+    internal IScheduled? Scheduled => (Method as ServerOptions)?.Local ?? Method as IScheduled;
 
     /// <summary>Why a run cannot end with a column although it may have it; null where it can.</summary>
     private string? WhyNoEnd(Column column) => (column.Name, Method) switch

@@ -17,7 +17,7 @@ namespace Gossip.Papers;
 [Choice("diff2", "a trusted server adds noise to clipped differences of gradients; with privacy (Murata and Suzuki, 2023)")]
 public sealed record Diff2(
     [Key("the rounds from one whole gradient to the next; 1 is private gradient descent", Least = 1)] int Every = 10,
-    [Key("the largest length of a row's difference of gradients, in lengths of the last step", Above = 0, Most = 1e12, Without = "every: 1")] double DifferenceClip = 1,
+    [Key("the largest length of a row's difference of gradients, in lengths of the last step; default 1 with privacy, else none", Above = 0, Most = 1e12, Without = "every: 1")] double? DifferenceClip = null,
     [Key("the authors' u: whole gradients spend about 1/u of the privacy", Above = 1, Without = "every: 1")] double Split = 1.25,
     [Key("replaced: epsilon covers one changed row, as in the paper | removed: one row that is there or not, as in other runs, with half the noise", Words = "replaced | removed")] string Row = "replaced") : Protocol
 {
@@ -88,6 +88,7 @@ public sealed record Diff2(
             for (int k = 0; k < _v.Length; k++) displacement[k] = isSpent ? 0 : -η * (_v[k] + f.L2 * x[k]);
         }
 
-        private double Clip(ReadOnlySpan<double> x) => Restarts ? Facts.Privacy?.Clip ?? double.PositiveInfinity : _rule.DifferenceClip * Math.Sqrt(Vectors.SquaredDistance(x, _before));
+        private double Clip(ReadOnlySpan<double> x) =>
+            (Restarts ? Facts.Privacy?.Clip : (_rule.DifferenceClip ?? (Facts.Privacy is null ? null : 1)) * Math.Sqrt(Vectors.SquaredDistance(x, _before))) ?? double.PositiveInfinity;
     }
 }

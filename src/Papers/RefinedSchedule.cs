@@ -17,6 +17,8 @@ public sealed record RefinedSchedule(
     [Key("weights are the norms to minus this power: 2 for sgd, 1 for adam", Least = 1, Most = 2)] int Power = 2,
     [Key("the width of the running median of the norms, as a share of the run", Least = 0, Most = 1)] double Smoothing = 0.1) : ScheduleShape
 {
+    private const int MostRows = 20_000;
+
     /// <inheritdoc/>
     public override IReadOnlyList<double> Factors(Func<string, string> locate)
     {
@@ -40,6 +42,7 @@ public sealed record RefinedSchedule(
         const string Expected = "a column gradient_norm with three or more rows: run with record.measures: [gradient-norm]";
         string[][] lines = [.. InputFile.Lines(path, "the metrics.csv of an earlier run").Where(line => line.Trim() != "" && line[0] != '#').Select(line => line.Split(',', StringSplitOptions.TrimEntries))];
         if (lines.Length < 4 || !lines[0].Contains("gradient_norm")) throw InputException.At(path, "no gradient norms, or too few", Expected);
+        if (lines.Length > MostRows) throw InputException.At(path, $"{lines.Length} lines", $"at most {MostRows}: a larger record.every");
         double[] Column(string name) => [.. lines.Skip(1).Select(cells => double.TryParse(cells.ElementAtOrDefault(Array.IndexOf(lines[0], name)), CultureInfo.InvariantCulture, out double x) ? x : double.NaN)];
         double[] norms = Column("gradient_norm");
         if (lines[0].Contains("time"))

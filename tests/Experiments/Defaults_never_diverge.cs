@@ -52,6 +52,24 @@ public sealed class Defaults_never_diverge
     [InlineData("fedbuff, buffer: 2, clients: continue, aggregation-weights: unbiased")]
     public void With_a_server(string method) => Diverging(seed => WithServer(method, seed)).ShouldBeEmpty();
 
+    /// <summary>Those that refuse batches, or are slow.</summary>
+    [Theory]
+    [InlineData("graph: ring:4\nmethod: fzoos", 12), InlineData("graph: ring:4\nmethod: finite-differences", 50), InlineData("graph: ring:4\nmethod: { name: cbo, particles: 16 }", 50)]
+    [InlineData("graph: ring:4\nmethod: bo-rep", 200), InlineData("graph: ring:4\nmethod: lv-hba", 200)]
+    [InlineData("clients: 4\nmethod: { name: fedavg, protocol: diff2 }", 200), InlineData("clients: 4\nmethod: { name: fedavg, protocol: adadagrad }", 100)]
+    [InlineData("clients: 4\nmethod: { name: fedavg, protocol: adadagrad-norm }", 100), InlineData("clients: 4\nmethod: { name: fedavg, protocol: curriculum, local: { steps: 5 } }", 100)]
+    [InlineData("clients: 4\nmethod: { name: fedavg, local: { optimizer: frugal, steps: 3, batch: 1 } }", 100), InlineData("clients: 4\nmethod: { name: fedavg, local: { optimizer: m-fac, steps: 3, batch: 1 } }", 100)]
+    [InlineData("clients: 4\nmethod: { name: fedavg, local: { optimizer: igt, steps: 3, batch: 1 } }", 100), InlineData("clients: 4\nmethod: { name: fedavg, local: { optimizer: harpg, steps: 3, batch: 1 } }", 100)]
+    [InlineData("clients: 4\nmethod: { name: fedavg, local: { optimizer: sso, batch: 1 } }", 100)]
+    public void Of_the_papers(string method, int time) => Diverging(seed =>
+    {
+        using TempFolder temp = new();
+        string problem = seed == 0 ? $"loss: least-squares, l2: 0.1, data: '{Repository.PathOf("examples/data/diabetes.csv")}', standardise: true, bias: true" : Problem(new(seed), temp, 4, needsMu: true);
+        using Setup setup = Setup.Of(Experiment.Parse($"problem: {{ {problem} }}\n{method}\nstop: {{ time: {(seed == 0 ? 2 * time : time)} }}", temp["run.yaml"]), new() { Predicts = false });
+        using Session run = new(setup);
+        return run.Run(TestContext.Current.CancellationToken);
+    }, Effort.Of(4, 60)).ShouldBeEmpty();
+
     /// <summary>
     /// On f = Σ h_r x²/2n a step along a row's gradient at x + ρh_r x multiplies x by 1 − η(h_r + ρh_r²): E x² falls up to η = 2E(h + ρh²)/E(h + ρh²)², which few large rows decide.
     /// </summary>

@@ -127,6 +127,14 @@ public sealed class Client_optimizers : IDisposable
     }
 
     [Fact]
+    public void Privacy_says_that_it_does_not_cover_a_shape()
+    {
+        _bench.Write("norms.csv", "gradient_norm\n3\n2\n1");
+        using var setup = Experiments.Running.Setup.Of(_bench.Read("method.local={ step-size: 0.2, shape: { kind: refined, norms: norms.csv } }", "privacy={ epsilon: 1 }"));
+        setup.Warnings.ShouldContain(note => note.Contains("does not cover the shape"));
+    }
+
+    [Fact]
     public void Linear_decay_meets_its_rows()
     {
         foreach (Dictionary<string, string> row in Reference.Rows("papers", "refined.csv").Where(row => row["case"] != "refined"))

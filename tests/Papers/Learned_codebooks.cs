@@ -35,8 +35,11 @@ public sealed class Learned_codebooks
         var summary = bench.Run("messages={ name: codebook, bits: 3 }");
         summary.Error.ShouldBeLessThan(1e-4);
         summary.BytesSent.ShouldBe(summary.Communications * 2 * (8 * 4 + (3 * summary.Dimension + 7) / 8));
-        summary.Warnings.ShouldNotContain(note => note.Contains("as they are"));
-        bench.Run("messages={ name: codebook, bits: 8 }", "stop.time=1").Warnings.ShouldContain(note => note.Contains("as they are"));
+        foreach (int bits in (int[])[3, 8])
+        {
+            using var setup = Experiments.Running.Setup.Of(bench.Read($"messages={{ name: codebook, bits: {bits} }}"));
+            setup.Warnings.Any(note => note.Contains("as they are", StringComparison.Ordinal)).ShouldBe(bits == 8);
+        }
     }
 
     private static double[] Normal(int d)

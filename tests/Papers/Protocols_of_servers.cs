@@ -171,6 +171,7 @@ public sealed class Protocols_of_servers : IDisposable
     [Theory]
     [InlineData("without noise", "adadagrad", "privacy.epsilon=1")]
     [InlineData("without noise", "curriculum", "privacy.epsilon=1")]
+    [InlineData("of a single step", "diff2", "privacy.noise=5", "stop.epsilon=1")]
     [InlineData("whole clients", "diff2", "privacy={ epsilon: 1, protects: clients }")]
     [InlineData("one plain gradient", "diff2", "method.local.steps=2")]
     [InlineData("one plain gradient", "diff2", "exchange.bits=4")]

@@ -107,5 +107,15 @@ public sealed class Quadratic_equations : IDisposable
         }
     }
 
+    /// <summary>F is |x − c|²/2 and a constant, and the nearest point of the sphere is 2c.</summary>
+    [Fact]
+    public void Have_the_true_suboptimality_where_the_centre_is_inside()
+    {
+        _bench.Write("c.csv", "1,1,1,0,0,0,676");
+        _bench.Write("x0.csv", "26,0,0");
+        _bench.Run("start={ from: x0.csv }", "stop.time=1");
+        _bench.Column("metrics.csv", "suboptimality")[0].ShouldBe((23 * 23 + 4 * 4 + 12 * 12 - 169) / 2.0, 1e-6);
+    }
+
     public void Dispose() => _bench.Dispose();
 }

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
 using Gossip.Objectives;
 using MathNet.Numerics.LinearAlgebra;
 
@@ -28,6 +29,28 @@ public sealed class Tasks_one_after_another : IDisposable
     }
 
     public void Dispose() => _bench.Dispose();
+
+    [Fact]
+    public void Changed_rows_of_an_earlier_task_are_noticed()
+    {
+        _bench.Run();
+        Directory.Move(_bench["out"], _bench["first, done"]);
+        string[] second = ["problem.data=1.csv", "problem.after='first, done'"];
+        Sweep sweep = Sweep.Parse($"experiment:\n  {Task.Replace("\n", "\n  ", StringComparison.Ordinal)}\nseeds: 1", _bench["sweep.yaml"], [.. second.Select(change => $"experiment.{change}"), "experiment.stop.time=1"]);
+        File.WriteAllText(_bench["first, done/experiment.yaml"], Task.Replace("0.csv", "../0.csv", StringComparison.Ordinal));
+        SweepRunner.Run(sweep, new() { Folder = _bench["sweep"] }).Done.ShouldBe(1);
+        Fingerprint before = Now();
+
+        File.Copy(_bench["2.csv"], _bench["0.csv"], overwrite: true);
+        Now().DifferingKey(before).ShouldBe("problem.data");
+        Should.Throw<InputException>(() => SweepRunner.Run(sweep, new() { Folder = _bench["sweep"] })).Message.ShouldContain("problem.after");
+
+        Fingerprint Now()
+        {
+            using Setup setup = Setup.Of(_bench.Read(second));
+            return setup.Fingerprint;
+        }
+    }
 
     [Fact]
     public void Have_the_projector_and_the_updates_of_the_reference_rows()

@@ -65,9 +65,10 @@ public sealed class The_sharpness_of_a_model : IDisposable
         }
     }
 
-    [Fact]
-    public void Has_no_edge_where_steps_are_normalised() =>
-        Should.Throw<InputException>(() => _bench.Run("method.local.optimizer=adam")).Message.ShouldContain("found 'stability-edge', expected steps in proportion to gradients");
+    [Theory]
+    [InlineData("method.local.optimizer=adam"), InlineData("method.local.optimizer=m-fac"), InlineData("method.server=adam")]
+    public void Has_no_edge_where_steps_are_normalised(string change) =>
+        Should.Throw<InputException>(() => _bench.Run(change)).Message.ShouldContain("found 'stability-edge', expected steps in proportion to gradients");
 
     private static IEnumerable<Dictionary<string, string>> Rows(string kind) => Reference.Rows("papers", "sharpness.csv").Where(row => row["case"] == kind);
 }

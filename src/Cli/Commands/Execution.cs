@@ -145,7 +145,7 @@ internal static class Execution
     private static void PrintFederated(Summary summary, long rounds)
     {
         Console.Out.WriteLine($"  rounds          {Display.Count(rounds)}, of {Display.Count(summary.Updates!.Value)} updates");
-        Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss!.Value)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
+        Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss ?? double.NaN)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
         PrintAccuracy(summary);
         if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by {NumberFormat.Number(distance)}")}");
         PrintSpeed(summary, "updates");

@@ -17,6 +17,9 @@ internal static class Terms
     /// <summary>The key that gives an experiment its terms; null where it has none.</summary>
     public static string? KeyOf(Experiment experiment) => Given(experiment).Select(at => $"{at.Section}.{at.Key}").FirstOrDefault();
 
+    /// <summary>Whether all sets are convex.</summary>
+    public static bool AreConvex(Experiment experiment) => experiment.Problem.Domain?.IsConvex != false && !IsLocalAndNotConvex(experiment);
+
     /// <summary>Whether one node alone knows a set that is not convex.</summary>
     public static bool IsLocalAndNotConvex(Experiment experiment) => experiment.Local.Domain?.Values.Any(set => !set.IsConvex) == true;
 
@@ -66,7 +69,7 @@ internal static class Terms
         if (((GossipOptions)experiment.Method).Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
         else if (experiment.Method is EventOptions) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
         ConvexSet?[] sets = [experiment.Problem.Domain, .. experiment.Local.Domain?.Values ?? []];
-        if (sets.Any(set => set is { IsConvex: false })) yield return $"{key} is not convex: the run may end at a local optimum or at none, and errors refer to one local optimum";
+        if (!AreConvex(experiment)) yield return $"{key} is not convex: the run may end at a local optimum or at none, and errors refer to one local optimum";
         if (experiment.Problem is not { Standardise: false, Scale: 1 } && sets.Any(set => set is not (null or AllSpace or Nonnegative or Bounds)))
             yield return $"{key} bounds the coefficients of the scaled features; model.json has those of the file's columns, which may lie outside";
     }

@@ -61,7 +61,7 @@ public sealed class FederatedSetup : Setup
     internal override Problem Data => Problem;
 
     /// <inheritdoc/>
-    internal override double StepSize => Federation.Method.Local is { Optimizer.IsNormalised: false } local ? local.Rate : double.NaN;
+    internal override double StepSize => Federation.Method is { Local: { Optimizer: Sgd } local, Protocol: null, Server: PlainServer, ServerRate: var η } && (η == 1 || local.Steps == 1) ? η * local.Rate : double.NaN;
 
     /// <inheritdoc/>
     internal override RunWords Words => new("time", KnowsOptimum ? "error" : "loss", "updates", "client");

@@ -66,6 +66,7 @@ public sealed record Fingerprint(string Data, string Start, string Graph, string
             sha.AppendData(BitConverter.GetBytes(whole.Value(x)));
             sha.AppendData(MemoryMarshal.AsBytes(gradient.AsSpan()));
         }
+        foreach (EarlierTask task in problem.Earlier.TakeLast(1)) sha.AppendData([.. Encoding.ASCII.GetBytes(DataOf(task.Problem, null)), .. MemoryMarshal.AsBytes(task.Model.AsSpan())]);
     });
 
     /// <summary>The key, or keys, whose files hold something else than in <paramref name="other"/>, or null where all are equal.</summary>

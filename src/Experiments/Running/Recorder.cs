@@ -62,10 +62,14 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         [
             ("time", time), .. counts, ("consensus_distance", spread / models),
             ("loss", score.Loss), ("accuracy", score.Accuracy), ("test_loss", score.TestLoss), ("test_accuracy", score.TestAccuracy),
-            .. knowsOptimum ? [("relative_squared_distance", distance / Origin), ("mean_squared_distance", distance), ("suboptimality", problem.Scored.IsSmooth ? problem.Scored.Suboptimality(_mean) : double.NaN), ("bound", theory.Bound(time, Origin))] : ((string, double)[])[],
+            .. knowsOptimum ? [("relative_squared_distance", distance / Origin), ("mean_squared_distance", distance), ("suboptimality", Suboptimality()), ("bound", theory.Bound(time, Origin))] : ((string, double)[])[],
             .. measures,
         ]);
     }
+
+    /// <summary>F(x̄) − F(x*). The form without cancellation holds for convex sets only.</summary>
+    private double Suboptimality() => !problem.Scored.IsSmooth ? double.NaN
+        : Constraints.Terms.AreConvex(setup.Experiment) ? problem.Scored.Suboptimality(_mean) : problem.Scored.Value(_mean) - problem.Scored.Value(problem.Scored.Optimum.Point);
 
     /// <summary>How good the mean of the models is as a model, as of the last measurement; on the nodes' rows too, where there are any.</summary>
     public ModelMetrics Score(CancellationToken stop) =>

@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Sweeps;
 /// <summary>What the cells of a sweep read beside the sweep file: the hash of every file that one of their keys names, and the program.</summary>
 internal static class SweepInputs
 {
-    private const string Program = "gossip";
+    private const string Program = "gossip", After = "problem.after";
 
     /// <summary>Hashes by key of the experiment.</summary>
     public static SortedDictionary<string, string> Of(IEnumerable<Experiment> experiments)
@@ -17,7 +17,7 @@ internal static class SweepInputs
             foreach ((string key, string value) in experiment.Settings().SelectMany(pair => PathsIn(pair.Key, pair.Value).Select(each => (pair.Key, each))))
             {
                 if (value.Length == 0 || !seen.Add((key, value))) continue;
-                string[] files = FilesOf(experiment.Locate(value));
+                string[] files = [.. FilesOf(experiment.Locate(value)), .. key == After ? Behind(experiment.Locate(value), []) : []];
                 if (files.Length > 0) hashes[$"{key}: {value}"] = Hash(files);
             }
         return hashes;
@@ -41,7 +41,17 @@ internal static class SweepInputs
 
     /// <summary>A method's name is no path, though a folder of results may have it. A generator such as matcha may end with a file.</summary>
     public static IEnumerable<string> PathsIn(string key, string value) => key is "method" or "method.name" ? []
-        : value.Split(", ").SelectMany(each => key.StartsWith("graph", StringComparison.Ordinal) ? [each, each.Split(',', 2)[^1]] : (string[])[each]);
+        : value.Split(", ").SelectMany(each => key.StartsWith("graph", StringComparison.Ordinal) ? [each, each.Split(',', 2)[^1]] : (string[])[each]).Append(value).Distinct();
+
+    /// <summary>The files that an earlier task reads, and the tasks before it.</summary>
+    private static IEnumerable<string> Behind(string task, HashSet<string> seen)
+    {
+        string file = Path.GetFullPath(Directory.Exists(task) ? Path.Combine(task, Running.RunFolder.Experiment) : task);
+        if (!File.Exists(file) || !seen.Add(file)) return [];
+        Experiment earlier = Experiment.Read(file);
+        return earlier.Settings().OrderBy(pair => pair.Key, StringComparer.Ordinal).SelectMany(pair => PathsIn(pair.Key, pair.Value).Where(each => each.Length > 0).Select(earlier.Locate)
+            .SelectMany(path => FilesOf(path).Concat(pair.Key == After ? Behind(path, seen) : [])));
+    }
 
     private static string[] FilesOf(string path)
     {

@@ -35,6 +35,7 @@ internal static class Disclosure
         if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
         if (TrustRules.StopKeyFromData(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
         if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
+        if (e.Scheduled?.Shape is not null) yield return "epsilon does not cover the shape of the step sizes; take it from a run on public rows";
         if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
         if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";

@@ -49,16 +49,17 @@ internal sealed class PrivacyAccount(Experiment experiment, int nodes)
     /// <param name="units">How many rows or clients it protects.</param>
     /// <param name="q">The probability of each in a release.</param>
     /// <param name="planned">Its releases until the end of the run; NaN where that has none.</param>
-    public Accountant Open(int node, int units, double q, double planned)
+    /// <param name="first">The releases of its first step.</param>
+    public Accountant Open(int node, int units, double q, double planned, double first = 1)
     {
         if (Settings.Delta * units >= 1) throw experiment.Refusal("privacy.delta", $"less than 1/{units}: with this one, a run could publish one of {units} {Settings.Protects}");
-        _planned[node] = planned = Math.Max(1, planned);
+        _planned[node] = planned = Math.Max(first, planned);
         if (!_alike.TryGetValue((q, planned), out _nodes[node]))
         {
             Accountant accountant = Settings.Epsilon is { } ε ? Accountant.For(ε, q, planned, Settings.Delta) : new(q, Settings.Noise!.Value, Settings.Delta);
             double limit = Math.Min(Settings.Epsilon is null ? double.PositiveInfinity : planned, EndsRun ? accountant.Releases(experiment.Stop.Goals!["epsilon"]) : double.PositiveInfinity);
-            _nodes[node] = _alike[(q, planned)] = limit >= 1 ? (accountant, limit)
-                : throw experiment.Refusal("stop.epsilon", FormattableString.Invariant($"more than the {accountant.Epsilon(1):G3} of a single step, or more privacy.noise"));
+            _nodes[node] = _alike[(q, planned)] = limit >= first ? (accountant, limit)
+                : throw experiment.Refusal("stop.epsilon", FormattableString.Invariant($"more than the {accountant.Epsilon(first):G3} of a single step, or more privacy.noise"));
         }
         return this[node];
     }

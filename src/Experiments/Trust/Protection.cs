@@ -73,7 +73,7 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
     private Federation OfProtocol(Federation federation, ProtocolFacts facts)
     {
         (int rows, double planned) = (Enumerable.Range(0, facts.Clients).Sum(i => facts.Rows(i).Rows), Plan(federation)[0]);
-        for (int i = 0; i < facts.Clients; i++) account.Open(i, rows, 1, planned);
+        for (int i = 0; i < facts.Clients; i++) account.Open(i, rows, 1, planned, facts.Protocol.Releases(1));
         ClientPrivacy privacy = new(account.Settings.Clip, account[0].Sigma, Mechanism(0).Noise) { Limit = account.Limit(0) };
         return federation with { Method = federation.Method with { Protocol = facts with { Privacy = privacy } } };
     }

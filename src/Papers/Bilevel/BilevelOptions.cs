@@ -31,6 +31,11 @@ public abstract record BilevelOptions : RoundOptions
         return new() { Name = Name, Rows = [.. rows], Rounds = [[RoundStep.Means(0), .. round], [.. round]], Weights = Weights, Estimate = [.. first], Start = [.. first] };
     }
 
+    /// <summary>A share of 1/L.</summary>
+    /// <exception cref="InputException">L is not known.</exception>
+    private protected double StepOf(IGossipFacts facts, double share) => facts.Objectives.All(f => double.IsFinite(f.L)) ? facts.Step(share)
+        : throw facts.Refusal("problem.loss", $"a linear model, such as logistic: {Name} takes its steps from the smoothness");
+
     /// <summary>The l2 weight of the problem as it is given.</summary>
     private protected static double GivenL2(RoundNode node) => ((IFiniteSum)node.Objective).L2;
 

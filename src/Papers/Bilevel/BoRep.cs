@@ -29,7 +29,7 @@ public sealed record BoRep(
     /// <inheritdoc/>
     public override RoundMethod Build(IGossipFacts facts)
     {
-        double l = 1 / facts.Step(1);
+        double l = 1 / StepOf(facts, 1);
         RoundMethod method = Of(facts, ["x", "z", "gradient", "residual", "l2", "momentum"], RoundStep.Local(3, Gradients), RoundStep.Means(OfY, OfZ), RoundStep.Local(0, node => Step(node, l)));
         return facts.Objectives[0] is IFiniteSum { L2: > 0 } ? method : throw facts.Refusal("problem.l2", "a weight above 0, which bo-rep begins with");
     }

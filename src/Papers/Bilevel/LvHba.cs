@@ -26,7 +26,7 @@ public sealed record LvHba(
     /// <inheritdoc/>
     public override RoundMethod Build(IGossipFacts facts)
     {
-        double eta = facts.Step(1 - Validation);
+        double eta = StepOf(facts, 1 - Validation);
         return Of(facts, ["x", "theta", "gradient", "theta-gradient", "l2", "radius", "lambda", "z"], RoundStep.Local(2, Gradients), RoundStep.Means(OfY, OfTheta), RoundStep.Local(0, node => Step(node, eta)));
     }
 

@@ -11,7 +11,7 @@ public sealed record StabilityEdge : Measure
     public override string Title => "edge 2/η";
 
     /// <inheritdoc/>
-    public override string Needs => "steps in proportion to gradients: a method.step-size, or a local.optimizer such as sgd";
+    public override string Needs => "steps in proportion to gradients: dgd or the like with a step-size, or clients with sgd and a plain server";
 
     /// <inheritdoc/>
     public override double Of(Snapshot now) => 2 / now.StepSize;

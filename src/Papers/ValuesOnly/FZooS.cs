@@ -11,7 +11,7 @@ namespace Gossip.Papers;
 /// </summary>
 [Choice("fzoos", "local steps along a Gaussian process through past values, then the global mean (Shu et al., 2023)")]
 public sealed record FZooS(
-    [Key("η; default 1/(2·steps·L)", Name = "step-size", Above = 0)] double? Rate = null,
+    [Key("η; default 1/(2·steps·L), and then no step is longer than length", Name = "step-size", Above = 0)] double? Rate = null,
     [Key("local steps in a round", Least = 1, Most = 10_000)] int Steps = 5,
     [Key("values taken before each step: one at x, the others around it", Least = 2, Most = 1000)] int Queries = 3,
     [Key("how far from x these others lie, at most, in each coordinate", Above = 0)] double Radius = 0.01,
@@ -53,6 +53,8 @@ public sealed record FZooS(
                 if (t > 0) Query(node, t, ref draws);
                 Vector<double> x = Vector<double>.Build.Dense(d, c => node.At(0, c)), g = Known(node, t).Gradient(x);
                 if (features is var (Ω, b)) g -= Math.Sqrt(2.0 / M) / (t + 1) * Ω.TransposeThisAndMultiply((Ω * x + b).MapIndexed((m, phase) => Math.Sin(phase) * (node.At(mean, m) - node.At(own, m))));
+                // farther than ℓ from the queries, the surrogates know nothing
+                if (Rate is null) g /= Math.Max(1, η * g.L2Norm() / Length);
                 for (int c = 0; c < d; c++) node.At(0, c) -= η * g[c];
             }
         }
