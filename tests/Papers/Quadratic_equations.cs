@@ -112,7 +112,7 @@ public sealed class Quadratic_equations : IDisposable
     public void Have_the_true_suboptimality_where_the_centre_is_inside()
     {
         _bench.Write("c.csv", "1,1,1,0,0,0,676");
-        _bench.Write("x0.csv", "26,0,0");
+        _bench.Write("x0.csv", Enumerable.Repeat<double[]>([26, 0, 0], 4));
         _bench.Run("start={ from: x0.csv }", "stop.time=1");
         _bench.Column("metrics.csv", "suboptimality")[0].ShouldBe((23 * 23 + 4 * 4 + 12 * 12 - 169) / 2.0, 1e-6);
     }
