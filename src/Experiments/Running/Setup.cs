@@ -105,10 +105,10 @@ public abstract class Setup : IDisposable
         _ => GossipSetup.Of(experiment, options),
     };
 
-    /// <summary>See <see cref="Problem.Snap"/>. That takes a gradient without noise, so private models are only moved into their set.</summary>
+    /// <summary>See <see cref="Problem.Snap"/>. That takes a gradient without noise, and a convex set. Other models are only moved into their set.</summary>
     internal void Snap(Problem problem, Span<double> x)
     {
-        if (Experiment.Privacy is null) problem.Snap(x, PlainStep);
+        if (Experiment.Privacy is null && Constraints.Terms.AreConvex(Experiment)) problem.Snap(x, PlainStep);
         else problem.Term?.Prox(x, 0);
     }
 
