@@ -2,6 +2,7 @@ using System.Text.Json.Nodes;
 
 namespace Gossip.EndToEnd.Tests;
 
+[Collection(nameof(InsideThisProcess))]
 public sealed class An_interrupted_run_goes_on_to_the_same_bits : IDisposable
 {
     private const int Interrupt = 2, Kill = 9, Terminate = 15;
