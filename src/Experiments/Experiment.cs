@@ -350,8 +350,9 @@ public sealed record Experiment
         _ => null,
     };
 
-    /// <summary>Whether the file or the method asks for a measure.</summary>
-    internal bool Records(string measure) => Record.Measures.Contains(measure) || Method.Measures.Contains(measure);
+    /// <summary>Whether a run takes a measure: for its file, its method, its end or its privacy.</summary>
+    internal bool Records(string measure) =>
+        Record.Measures.Contains(measure) || Method.Measures.Contains(measure) || Stop.Asks(measure.Replace('-', '_')) || measure == "epsilon" && Privacy is not null;
 
     /// <summary>Throws <see cref="InputException"/> where a run is to end with a number that it does not have, or to record it.</summary>
     internal void RequireMeasures(Row start)

@@ -23,7 +23,7 @@ public abstract class Setup : IDisposable
     private protected Setup(Experiment experiment, string columns, IReadOnlyList<Measure>? own = null)
     {
         Experiment = experiment;
-        Measures = [.. Measure.All.Where(measure => measure is Epsilon && experiment.Privacy is not null || experiment.Records(measure.Name) || experiment.Stop.Asks(Column.Of(measure).Name)), .. own ?? []];
+        Measures = [.. Measure.All.Where(measure => experiment.Records(measure.Name)), .. own ?? []];
         Columns = new(columns.Split(',').Union(Measures.Select(measure => Column.Of(measure).Name)));
     }
 

@@ -48,7 +48,7 @@ internal static class ResultColumns
     {
         // seeds that no signed number can be are texts
         TableColumn<SweepRow> seed = sweep.Seeds.All(s => s <= long.MaxValue) ? s_own[0] : TableColumn<SweepRow>.Text("seed", r => r.Cell.Seed.ToString(CultureInfo.InvariantCulture));
-        IEnumerable<Column> asked = Column.Asked.Where(column => sweep.Experiments.Any(e => e is not null && (e.Records(column.Key) || e.Stop.Asks(column.Name) || column.Name == "epsilon" && e.Privacy is not null)));
+        IEnumerable<Column> asked = Column.Asked.Where(column => sweep.Experiments.Any(e => e is not null && e.Records(column.Key)));
         return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name)))];
     }
 
