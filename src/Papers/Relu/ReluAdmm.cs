@@ -77,9 +77,7 @@ public sealed record ReluAdmm([Key("ρ: the weight of the augmented Lagrangian; 
             for (int j = 0; j < H; j++)
             {
                 for (int r = 0; r < X.Rows; r++) node.At(T, r * H + j) = Side(node, r, j) * X.Input(r, j, u) + Math.Min(0, node.At(T, r * H + j));
-                double square = 0;
-                foreach (double each in λ.Slice(j * d, d)) square += each * each;
-                double before = Math.Sqrt(square), after = Math.Max(0, before - β / ρ);
+                double before = Dense.Length(λ.Slice(j * d, d)), after = Math.Max(0, before - β / ρ);
                 x[K + j] = Sign(j) * Math.Sqrt(after);
                 for (int k = j * d; k < (j + 1) * d; k++)
                 {

@@ -78,11 +78,6 @@ public sealed record ReluNetwork([Key("H: the hidden units", Least = 1, Most = 1
         }
 
         /// <summary>⟨a, Uⱼ⟩.</summary>
-        public double Input(int row, int j, ReadOnlySpan<double> x)
-        {
-            double sum = 0;
-            for (int c = 0; c < Width; c++) sum += a[row * Width + c] * x[j * Width + c];
-            return sum;
-        }
+        public double Input(int row, int j, ReadOnlySpan<double> x) => Dense.Dot(this[row], x[(j * Width)..]);
     }
 }
