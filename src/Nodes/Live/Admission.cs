@@ -8,6 +8,10 @@ namespace Gossip.Nodes.Live;
 /// whoever is asked for the way in as if it were one, and whoever has been a member before. Members go on asking: two clusters of one experiment that find each other
 /// become one, the smaller joining the larger.
 /// </summary>
+/// <remarks>
+/// Members never again talk to a life that they have expelled, and it need not know. So a life has one way in, and where that fails the process
+/// begins a new one; and those whom it expelled, who are there and say nothing, count as another cluster.
+/// </remarks>
 /// <param name="self">The process's address.</param>
 /// <param name="digest">The digest of its experiment.</param>
 /// <param name="seeds">The seeds that it was given, in order.</param>
@@ -18,6 +22,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 {
     private const double AskEvery = 0.5, AskAsMemberEvery = 5, Fresh = 5, JoinPatience = 10;
 
+    /// <summary>How many questions in a row somebody leaves unanswered who is mute.</summary>
+    private const int Mute = 4;
+
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
@@ -25,9 +32,14 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 
     /// <summary>Where somebody is who has not answered yet, and when that was seen last.</summary>
     private readonly ConcurrentDictionary<string, double> _silent = [];
-    private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt = double.NegativeInfinity;
-    private string _door = "";
-    private bool _isAsked, _hasBegun, _isOver;
+
+    /// <summary>Whom its cluster has expelled, and how often somebody was seen there since the last answer.</summary>
+    private readonly ConcurrentDictionary<string, int> _expelled = [];
+    private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt;
+
+    /// <summary>The member that it has asked to let it in.</summary>
+    private string? _door;
+    private bool _isAsked, _isIn, _isOver;
 
     /// <summary>Whether anybody has been heard.</summary>
     public bool HasHeard => !_heard.IsEmpty;
@@ -38,7 +50,10 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     public bool Beat(double now)
     {
         if (double.IsNaN(_began)) _began = now;
-        if (!membership.IsMember && !_isOver) Enter(now);
+        if (_isOver) return false;
+        _isIn |= membership.IsMember;
+        if (!_isIn) Enter(now);
+        else if (membership.IsMember && _expelled.Count(other => other.Value >= Mute) >= membership.Members) Rejoin("the processes that this one gave up are still there; rejoining");
         if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
         _askedAt = now;
         return true;
@@ -48,13 +63,17 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     public bool Asks(string address) => address != self && !(membership.IsMember && membership.Knows(address));
 
     /// <summary>What it says of itself.</summary>
-    public JoinProbe Introduce(bool isQuestion) => new(isQuestion, digest, self, membership.IsMember ? membership.Leader : "", Math.Max(membership.Members, _hasBegun ? 1 : 0), MayBegin);
+    public JoinProbe Introduce(bool isQuestion) => new(isQuestion, digest, self, membership.IsMember ? membership.Leader : "", Math.Max(membership.Members, _isIn ? 1 : 0), MayBegin);
 
     /// <summary>Somebody is at an address, and has not answered yet.</summary>
     public void Sees(string address, double now)
     {
         if (!_heard.ContainsKey(address)) _silent[address] = now;
+        if (_expelled.TryGetValue(address, out int unanswered)) _expelled.TryUpdate(address, unanswered + 1, unanswered);
     }
+
+    /// <summary>Its cluster has given a member up for dead.</summary>
+    public void Expelled(string address) => _expelled[address] = 0;
 
     /// <summary>Another process of the experiment has said something of itself.</summary>
     public void Hear(JoinProbe other, double now)
@@ -62,12 +81,13 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         _isAsked |= other.IsQuestion;
         _heard[other.Self] = (other, now);
         _silent.TryRemove(other.Self, out _);
+        if (_expelled.ContainsKey(other.Self)) _expelled[other.Self] = 0;
         if (!other.IsMember || _isOver) return;
         if (membership.IsMember)
         {
             if (other.Leader != membership.Leader && !membership.Knows(other.Self) && Yields(other)) Rejoin($"joining the larger part of the cluster at {other.Self}");
         }
-        else if (!membership.IsJoining && !IsAwaited(now))
+        else if (!_isIn && _door is null)
         {
             (_door, _joinedAt) = (other.Self, now);
             membership.Join(other.Self);
@@ -76,19 +96,20 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 
     private void Enter(double now)
     {
-        if (IsAwaited(now)) return;
         JoinProbe[] heard = [.. Heard(now)];
-        if (membership.IsJoining)
+        if (_door is not null)
         {
-            // nobody is left who could make it a member
-            if (!heard.Any(other => other.IsMember && membership.Reaches(other.Self))) Rejoin("the process that admitted this one has left; rejoining");
+            if (!IsAwaited(now) && !heard.Any(CanAdmit)) Rejoin("no answer from the process that was to admit this one; rejoining");
         }
         else if (MayBegin && IsTurn(now) && heard.All(other => other.Members == 0 && (!other.MayBegin || string.CompareOrdinal(self, other.Self) < 0)))
         {
-            (_door, _joinedAt, _hasBegun) = (self, now, true);
+            _isIn = true;
             membership.Begin();
         }
     }
+
+    /// <summary>Once it is among the members, any of them can make it one.</summary>
+    private bool CanAdmit(JoinProbe other) => other.IsMember && (membership.IsJoining ? membership.Reaches(other.Self) : other.Self == _door);
 
     /// <summary>Whether somebody is about to let it in. Who was asked may have died since, or have begun anew.</summary>
     private bool IsAwaited(double now) => now < _joinedAt + JoinPatience && !Heard(now).Any(other => other.Self == _door && !other.IsMember);

@@ -63,6 +63,9 @@ internal sealed class ClusterBootstrap : IMembership
         _ = Complain();
     }
 
+    /// <summary>The cluster has given a member up for dead.</summary>
+    public void Expelled(Member member) => _admission.Expelled(member.Address.ToString());
+
     private async Task Complain()
     {
         foreach (PeerAddress seed in _host.Options.Seeds)

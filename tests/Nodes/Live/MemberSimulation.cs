@@ -6,6 +6,7 @@ namespace Gossip.Nodes.Tests;
 /// <summary>
 /// Processes that look for a cluster, in simulated time: everything follows from one seed. Clusters behave as Akka's do: whoever is among the
 /// members becomes one when all others are reached, the majority gives up the dead five seconds after they were missed, and a minority itself.
+/// A life that was expelled and those who expelled it never hear each other again.
 /// </summary>
 internal sealed class MemberSimulation
 {
@@ -22,6 +23,9 @@ internal sealed class MemberSimulation
     }
 
     public double Now { get; private set; }
+
+    /// <summary>The chance that a process is so starved when it is admitted that it is expelled before it hears of either.</summary>
+    public double Starving { get; set; }
 
     /// <summary>For how long there has been more than one cluster, at most.</summary>
     public double LongestApart { get; private set; }
@@ -44,6 +48,17 @@ internal sealed class MemberSimulation
     public void Kill(int process)
     {
         foreach (Life life in _lives.Where(l => l.IsAlive && l.Self == Address(process))) End(life);
+    }
+
+    /// <summary>The first members of the one cluster and the others expel each other, and both parts go on.</summary>
+    public void Part(int first)
+    {
+        Group rest = Clusters.Single().Key, part = new();
+        part.Members.AddRange(rest.Members[..first]);
+        rest.Members.RemoveRange(0, first);
+        foreach (Life life in part.Members) life.Group = part;
+        foreach (Life life in part.Members) Expel(rest, life);
+        foreach (Life life in rest.Members) Expel(part, life);
     }
 
     public void Run(double until)
@@ -76,10 +91,22 @@ internal sealed class MemberSimulation
         {
             if (_lives.Find(l => l.IsAlive && l.Self == address) is not { } to) return;
             if (isQuestion) from.Admission.Sees(address, Now);
+            if (Shun(from, to)) return;
             to.Known.Add(from.Self);
             if (isQuestion) Carry(to, from.Self, isQuestion: false);
             to.Admission.Hear(greeting, Now);
         });
+    }
+
+    private static bool Shun(Life one, Life other) => one.Shuns.Contains(other) || other.Shuns.Contains(one);
+
+    private static void Expel(Group group, Life life)
+    {
+        foreach (Life member in group.Members)
+        {
+            member.Shuns.Add(life);
+            member.Admission.Expelled(life.Self);
+        }
     }
 
     private bool Lives(string address) => _lives.Exists(l => l.IsAlive && l.Self == address);
@@ -101,8 +128,9 @@ internal sealed class MemberSimulation
     {
         if (!life.IsAlive || life.Group is not null || life.Attempt != attempt) return;
         At(Now + 3, () => Join(life, address, attempt));
-        if (_lives.Find(l => l.IsAlive && l.Self == address) is not { Group: { } group }) return;
+        if (_lives.Find(l => l.IsAlive && l.Self == address) is not { Group: { } group } door || Shun(life, door)) return;
         if (group.Members.Find(m => m.Self == life.Self) is { } former) former.IsDown = true;
+        else if (Starving > 0 && Uniform() < Starving) Expel(group, life);
         else
         {
             group.Members.Add(life);
@@ -119,6 +147,7 @@ internal sealed class MemberSimulation
             if (living.Length == 0 && up.Length > 0) continue; // nobody is left who could do anything
             if (group.Members.All(m => m.IsAlive || m.IsDown))
             {
+                foreach (Life member in group.Members.Where(m => m.IsDown)) Expel(group, member);
                 group.Members.RemoveAll(m => m.IsDown);
                 foreach (Life member in group.Members) member.IsUp = true;
             }
@@ -161,6 +190,7 @@ internal sealed class MemberSimulation
         public string Self { get; }
         public string[] Seeds { get; }
         public HashSet<string> Known { get; }
+        public HashSet<Life> Shuns { get; } = [];
         public Admission Admission { get; }
         public bool IsAlive { get; set; } = true;
         public double EndedAt { get; set; }

@@ -9,14 +9,31 @@ public class Whoever_is_killed_somebody_begins
     private const double Resolved = 25;
 
     [Fact]
-    public void And_all_are_in_one_cluster_again_where_each_knows_all() => Effort.Seeds(3000, seed => Storm(seed, (_, processes) => [.. Enumerable.Range(0, processes).Select(MemberSimulation.Address)]));
+    public void And_all_are_in_one_cluster_again_where_each_knows_all() => Effort.Seeds(3000, seed => Storm(seed, All));
 
     [Fact]
     public void And_all_are_in_one_cluster_again_where_each_knows_the_others() => Effort.Seeds(3000, seed => Storm(seed, (process, processes) => [.. Enumerable.Range(0, processes).Where(p => p != process).Select(MemberSimulation.Address)]));
 
-    private static void Storm(ulong seed, Func<int, int, string[]> seeds)
+    [Fact]
+    public void And_who_is_expelled_before_it_hears_of_its_admission_comes_back() => Effort.Seeds(3000, seed => Storm(seed, All, starving: 0.5));
+
+    [Fact]
+    public void And_parts_that_expelled_each_other_become_one() => Effort.Seeds(3000, seed =>
     {
         MemberSimulation run = new(seed);
+        int processes = 2 + run.Below(6);
+        for (int p = 0; p < processes; p++) run.Start(p, All(p, processes));
+        run.Run(30 + 5 * run.Uniform());
+        run.Part(1 + run.Below(processes - 1));
+        run.Run(run.Now + 60);
+        run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
+    });
+
+    private static string[] All(int _, int processes) => [.. Enumerable.Range(0, processes).Select(MemberSimulation.Address)];
+
+    private static void Storm(ulong seed, Func<int, int, string[]> seeds, double starving = 0)
+    {
+        MemberSimulation run = new(seed) { Starving = starving };
         int processes = 2 + run.Below(4), kills = 1 + run.Below(8);
         run.Start(0);
         run.Run(6);
@@ -29,6 +46,7 @@ public class Whoever_is_killed_somebody_begins
             run.Start(process, seeds(process, processes));
             run.Run(run.Now + 8 * run.Uniform());
         }
+        run.Starving = 0;
         run.Run(run.Now + 60);
         run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
         run.LongestApart.ShouldBeLessThan(Resolved);
