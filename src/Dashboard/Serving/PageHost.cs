@@ -41,6 +41,8 @@ public sealed class PageHost : IAsyncDisposable
         {
             kestrel.AddServerHeader = false;
             kestrel.Limits.MaxRequestBodySize = LargestRequest;
+            // strangers must not use up the files that the process may open
+            kestrel.Limits.MaxConcurrentConnections = OpenFiles.Allowed() / 8;
             kestrel.Listen(listen, address.Port);
         });
         builder.Services.AddRoutingCore().AddSingleton<IHostLifetime, NoSignals>();

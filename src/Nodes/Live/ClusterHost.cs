@@ -204,7 +204,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         try
         {
             ActorSystemSetup setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)));
-            return ActorSystem.Create(ClusterConfig.SystemName, ControlChannelTls.Of(options) is { } seal ? setup.And(seal) : setup);
+            ActorSystem system = ActorSystem.Create(ClusterConfig.SystemName, ControlChannelTls.Of(options) is { } seal ? setup.And(seal) : setup);
+            ControlPortGate.Before(system);
+            return system;
         }
         catch (Exception cause) when (cause.ToString().Contains("already in use", StringComparison.OrdinalIgnoreCase) || cause.GetBaseException() is System.Net.Sockets.SocketException)
         {

@@ -19,8 +19,8 @@ internal sealed class TcpLinks : ILinks
             throw InputException.At("host", $"{options.Host} without a certificate or a cluster secret", "one of these, or 'insecure', or a loopback address");
         bool anywhere = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
         if (anywhere && options.PublicHost is null) throw InputException.At("host", options.Host, "a public host as well, at which peers reach this process");
-        if (isOpen && options.Secret!.Length < SecretKey.LeastLength)
-            throw InputException.At("host", $"{options.Host} with a secret of {options.Secret.Length} characters", $"a secret of at least {SecretKey.LeastLength}, such as from 'gossip secret', or a loopback address");
+        if (isOpen && options.Secret!.Trim().EnumerateRunes().Count() is var length and < SecretKey.LeastLength)
+            throw InputException.At("host", $"{options.Host} with a secret of {length} characters", $"a secret of at least {SecretKey.LeastLength}, such as from 'gossip secret', or a loopback address");
         _tls = options.Certificate is null ? null : new Tls(options.Certificate);
         _listener = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
