@@ -97,6 +97,21 @@ public sealed class Hostile_files : IDisposable
     }
 
     [Fact]
+    public void Columns_are_described_as_long_as_memory_allows()
+    {
+        FileFacts.Of(DataSource.Find(_folder.Write("t.svm", "1 1:1\n0 100000:1\n")), new()).Columns.Count(column => column.Role == "feature").ShouldBe(100_000);
+        Should.Throw<InputException>(() => FileFacts.Of(DataSource.Find(_folder.Write("t.svm", $"1 1:1 {Capacity.Numbers / 100}:1\n")), new())).Message.ShouldContain(" columns, expected at most ");
+    }
+
+    [Fact]
+    public void A_workbook_with_elements_in_elements()
+    {
+        using (ZipArchive book = ZipFile.Open(_folder.Of("t.xlsx"), ZipArchiveMode.Create))
+        using (StreamWriter part = new(book.CreateEntry("xl/workbook.xml").Open())) part.Write(string.Concat(Enumerable.Repeat("<a>", 200_000)));
+        Refused(_folder.Of("t.xlsx"), "found deeply nested elements, expected at most 64 levels");
+    }
+
+    [Fact]
     public void A_live_line_without_end()
     {
         using MemoryStream endless = new(new byte[17_000_000]);

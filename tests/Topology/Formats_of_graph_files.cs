@@ -52,6 +52,11 @@ public class Formats_of_graph_files
     }
 
     [Theory]
+    [InlineData("gexf"), InlineData("graphml")]
+    public void Elements_in_elements_are_refused(string root) =>
+        A_broken_file_is_told_in_a_line($"<{root}>{string.Concat(Enumerable.Repeat("<a>", 200_000))}", "net: found deeply nested elements, expected at most 64 levels");
+
+    [Theory]
     [InlineData("%%MatrixMarket matrix coordinate pattern symmetric\n900000000 900000000 1\n1 2", "net, line 2: found 900000000 nodes, expected no more than the file has room for")]
     [InlineData("<graphml><graph><node id='a'/>", "net, line 1: found no valid XML (Unexpected end of file has occurred")]
     [InlineData("<!DOCTYPE graphml [<!ENTITY x SYSTEM 'file:///etc/passwd'>]><graphml><graph><edge source='&x;' target='b'/></graph></graphml>", "net, line 1: found no valid XML (")]

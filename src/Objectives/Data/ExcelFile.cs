@@ -25,13 +25,13 @@ internal static partial class ExcelFile
             string[] texts = [.. Part("xl/sharedStrings.xml")?.Elements().Select(TextOf) ?? []];
             HashSet<int> dates = [.. Dates(Part("xl/styles.xml"))];
             bool from1904 = (string?)book.Element(book.Name.Namespace + "workbookPr")?.Attribute("date1904") is "1" or "true";
-            using Stream sheet = archive.GetEntry(target.StartsWith('/') ? target[1..] : $"xl/{target}")!.Open();
+            using XmlReader sheet = XmlFile.Open(archive.GetEntry(target.StartsWith('/') ? target[1..] : $"xl/{target}")!.Open, path, isKept: false);
             RawData data = CsvFile.Read(path, Lines(sheet, cell => Text(cell, texts, dates, from1904)), options, new('\t', HasComma: false));
             return sheets.Length == 1 ? data : data with { Notes = [.. data.Notes, $"only the first sheet is read, {(string?)sheets[0].Attribute("name")}"] };
 
             XElement? Part(string name)
             {
-                using Stream? part = archive.GetEntry(name)?.Open();
+                using XmlReader? part = archive.GetEntry(name) is { } entry ? XmlFile.Open(entry.Open, path) : null;
                 return part is null ? null : XElement.Load(part);
             }
         }
@@ -42,9 +42,8 @@ internal static partial class ExcelFile
     }
 
     /// <summary>A line for each row, with as many fields as the first has, or more.</summary>
-    private static IEnumerable<(int Number, string Text)> Lines(Stream sheet, Func<XElement, string> text)
+    private static IEnumerable<(int Number, string Text)> Lines(XmlReader xml, Func<XElement, string> text)
     {
-        using XmlReader xml = XmlReader.Create(sheet);
         int width = 0, number = 0;
         xml.MoveToContent();
         while (!xml.EOF)

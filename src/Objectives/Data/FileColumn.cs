@@ -27,7 +27,7 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
     {
         double[] values = data.Values;
         List<FileColumn> columns = [.. Enumerable.Range(0, data.Width).Select(k => Column(data, values, k,
-            k == roles.Client ? "client" : roles.Targets.Contains(k) ? "target" : roles.Features.Contains(k) ? "feature" : "unused"))];
+            k == roles.Client ? "client" : roles.Targets.Contains(k) ? "target" : Array.BinarySearch(roles.Features, k) >= 0 ? "feature" : "unused"))];
         if (data.Labels is { } labels) columns.InsertRange(0, Enumerable.Range(0, labels.Width).Select(k => Column(labels, labels.Values, k, "target") with { Name = "labels" }));
         return columns;
     }

@@ -9,6 +9,9 @@ namespace Gossip.Objectives;
 /// <param name="Notes">What could have been meant otherwise, and why a run would refuse the files, a sentence each.</param>
 public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IReadOnlyList<string> Notes)
 {
+    /// <summary>What the description of a column takes, in numbers.</summary>
+    private const int NumbersEach = 128;
+
     private RawData[] Data { get; init; } = [];
 
     private ColumnOptions Options { get; init; } = new();
@@ -17,6 +20,8 @@ public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IRea
     public static FileFacts Of(DataSource source, ColumnOptions options, ReadOptions? reading = null)
     {
         RawData[] data = [.. source.Files.Select(file => DataFile.ReadRaw(file, options, reading))];
+        if (data[0].Width > Capacity.Numbers / NumbersEach)
+            throw InputException.At(data[0].Source, FormattableString.Invariant($"{data[0].Width:N0} columns"), FormattableString.Invariant($"at most {Capacity.Numbers / NumbersEach:N0}: this machine's memory holds descriptions of no more"));
         List<string> notes = [];
         try
         {

@@ -44,13 +44,12 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>Whether it is XML with a root of that name.</summary>
     public bool IsXml(string root) => Start.StartsWith('<') && Start.Contains($"<{root}", StringComparison.Ordinal);
 
-    /// <summary>The root of an XML file. What a document type would declare is left out, and nothing outside the file is read.</summary>
+    /// <summary>The root of an XML file.</summary>
     public XElement Xml()
     {
-        XmlReaderSettings settings = new() { DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, IgnoreComments = true, MaxCharactersInDocument = Capacity.Bytes / 16 };
         try
         {
-            using XmlReader reader = XmlReader.Create(new MemoryStream(bytes), settings);
+            using XmlReader reader = XmlFile.Open(() => new MemoryStream(bytes), Name);
             return XElement.Load(reader);
         }
         catch (XmlException error)
