@@ -31,6 +31,13 @@ public sealed class What_data_ask_for : IDisposable
         (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(50_000_000);
     }
 
+    /// <summary>Counts around exp(b + 4x). Without b a straight line would need an intercept, and their model needs none.</summary>
+    [Theory]
+    [InlineData(0, false), InlineData(3, true), InlineData(12, true)]
+    public void An_intercept_for_counts_is_judged_by_their_own_model(double b, bool helps) =>
+        Notes(Rows(400, (k, draw) => $"{draw - 0.5},{Math.Floor(Math.Exp(b + 4 * (draw - 0.5)) + (k % 10 + 0.5) / 10)}"), "poisson")
+            .Any(note => note.Contains("problem.bias: true", StringComparison.Ordinal)).ShouldBe(helps);
+
     public void Dispose() => _folder.Dispose();
 
     private IReadOnlyList<string> Notes(string file, string loss = "logistic", bool standardise = false) =>

@@ -11,6 +11,9 @@ internal static class Intercept
     /// <summary>Rows that an answer needs for each parameter.</summary>
     private const int RowsEach = 3;
 
+    /// <summary>Steps of a fit of counts, each of which may multiply them by e.</summary>
+    private const int MostSteps = 25;
+
     /// <summary>The squared t-value that chance does not explain, and what may be left of the squared error.</summary>
     private const double Significant = 25, Worthwhile = 0.9;
 
@@ -19,9 +22,9 @@ internal static class Intercept
 
     /// <summary>
     /// A sentence where an intercept makes a linear model much better. Models are fitted by least squares: to the targets, or to
-    /// indicators of <paramref name="classes"/>, which are the targets 0, 1, … or −1 and 1.
+    /// indicators of <paramref name="classes"/>, which are the targets 0, 1, … or −1 and 1. Counts are fitted by Poisson's likelihood.
     /// </summary>
-    public static IEnumerable<string> Note(IReadOnlyList<Table> tables, int classes)
+    public static IEnumerable<string> Note(IReadOnlyList<Table> tables, Labels labels, int classes)
     {
         // as many as there are targets: these are numbers, not classes
         if (classes == tables[0].Outputs) classes = 0;
@@ -31,17 +34,18 @@ internal static class Intercept
         Matrix<double> a = Matrix<double>.Build.DenseOfRowArrays(Every(step, tables, (table, r) => (double[])[.. table.CopyOf(r), 1]));
         Matrix<double> b = Matrix<double>.Build.DenseOfRowArrays(Every(step, tables, (table, r) => Wanted(table.Target(r), classes)));
         if (!double.IsFinite(Squares(a) + Squares(b))) yield break;
-        Matrix<double> without = Fit(a.RemoveColumn(width), b), with = Fit(a, b);
         if (classes > 0)
         {
-            double right = Right(without, b), more = Right(with, b);
+            double right = Right(Fit(a.RemoveColumn(width), b), b), more = Right(Fit(a, b), b);
             if (more - right > MoreRows)
                 yield return FormattableString.Invariant($"an intercept would help: with problem.bias: true, a linear fit classifies {more:P0} of the rows correctly instead of {right:P0}");
             yield break;
         }
-        double all = Squares(b - without), left = Squares(b - with);
+        double all = Misfit(a.RemoveColumn(width)), left = Misfit(a);
         if (left < Worthwhile * all && all - left > Significant * left / (a.RowCount - width - 1))
-            yield return FormattableString.Invariant($"an intercept would help: with problem.bias: true, a linear fit has a mean squared error of {left / a.RowCount:G3} instead of {all / a.RowCount:G3}");
+            yield return FormattableString.Invariant($"an intercept would help: with problem.bias: true, a linear fit has a mean {(labels == Labels.Counts ? "deviance" : "squared error")} of {left / a.RowCount:G3} instead of {all / a.RowCount:G3}");
+
+        double Misfit(Matrix<double> rows) => labels == Labels.Counts ? b.EnumerateColumns().Sum(counts => Deviance(rows, counts)) : Squares(b - Fit(rows, b));
     }
 
     /// <summary>A sentence where the quadratic term pulls the intercept of standardised rows, which least squares set to the targets' mean, far from it.</summary>
@@ -69,6 +73,20 @@ internal static class Intercept
         Matrix<double> gram = a.TransposeThisAndMultiply(a);
         for (int k = 0; k < gram.RowCount; k++) gram[k, k] = 1e-300 + (1 + 1e-10) * gram[k, k];
         return a * gram.Cholesky().Solve(a.TransposeThisAndMultiply(b));
+    }
+
+    /// <summary>2Σ y log(y/μ) − y + μ at the best μ = exp(ax), found by Newton's steps that change no log μ by more than 1.</summary>
+    private static double Deviance(Matrix<double> a, Vector<double> y)
+    {
+        Vector<double> μ = Vector<double>.Build.Dense(y.Count, 1);
+        for (int turn = 0; turn < MostSteps; turn++)
+        {
+            Vector<double> root = μ.PointwiseSqrt();
+            Vector<double> step = Fit(a.MapIndexed((r, _, value) => root[r] * value), ((y - μ) / root).ToColumnMatrix()).Column(0) / root;
+            μ = μ.PointwiseMultiply((step / Math.Max(1, step.InfinityNorm())).PointwiseExp());
+            if (step.InfinityNorm() < 0.01) break;
+        }
+        return 2 * y.Zip(μ, (count, mean) => (count > 0 ? count * Math.Log(count / mean) : 0) - count + mean).Sum();
     }
 
     /// <summary>|m|², entry by entry: the library's norm takes the product of all rows with each other.</summary>

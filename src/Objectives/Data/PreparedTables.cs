@@ -53,7 +53,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             if (standard is null) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
         }
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
-        if (!options.Bias && loss is not (null or NonlinearLoss) && labels != Labels.Counts && advises) notes.AddRange(Intercept.Note(tables, classes));
+        if (!options.Bias && loss is not (null or NonlinearLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
         if (!options.Standardise && options.Gates is null && advises) notes.AddRange(Sizes.Note(tables));
         if (isOneFile) tables = options.Split.Over(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         return new(tables, test, classes, features, isAll ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };

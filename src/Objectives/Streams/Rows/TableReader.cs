@@ -23,7 +23,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         (int classes, IReadOnlyList<string> names) = Preparation.Classes([table], loss.Labels, notes, positive: columns.Positive);
         FeatureMap features = FeatureMap.Of(table, scale, standard, bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
         if (bias) table = Preparation.WithBias(table);
-        else notes.AddRange(Intercept.Note([table], classes));
+        else notes.AddRange(Intercept.Note([table], loss.Labels, classes));
         return new(table, loss.OfRow(classes), notes, features);
     }
 
