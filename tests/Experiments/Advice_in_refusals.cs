@@ -28,6 +28,19 @@ public sealed class Advice_in_refusals
         Experiment Read(string word) => Experiment.Parse($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {method}", "advice.yaml", [$"method.{key}={word}"]);
     }
 
+    /// <summary>Every learner with every key that needs another one.</summary>
+    [Fact]
+    public void Asks_a_learner_only_for_what_it_can_do()
+    {
+        foreach (Entry learner in Catalogue.Of<MethodOptions>().Where(method => method.Type.IsSubclassOf(typeof(LearnerOptions))))
+            foreach (string key in (string[])["averaging", "beta", "ridge", "exp-concavity", "strong-convexity"])
+                if (Regex.Match(Refusal(learner, $"method.{key}=0.5") ?? "", "expected ([a-z]+): ([a-z-]+) as well") is { Success: true } asked)
+                    Refusal(learner, $"method.{key}=0.5", $"method.{asked.Groups[1]}={asked.Groups[2]}").ShouldBeNull();
+
+        static string? Refusal(Entry learner, params string[] changes) =>
+            Record.Exception(() => Experiment.Parse($"problem: {{ stream: {{ kind: iid }} }}\nmethod: {learner.Name}", "advice.yaml", changes))?.Message;
+    }
+
     public static TheoryData<string, string> Methods => [.. Catalogue.Of<MethodOptions>().SelectMany(method => (string[])(method.Type.IsSubclassOf(typeof(GossipOptions)) ? ["least-squares", "logistic", "quadratic"] : ["least-squares"]), (method, loss) => (method.Name, loss))];
 
     /// <summary>Every method with every key of <c>stop</c>: what a refusal offers instead is taken.</summary>

@@ -122,16 +122,18 @@ public abstract record LearnerOptions : MethodOptions, IChecked
         if (!Curvatures.Contains(Curvature)) yield return new("curvature", $"{string.Join(" or ", Curvatures.Select(Word))}: {name} supports no others");
         if (!Expectations.Contains(Optimism)) yield return new("optimism", $"{string.Join(", ", Expectations.Select(Word))}: {name} supports no others");
         if (!Maps.Contains(Map)) yield return new("map", $"{string.Join(" or ", Maps.Select(Word))}: {name} supports no others");
-        if (Optimism != Expectation.Average && Averaging is not null) yield return new("averaging", "optimism: average as well");
+        if (Optimism != Expectation.Average && Averaging is not null) yield return new("averaging", Expectations.Contains(Expectation.Average) ? "optimism: average as well" : Unused("averaging"));
         if (Map == Distance.Entropy && Maps.Contains(Map) && Domain is not Simplex) yield return new("map", "domain: simplex for entropy");
         foreach ((string key, double? given) in ((string, double?)[])[("beta", Beta), ("ridge", Ridge), ("exp-concavity", ExpConcavity)])
-            if (Curvature != Convexity.ExpConcave && given is not null) yield return new(key, "curvature: exp-concave as well");
-        if (Curvature != Convexity.StronglyConvex && StrongConvexity is not null) yield return new("strong-convexity", "curvature: strongly-convex as well");
+            if (Curvature != Convexity.ExpConcave && given is not null) yield return new(key, Curvatures.Contains(Convexity.ExpConcave) ? "curvature: exp-concave as well" : Unused(key));
+        if (Curvature != Convexity.StronglyConvex && StrongConvexity is not null)
+            yield return new("strong-convexity", Curvatures.Contains(Convexity.StronglyConvex) && HasOwnSteps ? "curvature: strongly-convex as well" : Unused("strong-convexity"));
         if (Deviation == Online.Deviation.Shared && !(FollowsHints && Rate is null && Curvature == Convexity.Convex)) yield return new("deviation", $"own: {name} does not use prediction errors here");
         if (!HasOwnSteps && Curvature == Convexity.StronglyConvex && Curvatures.Length > 1) yield return new("curvature", "convex: a constant step ignores curvature");
         foreach ((string key, double? given) in ((string, double?)[])[("diameter", Diameter), ("gradient-bound", GradientBound), ("smoothness", Smoothness)])
-            if (given is not null && !(HasOwnSteps && Needed.Contains(key))) yield return new(key, $"no {key}: {name} does not use it here");
+            if (given is not null && !(HasOwnSteps && Needed.Contains(key))) yield return new(key, Unused(key));
 
+        string Unused(string key) => $"no {key}: {name} does not use it here";
         static string Word<T>(T value) where T : struct, Enum => Key.Text(value);
     }
 
