@@ -158,17 +158,19 @@ public sealed class Every_key_counts : IDisposable
     /// <summary>What comes out of an experiment; null where it is refused. What is accepted is accepted again as it was understood.</summary>
     private string? Of(string kind, Func<Experiment, string> comesOut, params string[] changes)
     {
+        Experiment experiment;
+        string told;
         try
         {
-            Experiment experiment = Experiment.Parse(s_kinds[kind], _temp["run.yaml"], changes);
-            string told = comesOut(experiment);
-            Experiment.Parse(experiment.ResolvedFor(_temp.Path), _temp["resolved.yaml"]).Settings().ShouldBe(experiment.Settings());
-            return told;
+            experiment = Experiment.Parse(s_kinds[kind], _temp["run.yaml"], changes);
+            told = comesOut(experiment);
         }
         catch (InputException)
         {
             return null;
         }
+        Experiment.Parse(experiment.ResolvedFor(_temp.Path), _temp["resolved.yaml"]).Settings().ShouldBe(experiment.Settings());
+        return told;
     }
 
     /// <summary>How a run ends, without its files and its times.</summary>

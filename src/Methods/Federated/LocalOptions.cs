@@ -6,7 +6,7 @@ namespace Gossip.Methods.Federated;
 public sealed record LocalOptions : IChecked, IScheduled
 {
     /// <summary>K.</summary>
-    [Key("steps per local round", Least = 1)]
+    [Key("steps per local round", Least = 1, Without = "epochs")]
     public int Steps { get; init; } = 1;
 
     /// <summary>E; null where <see cref="Steps"/> says how many there are.</summary>
