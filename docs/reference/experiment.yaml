@@ -74,7 +74,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   # for a method with a server:
   aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far) | identical
                             #   | a list of the clients' shares in the result, summing to 1
-  server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03
+  server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03;
+                            #   for adam less with stale models
   server:                   # how the server applies the aggregated update
     kind: null              # adagrad | adam | delayed-nesterov | momentum | nesterov | orthogonal | plain | sea-omd | yogi
     tau: null               # adagrad, adam, yogi: added to the denominator; default 0.001

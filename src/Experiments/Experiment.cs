@@ -180,7 +180,7 @@ public sealed record Experiment
         Experiment read = root.Make<Experiment>();
         MethodOptions method = read.Method;
         Section chosen = root.Child("method");
-        if (method is ServerOptions { ServerRate: null, Server: not SeaServer { Diameter: not null } and var rule }) chosen.Fill<double>("server-step-size", rule.UsualRate);
+        if (method is ServerOptions { ServerRate: null, Server: { SlowsWhenStale: false } and not SeaServer { Diameter: not null } and var rule }) chosen.Fill<double>("server-step-size", rule.UsualRate);
         Experiment experiment = read with
         {
             Name = read.Name ?? Path.GetFileNameWithoutExtension(path),

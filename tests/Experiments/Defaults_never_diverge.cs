@@ -46,11 +46,32 @@ public sealed class Defaults_never_diverge
     [InlineData("fedavg, sampling: uniform, sample: 1")]
     [InlineData("fedavg, sampling: multinomial, sample: 2")]
     [InlineData("async-fedavg")]
+    [InlineData("async-fedavg, aggregation-weights: estimated")]
+    [InlineData("fedfix, interval: 0.1, aggregation-weights: estimated")]
+    [InlineData("fedbuff, buffer: 2, aggregation-weights: estimated")]
+    [InlineData("fedavg, sampling: multinomial, sample: 2, aggregation-weights: estimated")]
     [InlineData("fedfix, interval: 0.1")]
     [InlineData("fedfix, interval: 0.7")]
     [InlineData("fedbuff, buffer: 2")]
     [InlineData("fedbuff, buffer: 2, clients: continue, aggregation-weights: unbiased")]
     public void With_a_server(string method) => Diverging(seed => WithServer(method, seed)).ShouldBeEmpty();
+
+    /// <summary>These servers bound their steps, so that they swing widely where others would diverge. A run says so.</summary>
+    [Theory]
+    [InlineData("adam", false), InlineData("yogi", false), InlineData("adagrad", false), InlineData("adam, server-step-size: 0.03", true)]
+    public void With_stale_models_at_an_adaptive_server(string server, bool isWorse)
+    {
+        using TempFolder temp = new();
+        List<string> notices = [];
+        RunResult result = Runner.Run(Experiment.Parse($$"""
+            problem: { loss: least-squares, l2: 0.01, data: '{{Repository.PathOf("examples/data/breast_cancer.csv")}}', standardise: true, bias: true }
+            clients: 50
+            method: { name: async-fedavg, server: {{server}} }
+            stop: { time: 100 }
+            """, temp["run.yaml"]), new() { Folder = temp["out"], Notice = notices.Add, Predicts = false });
+        (result.Points[^1]["loss"] > result.Points[0]["loss"] / 2).ShouldBe(isWorse);
+        notices.Exists(line => line.EndsWith("a smaller step size may help", StringComparison.Ordinal)).ShouldBe(isWorse);
+    }
 
     /// <summary>Those that refuse batches, or are slow.</summary>
     [Theory]

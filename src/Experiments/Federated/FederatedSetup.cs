@@ -115,6 +115,8 @@ public sealed class FederatedSetup : Setup
         method = method with { Server = method.Server.ForProblem(problem, experiment.Seed) };
         double horizon = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
         Federation federation = Federation.ForHorizon(method, problem.Objectives, times, horizon, experiment.Seed, importance, graph, options.Shares("estimating participation", horizon));
+        if (experiment.Method is ServerOptions { ServerRate: null, Server.SlowsWhenStale: true })
+            method = method with { ServerRate = method.ServerRate * Overlap.Bearable(federation.ExpectedOverlap()) };
         bool isRandom = times.IsRandom || method.Trigger is CohortTrigger { Sampling.Kind: not SamplingKind.All };
         double left = experiment.Record.AverageFrom ?? (isRandom ? 0.02 : 2.0 / 3);
         federation = experiment.Stop is { Time: null, Goals: { } goals } && goals.TryGetValue("rounds", out double rounds)

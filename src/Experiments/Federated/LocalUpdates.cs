@@ -20,7 +20,7 @@ internal static class LocalUpdates
     public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start)
     {
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
-        double overlap = federation.Weights.Zip(federation.UpdatesPerRound, (d, φ) => Overlap.Of(federation.Method.Trigger, d, φ)).Max() * federation.Method.Server.Lasting;
+        double overlap = federation.ExpectedOverlap() * federation.Method.Server.Lasting;
         LocalCorrection gentle = local.Correction.With(local.Correction.Pull ?? Proximal);
         // a memory lags by the rounds between two updates of a client, and is stable by a strong pull alone
         double lag = overlap / federation.UpdatesPerRound.SelectMany(φ => φ).Where(φ => φ > 0).DefaultIfEmpty(1).Min();

@@ -105,6 +105,7 @@ public static class Runner
             run = run with { Warnings = [.. run.Warnings, "the privacy budget ran out before the end: the last steps of some nodes used no data"] };
             options.Notice?.Invoke(run.Warnings[^1]);
         }
+        if (Summaries.Worse(run) is { } worse) options.Notice?.Invoke(worse);
         run.Witness.Leave(folder);
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
         if (summary.Privacy is { Audit.Holds: false }) File.Delete(folder[RunFolder.Model]);

@@ -72,7 +72,7 @@ internal static class Summaries
         Subtitle = setup.Subtitle(summary),
         Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
-        IsWorse = IsWorse(summary),
+        IsWorse = Worse(run) is not null,
         Facts =
         [
             .. setup.FactsOf(run, summary),
@@ -90,7 +90,7 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. IsWorse(summary) ? ["the run ended further from the optimum than it began"] : (string[])[], .. setup.Warnings, .. setup.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []],
+        Warnings = [.. Worse(run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []],
     };
 
     /// <summary>Loss and accuracy, where they were measured.</summary>
@@ -126,7 +126,12 @@ internal static class Summaries
     public static ReportEntry OfPlan(Plan plan) => new("rates", $"optimal within {Display.Number(plan.Gap)}",
         $"T = {Display.Number(plan.T)}, uniform {Display.Number(plan.UniformT)}: a factor of {Display.Number(plan.UniformT / plan.T)} in exchanges");
 
-    private static bool IsWorse(Summary summary) => summary is { StopReason: StopReason.Time or StopReason.Budget or StopReason.Goal, Error: > 2 };
+    /// <summary>A sentence for a run that came to its end with twice the error or the loss that it began with; else null.</summary>
+    public static string? Worse(Outcome run) =>
+        run.Reason is not (StopReason.Time or StopReason.Budget or StopReason.Goal) ? null
+        : run.Last["relative_squared_distance"] > 2 ? "the run ended further from the optimum than it began; a smaller step size may help"
+        : run.Points[0]["loss"] is > 0 and var first && run.Last["loss"] > 2 * first ? $"the loss rose from {NumberFormat.Number(first)} to {NumberFormat.Number(run.Last["loss"])}; a smaller step size may help"
+        : null;
 
     private static Dictionary<string, JsonElement>? MeasuresOf(Setup setup, Row last)
     {

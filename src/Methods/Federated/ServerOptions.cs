@@ -12,7 +12,7 @@ public abstract record ServerOptions : MethodOptions, IChecked
     public WeightPolicy Weights { get; init; } = new UnbiasedWeights();
 
     /// <summary>η_g; null takes the usual one of the server's rule.</summary>
-    [Key("the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03", Name = "server-step-size", Also = "server-rate", Above = 0)]
+    [Key("the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03; for adam less with stale models", Name = "server-step-size", Also = "server-rate", Above = 0)]
     public double? ServerRate { get; init; }
 
     /// <summary>What the server does with what a round has gathered.</summary>

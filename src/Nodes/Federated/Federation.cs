@@ -60,9 +60,10 @@ public sealed record Federation
     public IReadOnlyList<double> ImportanceAt(int server) => Graph is null ? Importance : MixingWeights.Row(Graph, server).Weights;
 
     /// <summary>q̃ᵢ as expected: what the rounds minimise is Σ q̃ᵢ fᵢ.</summary>
-    public double[] ExpectedSurrogate() => SurrogateOf(Enumerable.Range(0, Weights.Count).Select(s => Method.Weights is EstimatedWeights
-        ? ImportanceAt(s)
-        : [.. Weights[s].Select((d, i) => d * UpdatesPerRound[s][i])]));
+    public double[] ExpectedSurrogate() => SurrogateOf(UpdatesPerRound.Select((φ, s) => (IReadOnlyList<double>)[.. ExpectedWeights(s).Select((d, i) => d * φ[i])]));
+
+    /// <summary>G, the largest <see cref="Overlap"/> at any server.</summary>
+    public double ExpectedOverlap() => UpdatesPerRound.Select((φ, s) => Overlap.Of(Method.Trigger, ExpectedWeights(s), φ)).Max();
 
     /// <summary>q̃ᵢ of what the clients have counted at the servers in the rounds that have ended.</summary>
     public double[] RealisedSurrogate(FederationState state) => SurrogateOf(state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]));
@@ -105,6 +106,10 @@ public sealed record Federation
             Seed = seed,
         };
     }
+
+    /// <summary>The weights at a server in the long run: estimated ones begin at pᵢ and grow to pᵢ/φᵢ.</summary>
+    private double[] ExpectedWeights(int server) =>
+        Method.Weights is EstimatedWeights ? [.. ImportanceAt(server).Zip(UpdatesPerRound[server], (p, φ) => φ > 0 ? p / φ : 0)] : Weights[server];
 
     /// <summary>Mixing keeps the mean of the models, so what a client counts for it is what it counts at all servers together.</summary>
     private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts)

@@ -11,6 +11,9 @@ public sealed record ServerAdam(
     [Key("the decay of the direction per round", Least = 0, Below = 1)] double Beta = 0.9,
     [Key("the decay of the squares per round", Least = 0, Below = 1)] double Beta2 = 0.99) : AdaptiveServer
 {
+    /// <summary>Its v forgets, so that its steps stay as long as its rate, however far the model swings.</summary>
+    public override bool SlowsWhenStale => true;
+
     /// <inheritdoc/>
     protected override double Keeps => Beta;
 

@@ -10,6 +10,9 @@ public abstract record ServerRule
     /// <summary>η_g where nobody says another.</summary>
     public virtual double UsualRate => 1;
 
+    /// <summary>Whether the usual rate is for fresh models only, and shrinks with their <see cref="Overlap"/>.</summary>
+    public virtual bool SlowsWhenStale => false;
+
     /// <summary>
     /// How much a displacement counts in all rounds after it, its signs left aside: 1/(1 − β) with momentum. Models are stale by so much
     /// more (<see cref="Overlap"/>).
