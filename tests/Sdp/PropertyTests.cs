@@ -21,6 +21,8 @@ public class PropertyTests
         // limits that leave hardly any room
         MayBeLimited.Sample(AreCertified, iter: 1, seed: "6DZql_bR7Fb1");
         MayBeLimited.Sample(AreCertified, iter: 1, seed: "4HG5gcdNs9W3");
+        // both factors of chi1*chi2 are just within rounding
+        Programs.Sample(AreCertified, iter: 1, seed: "6dLKWXInBZz1");
     }
 
     private static void AreCertified(RateProgram program)

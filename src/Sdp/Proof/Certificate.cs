@@ -51,8 +51,9 @@ public static class Certificate
         Same("value", plan.Value, value, complaints, safeSide: worse);
         // limits that leave hardly any room make it a small difference of large numbers
         Same("bound", plan.Bound, bound, complaints, plan.Program.Objective == RateObjective.Communications ? loads.Energy + Price(plan) : 0, -worse);
+        // a product has the rounding of both its factors
         if (plan.Program.HoldsKappa)
-            Same("chi1*chi2", plan.Program.Kappa, chi2 / lambda2, complaints, safeSide: above);
+            Same("chi1*chi2", plan.Program.Kappa, chi2 / lambda2, complaints, 2 * plan.Program.Kappa, above);
         Uniform(plan, complaints);
         plan.Design?.Check(plan, complaints);
         if (plan.Design is { } design) Same("design.bound", design.Bound, design.Proves(), complaints);
