@@ -15,7 +15,7 @@ if [ "${1-}" = --full ]; then
 elif [ "${1-}" = --long ]; then
   shift
   export GOSSIP_LONG=1 NUGET_PACKAGES="$results/packages"
-  rm -rf src/*/bin tests/*/bin
+  rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead
 fi
 dotnet build Gossip.sln -c Release --nologo -v q </dev/null || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
 
