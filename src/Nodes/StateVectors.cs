@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Gossip.Core;
 
 namespace Gossip.Nodes;
@@ -84,10 +83,10 @@ public abstract unsafe class StateVectors : IDisposable
     /// <summary>SHA-256 over all rows, node by node: equal for equal states, on every runtime and machine.</summary>
     public string Digest()
     {
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        using StateDigest digest = new();
         for (int i = 0; i < Nodes; i++)
-            for (int r = 0; r < RowCount; r++) hash.AppendData(MemoryMarshal.AsBytes(Row(i, r)));
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
+            for (int r = 0; r < RowCount; r++) digest.Add(Row(i, r));
+        return digest.ToString();
     }
 
     /// <summary>Writes rows, times and gradient counts, little-endian.</summary>

@@ -10,4 +10,7 @@ public sealed class Experiments_drawn_by_chance
 {
     [Fact]
     public void Come_to_the_same_bytes_in_every_way() => Trial.Many(2000, Draft.Of);
+
+    [Fact]
+    public void Do_so_too_where_they_diverge() => Trial.Many(300, seed => Draft.Diverging(Draft.Of, seed));
 }

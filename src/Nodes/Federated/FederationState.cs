@@ -1,5 +1,4 @@
 using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Methods.Federated;
 
@@ -143,9 +142,9 @@ public sealed class FederationState : IDisposable
     /// <summary>SHA-256 over the servers' models: equal for equal runs, on every runtime and machine.</summary>
     public string Digest()
     {
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (ServerState server in Servers) hash.AppendData(MemoryMarshal.AsBytes(server.Model[..server.Dimension]));
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
+        using StateDigest digest = new();
+        foreach (ServerState server in Servers) digest.Add(server.Model[..server.Dimension]);
+        return digest.ToString();
     }
 
     /// <summary>Takes the one server's state over as a process of a run in real time reports it, as of a time.</summary>

@@ -22,7 +22,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 {
     private const double AskEvery = 0.5, AskAsMemberEvery = 5, Fresh = 5, JoinPatience = 10;
 
-    /// <summary>How many questions in a row somebody leaves unanswered who is mute.</summary>
+    /// <summary>How often in a row somebody is seen without an answer who is mute.</summary>
     private const int Mute = 4;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>

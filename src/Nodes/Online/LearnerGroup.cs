@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Gossip.Methods;
 
 namespace Gossip.Nodes.Online;
@@ -68,14 +66,14 @@ public abstract class LearnerGroup
     /// <summary>SHA-256 of all nodes' hidden iterates, points and rounds: equal for equal runs.</summary>
     public string Digest()
     {
-        using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        using StateDigest digest = new();
         foreach (OnlineNode node in Learners)
         {
-            sha.AppendData(MemoryMarshal.AsBytes<double>(node.Learner.Anchored));
-            sha.AppendData(MemoryMarshal.AsBytes(node.Learner.Point));
-            sha.AppendData(BitConverter.GetBytes(node.Rounds));
+            digest.Add(node.Learner.Anchored);
+            digest.Add(node.Learner.Point);
+            digest.Add(node.Rounds);
         }
-        return Convert.ToHexStringLower(sha.GetHashAndReset());
+        return digest.ToString();
     }
 
     private double Of(OnlineNode node) => node.Paid - Costs.At(node.Rounds).Fixed;

@@ -1,5 +1,3 @@
-using System.Runtime.InteropServices;
-using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Streams;
@@ -74,10 +72,10 @@ public sealed class OnlineRun : IDisposable
     /// <summary>SHA-256 of the point and the round.</summary>
     public string Digest()
     {
-        using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        sha.AppendData(MemoryMarshal.AsBytes(Learner.Point));
-        sha.AppendData(BitConverter.GetBytes(Rounds));
-        return Convert.ToHexStringLower(sha.GetHashAndReset());
+        using StateDigest digest = new();
+        digest.Add(Learner.Point);
+        digest.Add(Rounds);
+        return digest.ToString();
     }
 
     /// <summary>Writes all that going on needs.</summary>

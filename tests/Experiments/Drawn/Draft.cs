@@ -59,6 +59,18 @@ internal sealed class Draft(Dice dice)
         return draft;
     }
 
+    /// <summary>Draws until one has a step size of its own, and makes that far too large.</summary>
+    public static Draft Diverging(Func<int, Draft> draw, int seed)
+    {
+        for (Draft draft = draw(seed); ; draft = draw(draft.Dice.Between(0, int.MaxValue - 1)))
+        {
+            JsonNode steps = draft.Text["method"]!["local"] ?? draft.Text["method"]!;
+            if (steps["rate"] is null) continue;
+            steps["rate"] = draft.Dice.Scale(1, draft.Dice.Pick(1e3, 1e10, 1e200));
+            return draft;
+        }
+    }
+
     /// <summary>Draws one of a neural network.</summary>
     public static Draft OfNetwork(int seed)
     {
