@@ -1,6 +1,7 @@
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Experiments.Training;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 
@@ -32,6 +33,25 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
     [Fact]
     public void Find_the_step_size_of_a_named_method() =>
         _lab.Run(Alone, "out", "method=dgd", "graph=ring:3", "problem.batch=16", "stop.time=60", "record.every=60").Accuracy!.Value.ShouldBeGreaterThan(0.8);
+
+    /// <summary>Short trials find 0.8 best. With that the server's model diverges in its fourteenth round, and the graph's network dies.</summary>
+    [Theory]
+    [InlineData("clients=8")]
+    [InlineData("graph=complete:8")]
+    public void Take_no_step_size_that_fails_after_the_trials(string who)
+    {
+        if (Effort.WhyNot is { } why) Assert.Skip(why);
+        Experiment example = Experiment.Read(Path.Combine(Repository.Root, "examples/network-defaults.yaml"), [who]);
+        Runner.Run(example, new() { Folder = _lab["out"] }).Summary.TestAccuracy!.Value.ShouldBeGreaterThan(0.95);
+    }
+
+    [Theory]
+    [InlineData(true, 2.31, 1.4, 0.3, 0.5, 0.2)] // noise
+    [InlineData(false, 0.3, 0.01, double.NaN)] // diverges
+    [InlineData(false, 1.5, 2.3, 2.3, 1.3)] // dies, and comes back for a while
+    [InlineData(false, 0.03, 2.0, 0.8)] // begins anew
+    [InlineData(false, 2.29, 2.28, 2.28)] // dead from the start
+    public void Judge_a_rehearsal_by_all_its_losses(bool staysDown, params double[] losses) => StepSearch.StaysDown(start: 2.3, trial: 1.5, losses).ShouldBe(staysDown);
 
     [Fact]
     public void Take_the_sites_of_a_table_and_centre_its_columns()

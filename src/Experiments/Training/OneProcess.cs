@@ -37,21 +37,24 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
         Minibatch f = new(all, batch, new CounterStream(setup.Experiment.Seed, RandomStreamId.Minibatch, problem.Nodes));
         StepSearch search = new(setup);
         long trial = Math.Min(gradients, 4 * StepSearch.Gradients);
-        double γ = search.Find(step => Train(step, trial, $"trying step size {Key.Text(step)}"), trial < gradients) ?? throw new RunFailedException("no step size lowers its loss");
-        ModelMetrics score = new ModelEvaluator(problem).Of(Train(γ, gradients, "training"), onTraining: true, options.Stop);
+        double γ = search.Find((step, length, until) => Train(step, length, until, $"trying step size {Key.Text(step)}"), trial, gradients) ?? throw new RunFailedException("no step size lowers its loss");
+        ModelMetrics score = new ModelEvaluator(problem).Of(Train(γ, gradients, gradients, "training").Last(), onTraining: true, options.Stop);
         return new(γ, Summary.Known(score.Loss), Summary.Known(score.Accuracy), Summary.Known(score.TestLoss), Summary.Known(score.TestAccuracy));
 
-        double[] Train(double step, long steps, string phase)
+        IEnumerable<double[]> Train(double step, double steps, double until, string phase)
         {
             double[] x = [.. search.Start], g = new double[x.Length];
             StepSchedule schedule = new(steps, NetworkDefaults.Decay, NetworkDefaults.WarmUp);
-            Action<double> tell = options.Shares($"{comparing}: {phase}", steps);
-            for (long t = 0; t < steps; tell(++t))
+            Action<double> tell = options.Shares($"{comparing}: {phase}", until);
+            for (long look = 1, t = 0; look <= StepSearch.Looks; look++)
             {
-                f.Gradient(x, t, g);
-                Vectors.Add(-step * schedule.At(t + 0.5), g, x);
+                for (; t * StepSearch.Looks < look * until; tell(++t))
+                {
+                    f.Gradient(x, t, g);
+                    Vectors.Add(-step * schedule.At(t + 0.5), g, x);
+                }
+                yield return x;
             }
-            return x;
         }
     }
 }

@@ -11,7 +11,13 @@ internal sealed class StepSearch
     /// <summary>Gradients of a node in a trial.</summary>
     public const int Gradients = 100;
 
-    private const int MostTrials = 16, Rows = 2000;
+    /// <summary>How many models a <see cref="Training"/> shows.</summary>
+    public const int Looks = 20;
+
+    private const int MostTrials = 16, MostRehearsals = 6, Rows = 2000;
+
+    /// <summary>In lengths of a trial: a rehearsal is the beginning of the run, or of a shorter one where that is very long.</summary>
+    private const int Rehearsed = 5, LongestRun = 20;
     private readonly Dictionary<double, double> _losses = [];
     private readonly Problem _problem;
     private readonly IObjective? _sample;
@@ -28,24 +34,54 @@ internal sealed class StepSearch
     /// <summary>The first model, padded.</summary>
     public double[] Start { get; }
 
-    /// <summary>How many trials there were.</summary>
-    public int Trials => _losses.Count;
+    /// <summary>The models after each of <see cref="Looks"/> equal parts of the time <paramref name="until"/>, in a run of a <paramref name="length"/>.</summary>
+    public delegate IEnumerable<double[]> Training(double step, double length, double until);
 
-    /// <summary>The step size whose trial ends lower than those of its two neighbours; half of it where that is not safe. Null where none lowers the loss.</summary>
-    /// <param name="trial">The model after a trial with a step size.</param>
-    /// <param name="isLonger">Whether the run is longer than a trial, and so has more chances to fail.</param>
+    /// <summary>How many trials there were, rehearsals among them.</summary>
+    public int Trials { get; private set; }
+
+    /// <summary>
+    /// The step size whose trial ends lower than those of its two neighbours; null where none lowers the loss. Short trials favour steps that
+    /// fail later, when the loss has grown sharp. So for a longer run it is halved until the loss of a rehearsal stays down.
+    /// </summary>
+    /// <param name="train">Trains from <see cref="Start"/>.</param>
+    /// <param name="trial">The length of a trial.</param>
+    /// <param name="run">That of the run, which is no less, and may be infinite.</param>
     /// <param name="isNormalised">Whether steps do not follow the length of gradients, as Adam's.</param>
-    public double? Find(Func<double, double[]> trial, bool isLonger, bool isNormalised = false)
+    public double? Find(Training train, double trial, double run, bool isNormalised = false)
     {
         double start = LossOf(Start), γ = isNormalised ? 0.004 : First(start);
         while (Trials < MostTrials && !(Loss(γ) < start)) γ /= 4;
         if (!(Loss(γ) < start)) return null;
         double factor = Loss(2 * γ) < Loss(γ) ? 2 : 0.5;
         while (Trials < MostTrials && Loss(factor * γ) < Loss(γ)) γ *= factor;
+        if (run == trial) return γ;
         bool bearsTwice = start - Loss(2 * γ) > 0.8 * (start - Loss(γ));
-        return bearsTwice || !isLonger ? γ : γ / 2;
+        if (!bearsTwice) γ /= 2;
+        for (int k = 0; k < MostRehearsals && !Lasts(γ); k++) γ /= 2;
+        return γ;
 
-        double Loss(double step) => _losses.TryGetValue(step, out double known) ? known : _losses[step] = LossOf(trial(step));
+        bool Lasts(double step) => StaysDown(start, Loss(step), Try(step, Math.Min(run, LongestRun * trial), Math.Min(run, Rehearsed * trial)).Select(LossOf));
+
+        double Loss(double step) => _losses.TryGetValue(step, out double known) ? known : _losses[step] = LossOf(Try(step, trial, trial).Last());
+
+        IEnumerable<double[]> Try(double step, double length, double until)
+        {
+            Trials++;
+            return train(step, length, until);
+        }
+    }
+
+    /// <summary>Whether losses never give back a third of all that is gained from the <paramref name="start"/>, nor end so far above that of a short <paramref name="trial"/>.</summary>
+    internal static bool StaysDown(double start, double trial, IEnumerable<double> losses)
+    {
+        double least = start, last = start, relapse = 0;
+        foreach (double loss in losses)
+        {
+            if (!double.IsFinite(loss)) return false;
+            (least, last, relapse) = (Math.Min(least, loss), loss, Math.Max(relapse, loss - least));
+        }
+        return Math.Max(relapse, last - trial) < (start - Math.Min(least, trial)) / 3;
     }
 
     /// <summary>0.1, or below Polyak's step f/|g|². Far longer steps kill a network, and all such trials end alike.</summary>

@@ -18,20 +18,24 @@ internal static class Tuning
         if (experiment.Defaults.Count > 0 && IsUnscaled(experiment)) experiment = Scaled(experiment, options);
         if (OpenKey(experiment) is not { } key) return make(experiment, options);
         using Setup any = make(experiment.With(key, 1), options);
-        double time = Math.Min(experiment.Stop.Time ?? double.PositiveInfinity, TimeOfTrial(any));
+        double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, TimeOfTrial(any));
         StepSearch search = new(any);
-        double γ = search.Find(Trial, time != experiment.Stop.Time, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true })
+        double γ = search.Find(Trial, time, end, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true })
             ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
-        string told = $"{key}: {Key.Text(γ)}, found by {search.Trials} trials until time {NumberFormat.Number(time)}; set it to skip them";
+        string told = $"{key}: {Key.Text(γ)}, found by {search.Trials} trials; set it to skip them";
         return make(experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, options with { Problem = any.Data });
 
-        double[] Trial(double step)
+        IEnumerable<double[]> Trial(double step, double length, double until)
         {
-            using Setup setup = make(experiment.With(key, step).InOneProcess() with { Stop = new(Time: time) }, new() { Problem = any.Data, Predicts = false, Stop = options.Stop });
+            using Setup setup = make(experiment.With(key, step).InOneProcess() with { Stop = new(Time: length) }, new() { Problem = any.Data, Predicts = false, Stop = options.Stop });
             using Runnable run = setup.Begin();
-            Action<double> tell = options.Shares($"trial {search.Trials + 1}, step size {Key.Text(step)}", time);
-            for (; run.Time < time; tell(run.Time)) run.Advance(Math.Min(time, run.Time + time / 20));
-            return run.Model;
+            Action<double> tell = options.Shares($"trial {search.Trials}, step size {Key.Text(step)}", until);
+            for (int look = 1; look <= StepSearch.Looks; look++)
+            {
+                double next = Math.Min(until * ((double)look / StepSearch.Looks), run.End);
+                for (; run.Time < next; tell(run.Time)) run.Advance(Math.Min(next, run.Time + time / StepSearch.Looks));
+                yield return run.Model;
+            }
         }
     }
 
