@@ -22,6 +22,8 @@ internal static class Live
         string loss = Experiment.Read(file).Problem.Stream!.Loss;
         Experiment live = Experiment.Read(file, [$"problem.stream={{ input: 'tcp:{port.Number}', loss: {loss}, features: {features}{(loss == "softmax" ? ", classes: 3" : "")} }}", "record.comparators=null"]);
         Send(lines[..before], resume: false);
+        // a child that another test is just starting has a copy of the closed listener, until it has loaded its program
+        SpinWait.SpinUntil(() => !TryTalk(port.Number, []), Effort.Patience(1));
         Send(lines[before..], resume: true);
 
         void Send(string[] part, bool resume)
