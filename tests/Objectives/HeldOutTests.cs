@@ -53,8 +53,8 @@ public sealed class HeldOutTests : IDisposable
     }
 
     [Theory]
-    [InlineData("test.csv", "a,b,y\n1,2,3\n", "test.csv: found 2 features, expected 1 as in train.csv")]
-    [InlineData("test.csv", "b,y\n1,2\n", "test.csv: found feature 1 called 'b', expected 'a' as in train.csv")]
+    [InlineData("test.csv", "a,b,y\n1,2,3\n", "test.csv: found a column 'b', expected only the columns of train.csv; problem.columns selects the common ones")]
+    [InlineData("test.csv", "b,y\n1,2\n", "test.csv: found no column 'a', expected the columns of train.csv (did you mean 'b'?)")]
     [InlineData("test.csv", "a,y\n1,x\n", "test.csv, line 2")]
     public void Mistakes_in_a_test_file_are_told(string name, string text, string expected)
     {

@@ -130,9 +130,9 @@ public sealed class ProblemOptionsTests : IDisposable
         Message(options).ShouldStartWith($"{_folder.Path}: found no data files, expected one file per node (.csv");
         _folder.Write("0.csv", "a,b,y\n1,2,3\n");
         _folder.Write("1.csv", "a,y\n1,2\n");
-        Message(options).ShouldBe($"{_folder.Of("1.csv")}: found 1 features, expected 2 as in 0.csv");
+        Message(options).ShouldBe($"{_folder.Of("1.csv")}: found no column 'b', expected the columns of 0.csv");
         _folder.Write("1.csv", "b,a,y\n1,2,3\n");
-        Message(options).ShouldBe($"{_folder.Of("1.csv")}: found columns b,a, expected the columns of 0.csv");
+        options.ReadTables().Nodes[1].Features.ShouldBe([2, 1]);
         _folder.Write("1.csv", "a,b,y\n1,2,3\n");
         options.Build().Nodes.ShouldBe(2);
         Message(options with { Nodes = 3 }).ShouldBe($"{_folder.Path}: found 2 files, expected 3, one for each node of the graph");

@@ -41,6 +41,9 @@ public sealed record ColumnOptions
     /// <summary>The index of the first feature of files that leave out what is 0; null: the least in the file.</summary>
     internal int? FirstIndex { get; init; }
 
+    /// <summary>The names of the feature columns, in the order in which every file's are taken; null: the order of the first file.</summary>
+    internal IReadOnlyList<string>? Order { get; init; }
+
     /// <summary>What files of new rows are read by.</summary>
     internal ColumnOptions ForNewRows(int? firstIndex) =>
         new() { Header = Header, Decimal = Decimal, Categories = Categories, Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse, FirstIndex = firstIndex };

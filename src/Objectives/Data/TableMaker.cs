@@ -20,7 +20,7 @@ internal sealed class TableMaker
     {
         _options = options;
         List<string> told = [];
-        _roles = [.. files.Select(file => ColumnRoles.Of(file, options, told))];
+        _roles = ColumnOrder.RolesOf(files, options, told);
         notes.AddRange(files.SelectMany(file => file.Notes).Concat(told).Distinct());
         _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
@@ -54,7 +54,7 @@ internal sealed class TableMaker
         ColumnRoles roles = _roles[number];
         if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles);
         if (roles.Client >= 0) data.RequireValues(roles.Client);
-        bool isWhole = _isPlain && roles.Features.Length == data.Width;
+        bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
         double[] values = isWhole ? [] : data.Values;
         bool isNumbered = data.Names is null && _isPlain && roles.Features[^1] == roles.Features.Length - 1;
         Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : new Numbers<double>(Features(data, roles, values)),
