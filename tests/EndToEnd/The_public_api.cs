@@ -4,12 +4,12 @@ using PublicApiGenerator;
 namespace Gossip.EndToEnd.Tests;
 
 /// <summary>
-/// What programs of others can call, one file for each package in tests/data/api. New types and members need no approval until a release
-/// (<c>./test.sh --long</c>). What is taken away or changed does: <c>GOSSIP_APPROVE=1 ./test.sh -class '*The_public_api'</c> writes the files.
+/// What programs of others can call. tests/data/api has two files for each package: its frozen API, and what was approved since.
+/// No line of either may go or change. New types and members need no approval until a release (<c>./test.sh --long</c>).
 /// </summary>
 public class The_public_api
 {
-    private const string Approve = "GOSSIP_APPROVE=1 ./test.sh -class '*The_public_api' approves it; if people have to change their programs, CHANGELOG.md says how";
+    private const string Approve = "GOSSIP_APPROVE=1 ./test.sh -class '*The_public_api' approves it";
 
     private static readonly ApiGeneratorOptions Options = new() { IncludeAssemblyAttributes = false, DenyNamespacePrefixes = [] };
 
@@ -19,18 +19,37 @@ public class The_public_api
     [MemberData(nameof(Packages))]
     public void Keeps_what_was_approved(string package)
     {
-        string path = Repository.Data("api", $"{package}.txt"), now = Assembly.Load(package).GeneratePublicApi(Options).ReplaceLineEndings("\n");
-        if (Environment.GetEnvironmentVariable("GOSSIP_APPROVE") == "1")
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            File.WriteAllText(path, now + "\n");
-        }
-        string[] approved = [.. Members(File.ReadAllText(path))], found = [.. Members(now)];
-        approved.Except(found).ShouldBeEmpty($"{package} has lost this. {Approve}");
+        string frozen = File.ReadAllText(Repository.Data("api", $"{package}.txt"));
+        string now = Assembly.Load(package).GeneratePublicApi(Options).ReplaceLineEndings("\n");
+        bool approves = Environment.GetEnvironmentVariable("GOSSIP_APPROVE") == "1";
+        string[] unapproved = Compare(frozen, Repository.Data("api", $"{package}.added.txt"), now, approves);
+        if (Effort.IsLong) unapproved.ShouldBeEmpty($"{package} has this in addition. {Approve}");
+    }
+
+    [Theory]
+    [InlineData("public class A\n{\n}")]
+    [InlineData("public class A\n{\npublic void M(int x, int y = 0) { }\n}")]
+    [InlineData("public sealed class A\n{\npublic void M(int x) { }\n}")]
+    public void Approval_cannot_remove_or_change_a_line(string now)
+    {
+        const string Frozen = "public class A\n{\npublic void M(int x) { }\n}";
+        string added = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+        Should.Throw<ShouldAssertException>(() => Compare(Frozen, added, now, approves: true)).Message.ShouldContain("is gone or changed");
+        File.Exists(added).ShouldBeFalse();
+    }
+
+    /// <summary>Fails if the API <paramref name="now"/> breaks a program. Returns the new members, unless it approves them.</summary>
+    private static string[] Compare(string frozen, string addedPath, string now, bool approves)
+    {
+        string[] approved = [.. Members(frozen), .. File.Exists(addedPath) ? File.ReadAllLines(addedPath) : []], found = [.. Members(now)];
+        approved.Except(found).ShouldBeEmpty("This is gone or changed. Keep it, and add the new form beside it");
+        string[] added = [.. found.Except(approved)];
         // whoever implements an interface or a base class has to write what is new there
         HashSet<string> types = [.. approved.Select(TypeOf)];
-        found.Except(approved).Where(member => IsOwed(member) && types.Contains(TypeOf(member))).ShouldBeEmpty($"implementations of others lack this. {Approve}");
-        if (Effort.IsLong) found.Except(approved).ShouldBeEmpty($"{package} has this in addition. {Approve}");
+        added.Where(member => IsOwed(member) && types.Contains(TypeOf(member))).ShouldBeEmpty("Implementations of others lack this. Put it into a new interface");
+        if (!approves || added.Length == 0) return added;
+        File.AppendAllLines(addedPath, added);
+        return [];
     }
 
     /// <summary>The namespace and the type.</summary>
