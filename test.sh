@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds everything and runs the tests; ends with "N passed, N failed, N skipped".
-#   ./test.sh --long          from an empty package cache, with everything that finds rare faults
+#   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
 #   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of every third
 #   ./test.sh -class '*Name*' other arguments go to the test programs
 set -uo pipefail
@@ -15,6 +15,8 @@ if [ "${1-}" = --full ]; then
 elif [ "${1-}" = --long ]; then
   shift
   export GOSSIP_LONG=1 NUGET_PACKAGES="$results/packages"
+  export GOSSIP_PROPERTY_SEED=${GOSSIP_PROPERTY_SEED:-$RANDOM$RANDOM$RANDOM}
+  echo "property tests draw from GOSSIP_PROPERTY_SEED=$GOSSIP_PROPERTY_SEED"
   rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead
 fi
 dotnet build Gossip.sln -c Release --nologo -v q </dev/null || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
