@@ -23,6 +23,8 @@ public class PropertyTests
         MayBeLimited.Sample(AreCertified, iter: 1, seed: "4HG5gcdNs9W3");
         // both factors of chi1*chi2 are just within rounding
         Programs.Sample(AreCertified, iter: 1, seed: "6dLKWXInBZz1");
+        // rates so far apart that the smallest eigenvalue loses digits
+        Programs.Sample(AreCertified, iter: 1, seed: "e31OaNMcmDU1");
     }
 
     private static void AreCertified(RateProgram program)
