@@ -100,6 +100,9 @@ public sealed class Problem
         return next;
     }
 
+    /// <summary>The same problem with step sizes that follow from other constants than its own.</summary>
+    public Problem WithCurvature(Curvature curvature) => Copy(_weights, Term, curvature);
+
     /// <summary>The same objectives with a term.</summary>
     public Problem With(IProximal? term) => term == Term ? this : Copy(_weights, term);
 
@@ -187,8 +190,8 @@ public sealed class Problem
         return gradient;
     }
 
-    private Problem Copy(IReadOnlyList<double>? weights, IProximal? term) =>
-        new(Objectives, Mu, L, weights, Curvature) { Earlier = Earlier, Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
+    private Problem Copy(IReadOnlyList<double>? weights, IProximal? term, Curvature? curvature = null) =>
+        new(Objectives, Mu, L, weights, curvature ?? Curvature) { Earlier = Earlier, Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = Test, Features = Features, OfRows = OfRows, Measures = Measures };
 
     private ITwiceDifferentiable[] Twice() => IsSmooth
         ? _exact

@@ -55,7 +55,7 @@ internal sealed class FederatedMeter : ClusterMeter
         double ofAll = _last == _all ? point["relative_squared_distance"] : MeasureBy(_all)["relative_squared_distance"];
         string paused = reports.All(r => r.Paused.Length > 0) ? holder.Paused : "";
         ClusterState state = new(members.Length, clients, reports.Count, ofAll, reports.Max(r => r.Unit), reports.Min(r => r.Margin), paused);
-        return new(point, state, members, server.Term, true) { Events = server.Updates };
+        return new(point, state, members, server.Term, true) { Events = server.Updates, Largest = Divergence.Of(node.Rows.AsSpan(0, _setup.Dimension)) };
 
         Row MeasureBy(Recorder recorder) => recorder.Measure(1, (_, x) => node.Rows.AsSpan(0, _setup.Dimension).CopyTo(x), holder.Time, default,
             ("rounds", server.Rounds), ("updates", server.Updates), ("gradients", server.Updates * _gradientsEach ?? counters.Gradients), ("bytes", counters.BytesSent));

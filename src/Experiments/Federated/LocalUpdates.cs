@@ -39,7 +39,7 @@ internal static class LocalUpdates
             Clip = local.Clip ?? double.PositiveInfinity,
             Optimizer = local.Optimizer,
             KeepsState = local.State == OptimizerState.Keep,
-            Correction = pullsHarder ? local.Correction.With(Math.Max(Proximal, 2 * lag * reach * Steepest(gentle, problem.L))) : gentle,
+            Correction = pullsHarder ? local.Correction.With(Math.Max(Proximal, 2 * lag * reach * Steepest(gentle, problem.Curvature.L))) : gentle,
         };
         if (update.Growth is { } growth && growth.First >= growth.Largest)
             throw InputException.At(experiment.Place("method", "local.batch"), $"{growth.First} with batch-noise", $"fewer than the {growth.Largest} rows of the largest client, so that batches can grow");
@@ -50,9 +50,10 @@ internal static class LocalUpdates
             return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? update
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");
         if (local.Rate is not null) return update;
-        if (!double.IsFinite(problem.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
+        if (!double.IsFinite(problem.Curvature.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
         double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
-        return update with { Rate = local.NeedsAll ? rate * Slope(problem, start) : rate };
+        if (local.NeedsAll) rate *= experiment.HasSecretNoise ? Trust.PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start);
+        return update with { Rate = rate };
     }
 
     /// <summary>How many gradients see as many rows as a client has.</summary>

@@ -43,7 +43,7 @@ internal sealed class LearnerMeter : ClusterMeter
     }
 
     public override StopReason? Judge(Measurement reading, Func<bool, bool> lasts) =>
-        !_learners.IsFinite ? StopReason.Diverged : lasts(reading.IsWhole && _learners.FewestRounds >= _setup.Rounds) ? StopReason.Rounds : null;
+        !_learners.IsFinite && !_setup.Experiment.HasSecretNoise ? StopReason.Diverged : lasts(reading.IsWhole && _learners.FewestRounds >= _setup.Rounds) ? StopReason.Rounds : null;
 
     public override double Releases(int node, RunCounters counters) => _setup.Uses(node, counters.GradientsOf(node));
 

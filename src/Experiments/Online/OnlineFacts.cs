@@ -65,6 +65,7 @@ internal sealed class OnlineFacts : ILearnerFacts
     {
         "quadratic" or "regression" => 1,
         "linear" or "experts" => 0,
+        _ when _table is not null && _experiment.HasSecretNoise => Trust.PublicCurvature.Smoothness(_experiment, Dimension),
         // the theorems ask for it of the expected losses; where rows come in a given order each is its own expectation
         _ when _table is not null && double.IsFinite(_table.Smoothness) => OfRows(_stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? _table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0) : _table.Smoothness, "smoothness"),
         _ when _table is not null => throw Missing("smoothness", "a number: the smoothness of this loss is unknown"),
@@ -90,6 +91,7 @@ internal sealed class OnlineFacts : ILearnerFacts
 
     private double OfRows(double value, string key)
     {
+        if (_experiment.HasSecretNoise) throw Missing(key, "a number: a private run does not derive its step sizes from private rows");
         FromRows ??= $"method.{key}";
         return Finite(value, key);
     }

@@ -41,7 +41,6 @@ internal sealed class OnlineSetup : Setup
         double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * Enumerable.Range(0, Nodes).Max(node => account?[node].Sigma) / experiment.Problem.Stream!.Batches.Min());
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy };
         Method = OnlineMethods.Of(experiment, Facts);
-        if (experiment.Runtime.IsReal) TrustRules.RefuseInRealTime(experiment, Facts.FromRows);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
         Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];

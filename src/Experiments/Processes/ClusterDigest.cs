@@ -33,6 +33,7 @@ public static class ClusterDigest
     internal static byte[] Of(Experiment experiment, RatedGraph graph, double mu, double l, int dimension)
     {
         StringBuilder text = Common(experiment, experiment is { StepSchedule: null, Privacy: null } ? Agreed : [.. Agreed, "stop.time"], dimension, graph.Graph.Nodes);
+        if (experiment.HasSecretNoise) (mu, l) = (experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0);
         // rounded: the last bits may depend on the machine that computed them
         text.Append(CultureInfo.InvariantCulture, $"mu={mu:E8}\nl={l:E8}\n");
         return OfGraph(experiment, graph, text);

@@ -110,7 +110,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private StopReason? Judge(Measurement reading)
     {
         Row point = reading.Point;
-        return HasDiverged(point) ? StopReason.Diverged
+        return HasDiverged(reading) ? StopReason.Diverged
             : meter.Judge(reading, holds => Lasts(holds, reading)) is { } own ? own
             : Lasts(reading.IsWhole && point["relative_squared_distance"] <= _experiment.Stop.Error, reading) ? StopReason.Error
             : reading.IsWhole && _experiment.Stop.IsReached(point) ? StopReason.Goal
@@ -213,9 +213,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private ClusterSnapshot Sight(ClusterPoller watch, IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = watch.Tell };
 
     /// <summary>A cluster that was too fast for a moment slows down and comes back, so only one that stays away has diverged.</summary>
-    private bool HasDiverged(Row point)
+    private bool HasDiverged(Measurement reading)
     {
-        double size = Divergence.Of(_points[0], point);
+        double size = _experiment.HasSecretNoise ? reading.Largest : Divergence.Of(_points[0], reading.Point);
         if (size <= Divergence.Above) _nearAt = Stopwatch.GetTimestamp();
         return !double.IsFinite(size) || Stopwatch.GetElapsedTime(_nearAt).TotalSeconds > FarForSeconds;
     }

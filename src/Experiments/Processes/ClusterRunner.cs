@@ -28,10 +28,11 @@ internal static class ClusterRunner
         Experiment experiment = setup.Experiment;
         int processes = ClusterRules.Processes(experiment, setup.Nodes);
         RunFolder folder = new(options.Folder);
-        Runner.Prepare(setup, folder, options, isNew: true);
-        foreach (string note in ClusterRules.Warnings(experiment)) options.Notice?.Invoke(note);
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
+        if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
+        Runner.Prepare(setup, folder, options, isNew: true);
+        foreach (string note in ClusterRules.Warnings(experiment)) options.Notice?.Invoke(note);
         if (kept is null) Remove(checkpoints);
         Directory.CreateDirectory(checkpoints);
         string? recordings = experiment.Record.Events ? folder[RunFolder.Recordings] : null;

@@ -63,7 +63,11 @@ internal sealed class GossipMeter : ClusterMeter
         double[] errors = recorder.NodeDistances(nodes.Length, estimate);
         for (int k = 0; k < nodes.Length; k++) _nodeErrors[nodes[k].Node] = errors[k];
         double ofAll = recorder == _all ? point["relative_squared_distance"] : _all.NodeDistances(nodes.Length, estimate).Average() / _all.Origin;
-        return new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole) { Events = counters.Gradients + counters.Communications };
+        return new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole)
+        {
+            Events = counters.Gradients + counters.Communications,
+            Largest = Divergence.Of([.. nodes.Select(node => Divergence.Of(node.Rows))]),
+        };
     }
 
     public override double Releases(int node, RunCounters counters) => Trust.Protection.OfEvents(_setup.Experiment, counters.GradientsOf(node));

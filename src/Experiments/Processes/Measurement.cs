@@ -13,4 +13,7 @@ internal sealed record Measurement(Row Point, ClusterState State, IReadOnlyList<
 {
     /// <summary>Events by then, by which speed is told.</summary>
     public required long Events { get; init; }
+
+    /// <summary>The largest entry of the models, see <see cref="Divergence"/>; 0 for learners.</summary>
+    public double Largest { get; init; }
 }

@@ -16,4 +16,12 @@ internal static class Divergence
         if (!double.IsNaN(start["loss"])) size = Math.Max(size, now["loss"] / Math.Max(1, Math.Abs(start["loss"])));
         return size;
     }
+
+    /// <summary>The largest entry of a model, NaN where one is no number. With secret noise it replaces error and loss, which come from the rows.</summary>
+    public static double Of(ReadOnlySpan<double> model)
+    {
+        double size = 0;
+        foreach (double entry in model) size = Math.Max(size, Math.Abs(entry));
+        return size;
+    }
 }

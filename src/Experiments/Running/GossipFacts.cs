@@ -46,6 +46,7 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
         string place = experiment.Source.Root.Place("problem");
         if (!(mu > 0)) throw InputException.At(place, $"mu = 0: this loss is not strongly convex {(experiment.ProtectsRows ? "with clipped rows" : "on these data")}",
             experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{Dispatch.Exact}, which need no mu"
+            : experiment is { Problem.Program: not null, HasSecretNoise: true } ? "problem.mu, or l2 in your program: a private run takes no constants that may come from rows"
             : experiment.Problem.Program is not null ? "mu, the strong convexity, in your program or as problem.mu"
             : experiment.Problem is { Network: null, OfRows: not NonlinearLoss } ? "l2 above zero, such as problem.l2 = 0.01" : "a method for any loss, such as a2cid2 or ad-psgd: no l2 makes a network convex");
         if (!double.IsFinite(l)) throw InputException.At(place, "no l: the smoothness of this loss is unknown", "problem.l, or another method with a step size, such as method: { name: extra, step-size: 0.01 }");

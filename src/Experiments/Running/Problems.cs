@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
@@ -14,7 +15,9 @@ internal static class Problems
     private const int SmallDimension = 1000;
 
     /// <summary>Reads the data and builds the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
-    public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup)
+    public static Problem Build(Experiment experiment, int? nodes, SetupOptions setup) => PublicCurvature.For(experiment, Read(experiment, nodes, setup));
+
+    private static Problem Read(Experiment experiment, int? nodes, SetupOptions setup)
     {
         if (setup.Problem is { } read) return read;
         if (experiment.Problem.IsDispatch) return Dispatch.Read(experiment, setup);
@@ -34,8 +37,11 @@ internal static class Problems
     public static InputException NothingToLearn(string place) =>
         InputException.At(place, "only features that are 0", "a feature that varies between rows, or problem.bias: true");
 
-    /// <summary>The part of the problem that some nodes need, with μ and L of the whole where they are needed.</summary>
+    /// <summary>The part of the problem that some nodes need, with μ and L of the whole where they are needed. A run with secret noise never needs them.</summary>
     public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants = true, SetupOptions? setup = null) =>
+        PublicCurvature.For(experiment, ReadFor(experiment, nodes, own, needsConstants && !experiment.HasSecretNoise, setup));
+
+    private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
         : experiment.Problem.Network?.After is not null ? throw EarlierTasks.OnCluster(experiment)
         : experiment.Problem.Program is null ? Options(experiment, nodes).BuildFor(own, needsConstants, setup?.Reading)

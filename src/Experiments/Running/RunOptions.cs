@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Processes;
 using Gossip.Objectives.Streams;
 
@@ -20,6 +21,9 @@ public sealed record RunOptions
 
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>
     public LineSource? Lines { get; init; }
+
+    /// <summary>The secret noise of each node, so that a test can give two runs the same; null takes it from the system.</summary>
+    internal Func<int, Noise>? SecretNoise { get; init; }
 
     /// <summary>Told now and then, several times a second.</summary>
     public Action<Progress>? Progress { get; init; }

@@ -30,8 +30,9 @@ public static class Runner
     {
         RefuseMeasuredCosts(experiment);
         RunFolder folder = new(options.Folder);
-        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
+        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
+        if (checkpoint is null) Trust.ExactStatistics.Refuse(setup.Experiment);
         checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
@@ -109,7 +110,7 @@ public static class Runner
         run.Witness.Leave(folder);
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, stop), folder);
         if (summary.Privacy is { Audit.Holds: false }) File.Delete(folder[RunFolder.Model]);
-        if (summary.Privacy is { } privacy) Trust.Disclosure.Stamp(folder, setup.Experiment, privacy.Epsilon, privacy.IsSimulated);
+        if (summary.Privacy is { } privacy) Trust.Disclosure.Stamp(folder, setup.Experiment, privacy.Epsilon, privacy.IsSimulated, (setup as Online.OnlineSetup)?.Facts.FromRows, run.Reason);
         (OneProcess? alone, string? price) = (OneProcess.After(setup, summary, options), Trust.Price.Of(setup, summary, options));
         return alone is null && price is null ? summary : Write(setup, run, summary with { OneProcess = alone, Privacy = price is null ? summary.Privacy : summary.Privacy! with { Price = price } }, new(folder.Path));
     }

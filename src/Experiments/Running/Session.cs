@@ -184,7 +184,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     private StopReason? Judge()
     {
         Row now = Points[^1];
-        if (!(Divergence.Of(Points[0], now) <= Divergence.Above)) return StopReason.Diverged;
+        double size = _experiment.HasSecretNoise ? Divergence.Of(run.Model) : Divergence.Of(Points[0], now);
+        if (!(size <= Divergence.Above)) return StopReason.Diverged;
         if (now["relative_squared_distance"] <= _experiment.Stop.Error) return StopReason.Error;
         if (_experiment.Stop.IsReached(now)) return StopReason.Goal;
         if (IsSpent) return StopReason.Budget;

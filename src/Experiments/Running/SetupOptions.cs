@@ -38,6 +38,9 @@ public sealed record SetupOptions
     /// <summary>The secret of its cluster, from which a server derives noise; null for a random one.</summary>
     public string? Secret { get; init; }
 
+    /// <summary>See <see cref="RunOptions.SecretNoise"/>.</summary>
+    internal Func<int, Noise>? SecretNoise { get; init; }
+
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>
     public LineSource? Lines { get; init; }
 

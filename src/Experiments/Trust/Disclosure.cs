@@ -5,7 +5,6 @@ using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
-using Gossip.Objectives;
 
 namespace Gossip.Experiments.Trust;
 
@@ -13,6 +12,7 @@ namespace Gossip.Experiments.Trust;
 internal static class Disclosure
 {
     private const string Covered = "Covered by epsilon.", Open = "Not protected: these can reveal rows.";
+    private const string Public = "who takes part, the numbers of their rows, and the names of columns, categories and classes";
 
     public static IEnumerable<ReportEntry> Table(Experiment e)
     {
@@ -34,27 +34,26 @@ internal static class Disclosure
         if (e.Method is FedAvg { Protocol: not null }) yield return "the server adds the noise, and is trusted: epsilon covers its models, but not the updates that it receives or its checkpoints";
         if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
         if (TrustRules.StopKeyFromData(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
-        if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key) yield return $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
+        if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key)
+            yield return e.HasSecretNoise ? $"step sizes are not derived from private rows, and assume features of about the size 1; set {key} for others"
+                : $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
         if (e.Scheduled?.Shape is not null) yield return "epsilon does not cover the shape of the step sizes; take it from a run on public rows";
         if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
+        if (e.Clients.CountsRows) yield return "epsilon does not cover the numbers of rows behind clients.weights: they count as public";
         if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
     }
 
-    /// <summary>A model is shared without its folder, so its file says what it promises.</summary>
-    public static void Stamp(RunFolder folder, Experiment e, double epsilon, bool isSimulated)
+    /// <summary>A model is shared without its folder, so its file says what it promises, what counts as public, and what has passed the noise by.</summary>
+    public static void Stamp(RunFolder folder, Experiment e, double epsilon, bool isSimulated, string? fromRows = null, StopReason? end = null)
     {
         if (!File.Exists(folder[RunFolder.Model])) return;
         JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
-        model["privacy"] = JsonSerializer.SerializeToNode(new { e.Privacy!.Protects, epsilon, e.Privacy.Delta, isSimulated }, Summary.Options);
+        string?[] ofSimulation = isSimulated ? [fromRows ?? TrustRules.StepKeyFromData(e), TrustRules.StopKeyFromData(e), end == StopReason.Diverged ? "stop" : null] : [];
+        string[] notCovered = [.. ExactStatistics.Keys(e), .. ofSimulation.OfType<string>()];
+        model["privacy"] = JsonSerializer.SerializeToNode(new { e.Privacy!.Protects, epsilon, e.Privacy.Delta, isSimulated, Public, notCovered }, Summary.Options);
         folder.Write(RunFolder.Model, text => text.WriteLine(model.ToJsonString(Summary.Options)));
     }
 
-    private static string[] Statistics(Experiment e) => [.. new[]
-    {
-        ("problem.standardise", e.Problem.Standardise),
-        ("problem.scale", e.Choices.Any(choice => choice.StartsWith("problem.scale", StringComparison.Ordinal))),
-        ("problem.missing", e.Problem.Table.Missing is not (MissingValues.Refuse or MissingValues.Drop)),
-        ("clients.weights", e.Clients.CountsRows),
-    }.Where(key => key.Item2).Select(key => key.Item1)];
+    private static string[] Statistics(Experiment e) => [.. ExactStatistics.Keys(e)];
 }

@@ -21,6 +21,9 @@ public sealed class Ledger(string folder)
     /// <summary>What these releases cost; null without privacy.</summary>
     internal PrivacyAccount? Account { get; set; }
 
+    /// <summary>Whether no run has left anything in the folder.</summary>
+    internal bool IsNew => !Directory.Exists(folder) || !Directory.EnumerateFiles(folder, "*-*.checkpoint*").Any();
+
     /// <summary>At least the ε of the worst node here; null without privacy.</summary>
     /// <param name="ofServer">The releases of the worst client at a server here, where clients are protected.</param>
     public double? Epsilon(double ofServer)

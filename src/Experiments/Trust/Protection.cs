@@ -67,7 +67,7 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
     }
 
     private GaussianMechanism Mechanism(int node) =>
-        new(account[node].SamplingRate, account.Settings.Clip, account[node].Sigma, experiment.HasSecretNoise ? new SystemNoise() : new SeededNoise(experiment.Seed, node));
+        new(account[node].SamplingRate, account.Settings.Clip, account[node].Sigma, experiment.HasSecretNoise ? options.SecretNoise?.Invoke(node) ?? new SystemNoise() : new SeededNoise(experiment.Seed, node));
 
     /// <summary>The server's noise covers the rows of all clients, so all have the same account.</summary>
     private Federation OfProtocol(Federation federation, ProtocolFacts facts)
@@ -89,7 +89,7 @@ internal sealed class Protection(Experiment experiment, PrivacyAccount account, 
         // clients shorten their updates by what rounding may add
         if (experiment.Exchange.SecureAggregation is { } secure && 10 * Math.Sqrt(federation.Dimension) * secure.Rounding / account.Settings.Clip is > 1 and var times)
             throw experiment.Refusal("exchange.range", $"at most {NumberFormat.Number(0.99 * secure.Range / times)}: rounding would take away much of an update as short as privacy.clip");
-        KeyedNoise? secret = !experiment.HasSecretNoise ? null : new(options.Secret is { } shared ? Encoding.UTF8.GetBytes(shared) : RandomNumberGenerator.GetBytes(32));
+        Noise? secret = !experiment.HasSecretNoise ? null : options.SecretNoise?.Invoke(0) ?? new KeyedNoise(options.Secret is { } shared ? Encoding.UTF8.GetBytes(shared) : RandomNumberGenerator.GetBytes(32));
         ClientPrivacy privacy = new(account.Settings.Clip, σ, secret) { CountNoise = adapts ? Math.Max(m / 20, 3 * σ) : null, Limit = account.Limit(0), Exhausted = () => options.Ledger?.Exhausted() };
         if (experiment.Audit is { } audit) (account.Audit = new(audit, experiment, account)).Serve(privacy);
         return With(privacy);

@@ -21,18 +21,11 @@ internal static class TrustRules
     public static void RefuseInRealTime(Experiment e)
     {
         if (e.Privacy?.Generator == PrivacySettings.Seed) throw e.Refusal("privacy.generator", "system: every process knows the seed, and could subtract the noise");
-        RefuseInRealTime(e, StepKeyFromData(e));
         if (e.Nodes.Attack is LittleIsEnough || e is { Nodes.Attack: SignFlip or InnerProduct or Silent, Method: GossipOptions })
             throw e.Refusal("nodes.attack.kind", "another attack, or virtual time: in real time, a liar does not see the honest messages in advance");
     }
 
-    /// <summary>A default that is computed from private rows, by its key; null for none.</summary>
-    public static void RefuseInRealTime(Experiment e, string? fromRows)
-    {
-        if (e.Privacy is not null && fromRows is not null) throw e.Refusal(fromRows, "a number: a private cluster does not derive its step sizes from private rows");
-    }
-
-    /// <summary>The key whose default is computed from the rows; null where steps do not depend on them. Learners tell theirs, see <see cref="Online.OnlineFacts.FromRows"/>.</summary>
+    /// <summary>The key whose default is computed from the rows, or from <see cref="PublicCurvature"/> with secret noise; null where steps are given. Learners tell theirs, see <see cref="Online.OnlineFacts.FromRows"/>.</summary>
     public static string? StepKeyFromData(Experiment e) => e.Method switch
     {
         ServerOptions { Local: { Rate: null, Optimizer.IsNormalised: true } } => "method.local.step-size",

@@ -33,7 +33,13 @@ internal static class ColumnOrder
     }
 
     /// <summary>A target that was chosen by its position, such as the last column, is found by its name in the other files.</summary>
-    private static ColumnRoles WithTargets(RawData file, ColumnRoles roles, ColumnOptions options, IReadOnlyList<string> order, string[] targets)
+    private static ColumnRoles WithTargets(
+        RawData file,
+        ColumnRoles roles,
+        ColumnOptions options,
+        IReadOnlyList<string> order,
+        string[] targets
+    )
     {
         if (targets.Length == 0 && options.Target is null && roles.Targets is [var guessed] && order.Contains(file.FeatureOf(guessed)))
             targets = [.. roles.Features.Select(file.FeatureOf).Except(order)];
@@ -47,9 +53,17 @@ internal static class ColumnOrder
         if (names.SequenceEqual(order))
             return roles;
         if (order.Except(names).FirstOrDefault() is { } missing)
-            throw InputException.At(file.Source, $"no column '{missing}'", $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}");
+            throw InputException.At(
+                file.Source,
+                $"no column '{missing}'",
+                $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}"
+            );
         if (names.Except(order).FirstOrDefault() is { } extra)
-            throw InputException.At(file.Source, $"a column '{extra}'", $"only the columns of {origin}; problem.columns selects the common ones");
+            throw InputException.At(
+                file.Source,
+                $"a column '{extra}'",
+                $"only the columns of {origin}; problem.columns selects the common ones"
+            );
         if (names.Length != order.Count || names.Distinct().Count() != names.Length)
             throw InputException.At(file.Source, "several columns of one name", $"unique names, or the order of {origin}");
         Dictionary<string, int> places = names.Zip(roles.Features).ToDictionary();

@@ -12,7 +12,7 @@ public sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanis
 {
     private readonly IClippedRows _rows = RowByRow.Of(plain) ?? throw new ArgumentException("the objective has no rows", nameof(plain));
     private readonly double _weight = WeightedRows.Split(Minibatch.WholeOf(plain)).Weight;
-    private readonly double _l2 = (Minibatch.WholeOf(plain) as IFiniteSum)?.L2 ?? (plain as ProgramObjective)?.L2 ?? 0;
+    private readonly double _l2 = L2Of(plain);
 
     /// <summary>The objective without privacy.</summary>
     public IObjective Plain => plain;
@@ -33,6 +33,9 @@ public sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanis
 
     /// <summary>The rows that an objective's gradients are meant to have; null for all.</summary>
     public static int? BatchOf(IObjective objective) => (objective as Minibatch)?.Batch ?? (objective as ProgramObjective)?.Batch;
+
+    /// <summary>The factor of |x|²/2 in an objective. It does not depend on the rows, so its gradient has no noise.</summary>
+    public static double L2Of(IObjective objective) => (Minibatch.WholeOf(objective) as IFiniteSum)?.L2 ?? (objective as ProgramObjective)?.L2 ?? 0;
 
     /// <summary>The draw for a second gradient of one event. Plain objectives repeat their batch; private ones must not repeat their noise.</summary>
     public static long Again(IObjective objective, long draw) => Composite.SmoothOf(objective) is PrivateGradient ? ~draw : draw;

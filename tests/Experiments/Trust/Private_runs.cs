@@ -95,6 +95,7 @@ public sealed class Private_runs : IDisposable
         other = Model();
         string report = File.ReadAllText(_bench["out/report.html"]);
         (one.Zip(other, (a, b) => Math.Abs(a - b)).Max() < 2e-3 * one.Max(Math.Abs)).ShouldBe(admitted is null);
+        JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!["privacy"]!["not_covered"]!.AsArray().GetValues<string>().ShouldBe(admitted is null ? [] : [admitted]);
         if (admitted is null) report.ShouldNotContain("epsilon does not cover");
         else report.ShouldMatch($"epsilon does not cover[^<]* {admitted}");
 
@@ -232,7 +233,7 @@ public sealed class Private_runs : IDisposable
     public void Are_refused_with_the_reason(string changes, string reason) => Should.Throw<InputException>(() => _bench.Run(changes.Split(';'))).Message.ShouldContain(reason);
 
     [Theory]
-    [InlineData("method=dadao", "private rows")]
+    [InlineData("problem.standardise=true", "exact means")]
     [InlineData("privacy.generator=seed", "subtract the noise")]
     public void Are_refused_by_a_process_whatever_their_runtime_says(string change, string reason) =>
         Should.Throw<InputException>(() => Processes.NodeSetup.Of(_bench.Read(change), "0", "--nodes", new() { Ledger = new(_bench[""]) })).Message.ShouldContain(reason);
