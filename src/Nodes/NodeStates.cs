@@ -47,6 +47,12 @@ public sealed unsafe class NodeStates : StateVectors
         return state;
     }
 
+    /// <summary>Takes over the rows, times and gradient counts that a cluster has reported with all rows, one report for each node.</summary>
+    public void TakeOver(IReadOnlyList<Live.NodeReport> reports)
+    {
+        for (int i = 0; i < Nodes; i++) Put(i, reports[i].Rows, reports[i].Time, reports[i].Gradients);
+    }
+
     /// <summary>The start of some nodes whose rows are given, R rows of length d one after another.</summary>
     internal static NodeStates Of(LinearMethod method, int dimension, IReadOnlyList<double[]> rows)
     {

@@ -23,9 +23,9 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
         return post;
     });
 
-    /// <summary>The last answers, as far as they are fresh, in order of names.</summary>
+    /// <summary>The last answers, as far as they are fresh, in order of names. Long answers come less often, and stay fresh for longer.</summary>
     public IReadOnlyList<ProcessReport> Latest(TimeSpan age) =>
-        [.. _posts.Values.Select(p => p.Last).Where(l => l is not null && Stopwatch.GetElapsedTime(l.At) <= age).Select(l => l!.Report).OrderBy(r => r.Name, StringComparer.Ordinal)];
+        [.. _posts.Values.Select(p => p.Last).Where(l => l is not null && l.IsFresh(age)).Select(l => l!.Report).OrderBy(r => r.Name, StringComparer.Ordinal)];
 
     /// <summary>Gives an order through the first process that takes it; false where none does in time.</summary>
     public async Task<bool> Tell(OperatorCommand order, CancellationToken stop)
@@ -36,12 +36,19 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
         return false;
     }
 
-    /// <summary>All rows of all nodes, from as many processes as answer in time.</summary>
+    /// <summary>All rows of all nodes, from as many processes as answer. The model depends on them, so a silent process is asked again.</summary>
     public async Task<IReadOnlyList<ProcessReport>> Rows()
     {
-        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last is { } last && Stopwatch.GetElapsedTime(last.At) < 2 * Patience).Select(p => p.Key)];
-        ProcessReport?[] all = await Task.WhenAll(fresh.Select(lane => client.Ask(lane, true, 2 * Patience, _stop.Token))).ConfigureAwait(false);
+        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last?.IsFresh(2 * Patience) == true).Select(p => p.Key)];
+        ProcessReport?[] all = await Task.WhenAll(fresh.Select(RowsOf)).ConfigureAwait(false);
         return [.. all.OfType<ProcessReport>()];
+    }
+
+    private async Task<ProcessReport?> RowsOf(PeerAddress lane)
+    {
+        TimeSpan patience = 2 * Patience + _posts[lane].Last!.Slack;
+        ProcessReport? report = await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false);
+        return report ?? (client.HasEnded(lane) ? null : await client.Ask(lane, true, patience, _stop.Token).ConfigureAwait(false));
     }
 
     public async ValueTask DisposeAsync()
@@ -58,14 +65,14 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
             while (true)
             {
                 long began = Stopwatch.GetTimestamp();
-                if (await client.Ask(lane, false, Patience, _stop.Token).ConfigureAwait(false) is { } report)
+                if (await client.Ask(lane, false, Patience + (post.Last?.Slack ?? TimeSpan.Zero), _stop.Token).ConfigureAwait(false) is { } report)
                 {
                     post.Last = new(report, Stopwatch.GetTimestamp());
                     foreach (PeerAddress other in report.Others) Follow(other);
                 }
                 // long answers, such as large networks have, are asked for less often
-                TimeSpan rest = 4 * Stopwatch.GetElapsedTime(began);
-                await Pause(rest < Longest ? rest : Longest).ConfigureAwait(false);
+                TimeSpan rest = 4 * Stopwatch.GetElapsedTime(began), longest = Longest + (post.Last?.Slack ?? TimeSpan.Zero) / 2;
+                await Pause(rest < longest ? rest : longest).ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException)
@@ -87,5 +94,10 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
         public Answer? Last { get; set; }
     }
 
-    private sealed record Answer(ProcessReport Report, long At);
+    private sealed record Answer(ProcessReport Report, long At)
+    {
+        public TimeSpan Slack { get; } = ClusterClient.TimeFor(Report.Nodes.Sum(node => (long)node.Rows.Length));
+
+        public bool IsFresh(TimeSpan age) => Stopwatch.GetElapsedTime(At) <= age + 2 * Slack;
+    }
 }

@@ -1,4 +1,3 @@
-using System.Text;
 using Gossip.Experiments.Running;
 using Gossip.Nodes;
 using Gossip.Nodes.Live;
@@ -14,17 +13,7 @@ internal static class FinalRows
         NodeReport[] nodes = [.. reports.SelectMany(r => r.Nodes).DistinctBy(n => n.Node).OrderBy(n => n.Node)];
         if (nodes.Length == 0) return null;
         NodeStates state = NodeStates.Start(setup.Definition.Method, [.. nodes.Select(n => setup.Problem.Objectives[n.Node])]);
-        using MemoryStream bytes = new();
-        using (BinaryWriter to = new(bytes, Encoding.UTF8, leaveOpen: true))
-            foreach (NodeReport node in nodes)
-            {
-                to.Write(node.Time);
-                to.Write(node.Gradients);
-                foreach (double value in node.Rows) to.Write(value);
-            }
-        bytes.Position = 0;
-        using BinaryReader from = new(bytes);
-        state.Load(from);
+        state.TakeOver(nodes);
         return (state, [.. nodes.Select(n => n.Node)]);
     }
 }

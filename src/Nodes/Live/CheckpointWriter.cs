@@ -12,7 +12,8 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice)
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly ConcurrentDictionary<int, long> _writtenAt = [];
     private readonly Dictionary<int, string> _failed = [];
-    private long _failures;
+    private long _failures, _ticksOfLast;
+    private int _writing;
 
     /// <summary>Where they go.</summary>
     public string Folder => folder;
@@ -32,12 +33,19 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice)
     /// <summary>Seconds since the oldest of the given ones was written, or since the start where it was not.</summary>
     public double Age(IEnumerable<int> keys) => keys.Select(k => _writtenAt.GetValueOrDefault(k, _began)).DefaultIfEmpty(_began).Max(at => Stopwatch.GetElapsedTime(at).TotalSeconds);
 
+    /// <summary>Whether periodic checkpoints are to wait: a node does nothing else while it writes one, which may take a tenth of its time.</summary>
+    /// <param name="askedAt">When the last ones were asked for.</param>
+    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || Stopwatch.GetTimestamp() - askedAt < 10 * Volatile.Read(ref _ticksOfLast);
+
     /// <summary>Writes one; false where that failed.</summary>
     public bool Write(int key, Action<string> write)
     {
+        long began = Stopwatch.GetTimestamp();
+        Interlocked.Increment(ref _writing);
         try
         {
             write(folder);
+            Volatile.Write(ref _ticksOfLast, Stopwatch.GetTimestamp() - began);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -49,6 +57,10 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice)
                 _failed[key] = trouble;
             }
             return false;
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _writing);
         }
         _writtenAt[key] = Stopwatch.GetTimestamp();
         lock (_failed)

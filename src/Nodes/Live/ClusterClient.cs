@@ -12,7 +12,7 @@ public sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(0.5), Again = TimeSpan.FromSeconds(1);
     private readonly ITransport _lane;
-    private readonly ConcurrentDictionary<long, Pending> _pending = [];
+    private readonly ConcurrentDictionary<long, IncomingReport> _pending = [];
     private readonly ConcurrentDictionary<long, TaskCompletionSource<string>> _orders = [];
     private readonly ConcurrentDictionary<PeerAddress, TaskCompletionSource> _calls = [];
     private readonly ConcurrentDictionary<PeerAddress, bool> _silent = [], _closed = [];
@@ -21,7 +21,8 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>A client of the clusters that run the given experiment.</summary>
     public ClusterClient(TransportOptions options)
     {
-        _lane = TcpTransport.Start(options);
+        // the mean that it shares is as long as the model, which a client need not know in advance
+        _lane = TcpTransport.Start(options.MaxVector == TransportOptions.UsualMaxVector ? options with { MaxVector = Array.MaxLength - 1 } : options);
         _lane.Refused += refusal =>
         {
             if (refusal is { Cause: RefusalCause.Lost, Peer: { } closed } && _calls.TryRemove(closed, out TaskCompletionSource? call)) call.TrySetResult();
@@ -30,12 +31,12 @@ public sealed class ClusterClient : IAsyncDisposable
         _lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) =>
         {
             if (ReportWire.Parse(bytes) is not { } answer) return;
-            if (answer.Report is not null && _pending.TryGetValue(answer.Query, out Pending? pending)) pending.Add(answer);
+            if (_pending.TryGetValue(answer.Query, out IncomingReport? pending)) pending.Add(answer);
             if (answer.Refusal is { } refusal && _orders.TryGetValue(answer.Query, out TaskCompletionSource<string>? told)) told.TrySetResult(refusal);
         };
         _lane.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
         {
-            if (_pending.TryGetValue(header.Sequence, out Pending? pending)) pending.Add(header.From, vector);
+            if (_pending.TryGetValue(header.Sequence, out IncomingReport? pending)) pending.Add(header.From, header.Era, vector);
         };
     }
 
@@ -45,18 +46,28 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Told that a process has not answered for half a second, and is waited for.</summary>
     public event Action<PeerAddress>? Waits;
 
-    /// <summary>What one process says of itself and its nodes; null when it does not answer in time, or nobody listens there.</summary>
+    /// <summary>A time that the run is known to have reached. Processes that are asked set their clocks on to it, as after a restart of all.</summary>
+    public double Reached { get; set; }
+
+    /// <summary>The most numbers of a report in one message.</summary>
+    internal int PartLength { get; init; } = 1 << 15;
+
+    /// <summary>How much longer than a short vector one of so many numbers may take to be copied, saved and sent: a second for each million.</summary>
+    public static TimeSpan TimeFor(long numbers) => TimeSpan.FromSeconds(numbers / 1e6);
+
+    /// <summary>What one process says of itself and its nodes; null when nobody listens there, or nothing arrives for as long as <paramref name="patience"/>.</summary>
     public async Task<ProcessReport?> Ask(PeerAddress process, bool allRows, TimeSpan patience, CancellationToken stop = default)
     {
-        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows };
-        Pending pending = _pending[question.Query] = new();
+        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, PartLength = PartLength, Reached = Reached };
+        IncomingReport pending = _pending[question.Query] = new(question, part => _lane.TrySendControl(process, ReportWire.Header, part.ToBytes()));
         try
         {
-            return await Repeat(process, question, pending.Whole, patience, stop).ConfigureAwait(false) ? await pending.Whole.ConfigureAwait(false) : null;
+            return await Repeat(process, question, pending.Whole, patience, stop, pending).ConfigureAwait(false) ? await pending.Whole.ConfigureAwait(false) : null;
         }
         finally
         {
             _pending.TryRemove(question.Query, out _);
+            if (pending.IsHeld && !HasEnded(process)) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "done" }).ToBytes());
         }
     }
 
@@ -115,7 +126,7 @@ public sealed class ClusterClient : IAsyncDisposable
             long query = Interlocked.Increment(ref _query);
             Task taken = (_orders[query] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
             _lane.TrySend(process, new(EdgeMessageKind.Model, -1, -1, 0, 0, query, 0, 0), mean);
-            await Task.WhenAny(taken, Task.Delay(patience, stop)).ConfigureAwait(false);
+            await Task.WhenAny(taken, Task.Delay(patience + TimeFor(mean.Length), stop)).ConfigureAwait(false);
             _orders.TryRemove(query, out _);
             return taken.IsCompleted;
         })).ConfigureAwait(false)).All(isTaken => isTaken) && reports.Sum(report => report.Nodes.Length) >= reports.Max(report => report.Members);
@@ -124,15 +135,16 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Asks a process to leave in good order; the others go on.</summary>
     public bool Leave(PeerAddress process) => _lane.TrySendControl(process, ReportWire.Header, new ReportWire { Ask = "leave" }.ToBytes());
 
-    /// <summary>Asks every second until there is an answer; false where there is none in time, or nobody listens.</summary>
-    private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop)
+    /// <summary>Asks every second until there is an answer; false where there is none in time, or nobody listens. A report that is on its way renews the patience.</summary>
+    private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop, IncomingReport? report = null)
     {
-        long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
+        long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds, signs = 0;
+        bool isArriving = false;
         for (bool isFirst = true; Environment.TickCount64 < deadline; isFirst = false)
         {
             _closed[process] = false;
             Task closed = _calls.GetOrAdd(process, _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-            _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
+            if (!isArriving) _lane.TrySendControl(process, ReportWire.Header, (report?.Question ?? question).ToBytes());
             if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, stop)).ConfigureAwait(false) == answer) return true;
             stop.ThrowIfCancellationRequested();
             if (closed.IsCompleted)
@@ -141,6 +153,8 @@ public sealed class ClusterClient : IAsyncDisposable
                 _lane.Forget(process);
                 return false;
             }
+            isArriving = report?.Signs > signs;
+            if (isArriving) (signs, deadline) = (report!.Signs, Environment.TickCount64 + (long)(patience + Again).TotalMilliseconds);
             if (isFirst) Waits?.Invoke(process);
         }
         return false;
@@ -148,39 +162,4 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _lane.DisposeAsync();
-
-    private sealed class Pending
-    {
-        private readonly TaskCompletionSource<ProcessReport> _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        private readonly Dictionary<int, NodeReport> _nodes = [];
-        private readonly Dictionary<int, double[]> _rows = [];
-        private ReportWire? _first;
-
-        public Task<ProcessReport> Whole => _whole.Task;
-
-        public void Add(ReportWire answer)
-        {
-            lock (_nodes)
-            {
-                _first ??= answer;
-                foreach (NodeReport node in answer.Report!.Nodes) _nodes[node.Node] = node;
-                Look();
-            }
-        }
-
-        public void Add(int node, ReadOnlySpan<double> rows)
-        {
-            lock (_nodes)
-            {
-                _rows[node] = rows.ToArray();
-                Look();
-            }
-        }
-
-        private void Look()
-        {
-            if (_first is null || _nodes.Count < _first.NodesInAll || _nodes.Keys.Any(n => !_rows.ContainsKey(n))) return;
-            _whole.TrySetResult(_first.Report! with { Nodes = [.. _nodes.Values.Select(n => n with { Rows = _rows[n.Node] }).OrderBy(n => n.Node)] });
-        }
-    }
 }

@@ -16,6 +16,9 @@ public sealed class LiveHost : ProcessHost
 {
     /// <summary>A mean that no stop has followed is out of date after this.</summary>
     private static readonly TimeSpan MeanLasts = TimeSpan.FromMinutes(1);
+
+    /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Offers that are repeated too early cost a copy each.</summary>
+    private const double NumbersPerSecond = 1e7;
     private readonly LiveRun _definition;
     private readonly IReadOnlyList<HostedNode> _own;
     private readonly LiveNode[] _nodes;
@@ -31,7 +34,7 @@ public sealed class LiveHost : ProcessHost
         (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(SharesRoundTrips: !definition.Overlap || definition.IsAccelerated)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -55,7 +58,7 @@ public sealed class LiveHost : ProcessHost
             Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
-        Desk = new(Wire, Report, Stop, Obey);
+        Desk = new(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
     }
 
     internal ViewPlanner Planner { get; }
@@ -74,9 +77,9 @@ public sealed class LiveHost : ProcessHost
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
         NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
-        double seconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count);
+        double seconds = Math.Max(GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count), definition.Dimension / NumbersPerSecond);
         LiveHost host = new(definition, own, options with { Unit = Math.Max(options.Unit, TimeScaleController.PerGradient * seconds) }, checkpoints);
-        host.Units.Learn(seconds, 0, 0);
+        host.Units.Expect(seconds);
         return Started(host);
     }
 
@@ -87,7 +90,7 @@ public sealed class LiveHost : ProcessHost
         {
             TaskCompletionSource<NodeReport> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
             actor.Tell(new Look(answer, detail), ActorRefs.NoSender);
-            return answer.Task.WaitAsync(TimeSpan.FromSeconds(5));
+            return answer.Task.WaitAsync(TimeSpan.FromSeconds(5) + ClusterClient.TimeFor(_definition.Dimension));
         })).ConfigureAwait(false);
         return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
@@ -197,6 +200,8 @@ public sealed class LiveHost : ProcessHost
     private static int Numbers(LiveRun definition, IObjective objective)
     {
         Methods.Linear.LinearMethod method = definition.Method(1, 1);
-        return Math.Max(method.Rows.Length * definition.Dimension + objective.MemoryLength(), method.Compression?.Words(definition.Dimension) ?? 0);
+        long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
+        if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
+        return Math.Max((int)numbers, method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

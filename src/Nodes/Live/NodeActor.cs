@@ -20,10 +20,12 @@ internal sealed class NodeActor : UntypedActor
     private bool _isComputing;
     private int _waiting;
     private double _gradientSeconds, _lag;
+    private readonly double _expectedSeconds;
 
     public NodeActor(LiveNode node, NodeEnvironment around)
     {
         (_node, _around) = (node, around);
+        _expectedSeconds = around.Units.Expected;
         int padded = Padding.Of(node.Dimension);
         (_x, _gradient) = (new double[padded], new double[padded]);
         _worker = Context.ActorOf(Props.Create(() => new GradientActor(around.Objective, around.Speed, _x, _gradient)).WithDispatcher("gradients"), "gradients");
@@ -53,6 +55,7 @@ internal sealed class NodeActor : UntypedActor
                     _around.Fail(1, done.Failure is RunFailedException ? done.Failure.Message : $"node {_node.Id}: its gradient failed: {done.Failure.Message}");
                     break;
                 }
+                if (_gradientSeconds == 0) _gradientSeconds = _expectedSeconds;
                 _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 16);
                 _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension));
                 foreach (object put in _later) OnReceive(put);

@@ -7,15 +7,18 @@ namespace Gossip.Nodes.Live;
 internal sealed class ReportHandler
 {
     private readonly ITransport _lane;
-    private readonly Func<bool, Task<ProcessReport>> _report;
+    private readonly OutgoingReports _reports;
     private readonly Func<Task> _stop;
     private readonly Action<OperatorCommand> _obey;
 
     public ReportHandler(ITransport lane, Func<bool, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey)
     {
-        (_lane, _report, _stop, _obey) = (lane, report, stop, obey);
+        (_lane, _reports, _stop, _obey) = (lane, new(lane, report), stop, obey);
         lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Take(from, bytes);
     }
+
+    /// <summary>Told a time that the run has reached.</summary>
+    public Action<double> Reached { get; init; } = _ => { };
 
     /// <summary>A control message has come.</summary>
     public void Take(PeerAddress from, ReadOnlySpan<byte> bytes)
@@ -23,7 +26,14 @@ internal sealed class ReportHandler
         switch (ReportWire.Parse(bytes))
         {
             case { Ask: "report" } question:
-                _ = Answer(from, question);
+                if (question.Reached > 0) Reached(question.Reached);
+                _ = _reports.Answer(from, question);
+                break;
+            case { Ask: "part" } question:
+                _reports.SendPart(from, question);
+                break;
+            case { Ask: "done" } question:
+                _reports.Forget(from, question.Query);
                 break;
             case { Ask: "leave" }:
                 _ = _stop();
@@ -46,30 +56,5 @@ internal sealed class ReportHandler
             refusal = mistake.Message;
         }
         _lane.TrySendControl(from, ReportWire.Header, new ReportWire { Query = question.Query, Refusal = refusal }.ToBytes());
-    }
-
-    private async Task Answer(PeerAddress to, ReportWire question)
-    {
-        ProcessReport report;
-        try
-        {
-            report = await _report(question.AllRows).ConfigureAwait(false);
-        }
-        catch (TimeoutException)
-        {
-            return; // whoever asks asks again
-        }
-        foreach (NodeReport[] part in ReportWire.Parts(report.Nodes))
-        {
-            ReportWire answer = new()
-            {
-                Query = question.Query,
-                NodesInAll = report.Nodes.Length,
-                Report = report with { Nodes = [.. part.Select(n => n with { Rows = [] })] },
-            };
-            _lane.TrySendControl(to, ReportWire.Header, answer.ToBytes());
-        }
-        foreach (NodeReport node in report.Nodes)
-            _lane.TrySend(to, new(EdgeMessageKind.Message, node.Node, -1, report.Epoch, 0, question.Query, node.Time, report.Unit), node.Rows);
     }
 }

@@ -24,7 +24,7 @@ internal sealed record ReportWire
         yield return [.. part];
     }
 
-    /// <summary>report, leave or order, of a question.</summary>
+    /// <summary>report, part, done, leave or order, of a question.</summary>
     public string? Ask { get; init; }
 
     /// <summary>The question's number, repeated in answers and in the sequence of rows.</summary>
@@ -32,6 +32,24 @@ internal sealed record ReportWire
 
     /// <summary>Whether all rows are wanted, and not the estimate alone.</summary>
     public bool AllRows { get; init; }
+
+    /// <summary>The most numbers that the asker takes in one message; 0 takes the rows of each node whole.</summary>
+    public int PartLength { get; init; }
+
+    /// <summary>Of a question for a part: the node.</summary>
+    public int Node { get; init; }
+
+    /// <summary>Of a question for a part: where the part begins in the node's rows.</summary>
+    public int Offset { get; init; }
+
+    /// <summary>A time that the run is known to have reached, for a process whose clock has begun again.</summary>
+    public double Reached { get; init; }
+
+    /// <summary>Of an answer: the length of the rows of each of its nodes, where they are to be fetched in parts.</summary>
+    public int[]? Lengths { get; init; }
+
+    /// <summary>Of an answer: the report is still being made.</summary>
+    public bool IsBusy { get; init; }
 
     /// <summary>What is ordered.</summary>
     public OperatorCommand? Order { get; init; }

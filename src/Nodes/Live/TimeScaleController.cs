@@ -16,19 +16,21 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>A unit is at least so many gradients.</summary>
     public const double PerGradient = 1.25;
 
-    private const int Period = 250;
-    private const double PerLateness = 3, Echo = 0.92, Longest = 60;
+    private const int Period = 250, FirstPeriods = 8;
+    private const double PerLateness = 3, Echo = 0.92, Longest = 3600;
     private readonly MethodClock _clock;
     private readonly ClockThread _clocks;
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
     private readonly Timer _timer;
-    private double _gradient, _roundTrip, _inTurn, _stable, _lag, _heard, _waiting;
+    private double _gradient, _roundTrip, _inTurn, _stable, _lag, _heard, _waiting, _expected;
+    private int _periods;
     private bool _isOutside, _hasExplained;
 
     public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
     {
         (_clock, _clocks, _options, _notice) = (clock, clocks, options, notice);
+        Asked = options.Unit;
         _timer = new Timer(_ => Adapt(), null, Period, Period);
     }
 
@@ -50,9 +52,16 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The same of the slowest other process, see <see cref="SlowUnits"/>.</summary>
     public double OfOthers { get; set; }
 
+    /// <summary>The seconds of a gradient that was timed before the start. They hold until a node has timed one of its own.</summary>
+    public double Expected => _expected;
+
+    /// <summary>Sets <see cref="Expected"/>.</summary>
+    public void Expect(double gradientSeconds) => _gradient = _expected = gradientSeconds;
+
     /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed.</summary>
     public void Learn(double gradientSeconds, double roundTrip, double lag)
     {
+        if (gradientSeconds > 0) _expected = 0;
         AtomicMax.To(ref _lag, lag);
         AtomicMax.To(ref _gradient, gradientSeconds);
         AtomicMax.To(ref _roundTrip, roundTrip);
@@ -68,7 +77,10 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The unit that the sender of a message asks for.</summary>
     public void Hear(double unit)
     {
-        if (double.IsFinite(unit)) AtomicMax.To(ref _heard, unit);
+        if (!double.IsFinite(unit)) return;
+        AtomicMax.To(ref _heard, unit);
+        // at the start, a fast process would spend many units before it has adapted to a slow one
+        if (_periods < FirstPeriods && unit > 4 * _clock.Unit) _clock.SetUnit(Math.Min(Longest, unit));
     }
 
     /// <summary>
@@ -87,6 +99,8 @@ internal sealed class TimeScaleController : IDisposable
     {
         if (!_clock.IsRunning) return; // nothing happens that could be measured
         _clock.CatchUp(Period * 1e-3);
+        _periods = Math.Min(FirstPeriods, _periods + 1);
+        AtomicMax.To(ref _gradient, _expected);
         // a hiccup now and then does no harm, a mailbox that grows does
         _waiting += (_clocks.Waiting - _waiting) / 4;
         double late = _clocks.Lateness + Math.Max(_lag, _waiting);

@@ -5,6 +5,8 @@ namespace Gossip.Nodes.Wire;
 /// <summary>Who this process is, whom it trusts, and how much it takes.</summary>
 public sealed record TransportOptions
 {
+    internal const int UsualMaxVector = 1 << 24;
+
     /// <summary>Address or name to listen on.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
@@ -39,7 +41,7 @@ public sealed record TransportOptions
     public bool Float32 { get; init; }
 
     /// <summary>Longest vector taken, in numbers; set it to the dimension of the experiment.</summary>
-    public int MaxVector { get; init; } = 1 << 24;
+    public int MaxVector { get; init; } = UsualMaxVector;
 
     /// <summary>Most bytes of a control message.</summary>
     public int MaxControlBytes { get; init; } = 64 << 10;

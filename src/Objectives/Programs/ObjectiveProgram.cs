@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Objectives.Streams;
@@ -59,6 +60,12 @@ public sealed class ObjectiveProgram : IDisposable
     /// <summary>Whether the same gradient, asked for twice, has the same bits.</summary>
     public bool IsRepeatable { get; }
 
+    /// <summary>The seconds that the last gradient at its start took.</summary>
+    internal double GradientSeconds { get; private set; }
+
+    /// <summary>The seconds that a gradient took at the start of the program that serves an objective; 0 where no program serves it.</summary>
+    public static double GradientSecondsOf(IObjective objective) => (objective as ProgramObjective)?.GradientSeconds ?? 0;
+
     /// <summary>The losses that a node's draws have, one a round.</summary>
     public LossStream Stream(int node, long rounds) => new ProgramStream(this, new(this, node, _said), rounds);
 
@@ -116,8 +123,11 @@ public sealed class ObjectiveProgram : IDisposable
 
         double[] Gradient(ProgramCopy copy)
         {
+            long began = Stopwatch.GetTimestamp();
             copy.Vectors.TryPut(Start);
             copy.Ask(new(Operation.Gradient, node));
+            // a copy's first gradient may include compiling or loading
+            if (copy == _copies[0]) GradientSeconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
             return copy.Vectors.Answer();
         }
     }

@@ -68,7 +68,7 @@ internal sealed class ProgramCopy : IDisposable
             if (answer.Status > 1) throw Failure($" printed '{Encoding.UTF8.GetString(frame[..read]).Split('\n', '\0')[0]}' to its standard output, which is for answers; print to standard error");
             if (read < frame.Length) throw Failure(End());
             Text = answer.Length == 0 ? "" : Read(answer.Length);
-            return answer.Status == 0 ? answer.Value : throw Failure($": {Text}");
+            return answer.Status == 0 ? answer.Value : throw Reported(Text.Split('\n'));
         }
         catch (IOException)
         {
@@ -107,6 +107,13 @@ internal sealed class ProgramCopy : IDisposable
         Task.WaitAny([_listening], s_farewell);
         Vectors?.Dispose();
         _process.Dispose();
+    }
+
+    /// <summary>The failure that a program has reported: a line with its reason, and then details such as a traceback, which go to the log.</summary>
+    private RunFailedException Reported(string[] lines)
+    {
+        foreach (string line in lines.Skip(1).Where(line => line.Length > 0)) _options.Log?.Invoke($"node {_asked.Node}: {line}");
+        return Failure($": {lines[0]}");
     }
 
     private static ProcessStartInfo StartInfo(ProgramOptions options, string device)

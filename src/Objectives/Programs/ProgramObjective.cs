@@ -34,6 +34,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public bool CanTrain => said.Trains;
 
+    public double GradientSeconds => program.GradientSeconds;
+
     public int Together => program.Together;
 
     public IReadOnlyList<string> MeasureNames => program.MeasureNames;
