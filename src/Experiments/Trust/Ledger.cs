@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
-using Gossip.Core;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Trust;
 
 /// <summary>
 /// The releases of a process's nodes in real time, on disk. A node writes down a few more than it has made before it makes them, so a crash
-/// can only raise the count.
+/// can only raise the count. A ledger that is shared also has the other members write them down, so a move can only raise the count too.
 /// </summary>
 /// <param name="folder">The folder of checkpoints.</param>
 public sealed class Ledger(string folder)
@@ -14,6 +14,8 @@ public sealed class Ledger(string folder)
     public const string Spent = "paused: the privacy budget is spent";
 
     private readonly ConcurrentDictionary<int, long> _written = [];
+    private readonly SpendingFiles _files = new(folder);
+    private SharedSpending? _shared;
 
     /// <summary>Told when a node is denied a release.</summary>
     public Action Exhausted { get; set; } = () => { };
@@ -24,34 +26,45 @@ public sealed class Ledger(string folder)
     /// <summary>Whether no run has left anything in the folder.</summary>
     internal bool IsNew => !Directory.Exists(folder) || !Directory.EnumerateFiles(folder, "*-*.checkpoint*").Any();
 
-    /// <summary>At least the ε of the worst node here; null without privacy.</summary>
+    /// <summary>
+    /// Shares the counts with the members of a cluster, and returns the value for <see cref="HostOptions.Spending"/>; null where no rows are protected.
+    /// From then on, nodes release only while their process is a member, so call it before they are set up.
+    /// </summary>
+    public SharedSpending? Share(Experiment experiment) => experiment.ProtectsRows ? _shared ??= new(_files.ReadAll(), _files.WriteTable) : null;
+
+    /// <summary>At least the ε of the worst node here, and of those that the members have told of; null without privacy.</summary>
     /// <param name="ofServer">The releases of the worst client at a server here, where clients are protected.</param>
     public double? Epsilon(double ofServer)
     {
         if (Account is not { } account) return null;
+        double remembered = _shared?.Epsilon ?? 0;
         lock (account)
-            return !account.Settings.IsOfRows ? account.Epsilon(0, ofServer) : account.Opened.Max(node => account.Epsilon(node, _written.TryGetValue(node, out long count) ? count : account.Planned(node)));
+            return !account.Settings.IsOfRows ? account.Epsilon(0, ofServer)
+                : Math.Max(remembered, account.Opened.Max(node => account.Epsilon(node, _written.TryGetValue(node, out long count) ? count : account.Planned(node))));
     }
 
     /// <summary>At least the releases that a node has made in all its lives.</summary>
-    internal long Of(int node)
-    {
-        if (!File.Exists(PathOf(node)) && !File.Exists(PathOf(node) + ".previous")) return 0;
-        // the older file holds only if the process died before it put the newer one in place
-        string path = File.Exists(PathOf(node)) ? PathOf(node) : PathOf(node) + ".previous";
-        using BinaryReader from = ChecksummedFile.Open(ChecksummedFile.Newest(path, path) ?? throw InputException.At(path, "a damaged count of spent privacy", "an intact one; removing it starts a new budget"));
-        return from.ReadInt64();
-    }
+    internal long Of(int node) => All().GetValueOrDefault(node).Releases;
+
+    /// <summary>The same of all nodes that the folder knows.</summary>
+    internal Dictionary<int, Spending> All() => _files.ReadAll();
 
     /// <summary>Admits a node's releases up to a limit, whatever their draws.</summary>
     internal Func<long, bool> Counting(int node, double limit)
     {
         long count = _written[node] = Of(node);
+        Spending reserved = default;
         return _ =>
         {
-            if (++count > limit) Exhausted();
-            else if (count > _written[node]) _written[node] = Reserve(node, count);
-            return count <= limit;
+            if (Established(node) is not { } known) return false;
+            if (known > _written[node]) count = _written[node] = known;
+            if (++count > limit)
+            {
+                Exhausted();
+                return false;
+            }
+            if (count > _written[node]) _written[node] = (reserved = Reserve(node, count, releases => releases)).Releases;
+            return _shared?.WaitForMembers(node, reserved) ?? true;
         };
     }
 
@@ -59,19 +72,24 @@ public sealed class Ledger(string folder)
     internal Func<long, bool> Once(int node)
     {
         long earlier = Of(node), written = earlier;
+        Spending reserved = default;
         return draw =>
         {
-            if (draw >= written) written = Reserve(node, draw + 1);
-            return draw >= earlier;
+            if (Established(node) is not { } known) return false;
+            if (known > written) earlier = written = known;
+            if (draw >= written) written = (reserved = Reserve(node, draw + 1, _ => Account!.Planned(node))).Releases;
+            return draw >= earlier && (_shared?.WaitForMembers(node, reserved) ?? true);
         };
     }
 
-    private long Reserve(int node, long count)
+    /// <summary>The count that the members know; null where it cannot be established.</summary>
+    private long? Established(int node) => _shared is null ? 0 : _shared.WaitForCount(node);
+
+    private Spending Reserve(int node, long count, Func<long, double> releases)
     {
         count += count / 50;
-        ChecksummedFile.Write(PathOf(node), PathOf(node) + ".previous", to => to.Write(count));
-        return count;
+        _files.WriteOwn(node, count);
+        if (_shared is null || Account is not { } account) return new(count, 0);
+        lock (account) return new(count, account.Epsilon(node, releases(count)));
     }
-
-    private string PathOf(int node) => Path.Combine(folder, $"node-{node}.checkpoint.privacy");
 }
