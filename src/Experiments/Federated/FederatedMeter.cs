@@ -37,6 +37,8 @@ internal sealed class FederatedMeter : ClusterMeter
 
     public override Row Start { get; }
 
+    public override bool HasModel => _end.Term > 0;
+
     public override string Digest => _state.Digest();
 
     public override (string RealTime, string Deaths, string Absence) Cautions => (
@@ -75,7 +77,10 @@ internal sealed class FederatedMeter : ClusterMeter
 
     public override void Merge(TextWriter text, IEnumerable<string> recordings) => UpdateLog.Merge(text, recordings, _end.Term, _end.Version);
 
-    public override void Leave(RunFolder folder) => _setup.Leave(_state, folder);
+    public override void Leave(RunFolder folder)
+    {
+        if (HasModel) _setup.Leave(_state, folder);
+    }
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
         _setup.Add(summary with { SlowdownCauses = _standstill is null ? null : [_standstill] }, run, _state, _last.Score(stop));

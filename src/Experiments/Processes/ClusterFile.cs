@@ -11,10 +11,11 @@ internal sealed class ClusterFile : IDisposable
     private static readonly string[] s_columns = ["time", "seconds", "processes", "nodes", "membership", "unit", "stability_margin", "relative_squared_distance", "relative_squared_distance_of_all", "bytes_sent", "resends"];
     private readonly StreamWriter _text;
 
-    public ClusterFile(string path)
+    public ClusterFile(string path, bool continues = false)
     {
-        _text = new(path, false, new UTF8Encoding(false)) { NewLine = "\n" };
-        _text.WriteLine(string.Join(',', s_columns.Concat(Renamed.Further(s_columns).Select(column => column.Was))));
+        continues &= File.Exists(path);
+        _text = new(path, continues, new UTF8Encoding(false)) { NewLine = "\n" };
+        if (!continues) _text.WriteLine(string.Join(',', s_columns.Concat(Renamed.Further(s_columns).Select(column => column.Was))));
     }
 
     public void Add(double time, double error, ulong epoch, ClusterState s, double seconds, RunCounters counters)

@@ -26,6 +26,9 @@ internal abstract class ClusterMeter : IWitness, IDisposable
     /// <summary>What else the reader should know, a sentence each.</summary>
     public virtual IEnumerable<string> Doubts => [];
 
+    /// <summary>Whether <see cref="End"/> has brought a trained model.</summary>
+    public virtual bool HasModel => true;
+
     /// <summary>Measures; null while nothing has begun.</summary>
     public abstract Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters);
 

@@ -26,6 +26,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private bool _isPaused;
     private string _told = "", _why = "";
     private Measurement? _reading;
+    private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
 
     /// <summary>Seconds since the first measurement of the cluster.</summary>
@@ -33,26 +34,30 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
 
-    /// <summary>Follows it, and leaves its measurements in a folder.</summary>
-    public async Task<Outcome> Run(RunFolder folder)
+    /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
+    public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
     {
         ClusterPoller watch = new(client);
         await using (watch.ConfigureAwait(false))
         {
-            using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, []);
+            using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, earlier);
             _record = point =>
             {
                 metrics.Add(point);
                 metrics.Flush();
             };
-            using ClusterFile states = new(folder[RunFolder.Cluster]);
+            using ClusterFile states = new(folder[RunFolder.Cluster], continues: earlier.Count > 0);
             _experiment.RequireMeasures(Accounted(meter.Start));
-            Add(Accounted(meter.Start));
+            _points.AddRange(earlier);
+            if (earlier.Count > 0) _counters.Continue(earlier[^1]);
+            else Add(Accounted(meter.Start));
             launch.Seen?.Invoke(Sight(watch, []) with { Point = meter.Start });
             StopReason? reason = null;
             while (reason is null)
             {
                 supervisor.Look();
+                // where all processes begin again, none of them knows the time
+                if (earlier.Count > 0 || supervisor.Restarts > 0) client.Reached = _counters.Time;
                 foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
                 reason = Look(watch, states);
                 if (reason is null) await Task.Delay(_isPaused ? ShowEvery : Tick).ConfigureAwait(false);
@@ -78,6 +83,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         }
         Shortfall shortfall = reason == StopReason.Time ? ShortfallOf(living) : Shortfall.None;
         string[] notes = [.. shortfall.Notes(setup.Words.Node)];
+        if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports, living) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
         foreach (string note in notes) options.Notice?.Invoke(note);
         return new()
         {
@@ -96,6 +102,17 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Laggards = supervisor.FirstEnd is null ? [.. StragglerDetector.Of(reports)] : [],
             Warnings = [.. Warnings(), .. notes],
         };
+    }
+
+    /// <summary>Why a run that has come to its end has no trained model; null where it has one.</summary>
+    private string? WithoutResult(StopReason reason, IReadOnlyList<ProcessReport> reports, int[] living)
+    {
+        if (!meter.HasModel) return "could not fetch the model from its processes";
+        if (reason == StopReason.Time && _counters.Gradients == 0 && _experiment.Method is not Methods.GossipOptions { TakesGradients: false })
+            return "took no gradient (raise stop.time, or cluster.min-time-scale)";
+        int[] silent = [.. _reading?.Members.Intersect(living).Except(reports.SelectMany(report => report.Nodes).Select(node => node.Node)) ?? []];
+        if (setup is GossipSetup && silent.Length > 0) options.Notice?.Invoke($"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer");
+        return null;
     }
 
     private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup switch
@@ -180,7 +197,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IReadOnlyList<ProcessReport> reports = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
         _counters.Take(reports);
         bool isDue = _counters.Time >= _agenda.After(_points[^1].Time);
-        Measurement? now = Accounted(meter.Measure(reports, _counters));
+        // to measure a large model takes seconds, and the same reports give the same numbers
+        if (!reports.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (reports, Accounted(meter.Measure(reports, _counters)));
+        Measurement? now = _measured.Reading;
         _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
         Show(watch, reports, now, isDue);
         if (now is not null)
@@ -190,7 +209,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Tell(now);
             _isPaused = now.State.Paused.Length > 0;
             watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, 0.05, 0.5));
-            if (isDue)
+            if (isDue && now.Point.Time > _points[^1].Time)
             {
                 Add(now.Point);
                 states.Add(now.Point.Time, now.Point["relative_squared_distance"], now.Epoch, now.State, Seconds, _counters);

@@ -13,7 +13,6 @@ internal static class ClusterRunner
     public static RunResult Run(Experiment experiment, RunOptions options)
     {
         ClusterLaunch launch = options.Cluster ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
-        if (options.Resume) throw InputException.At("--resume", "a run in real time", "a run in virtual time; a cluster resumes from the checkpoints of its nodes (gossip cluster --checkpoint DIR)");
         ClusterRules.Check(experiment);
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
         // the start is measured before anybody's clock runs
@@ -30,10 +29,13 @@ internal static class ClusterRunner
         RunFolder folder = new(options.Folder);
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
-        if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
-        Runner.Prepare(setup, folder, options, isNew: true);
+        if (options.Resume) RequireCheckpoints(folder, checkpoints);
+        else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
+        IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
+        Runner.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         foreach (string note in ClusterRules.Warnings(experiment)) options.Notice?.Invoke(note);
-        if (kept is null) Remove(checkpoints);
+        if (options.Resume && experiment.Record.Events) options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
+        if (kept is null && !options.Resume) NodeCheckpoints.Remove(checkpoints);
         Directory.CreateDirectory(checkpoints);
         string? recordings = experiment.Record.Events ? folder[RunFolder.Recordings] : null;
         if (recordings is not null) Renew(recordings);
@@ -46,12 +48,12 @@ internal static class ClusterRunner
             {
                 await supervisor.Start(options.Stop).ConfigureAwait(false);
             }
-            catch (OperationCanceledException)
+            catch (OperationCanceledException) when (!options.Resume)
             {
                 await supervisor.Leave(TimeSpan.Zero).ConfigureAwait(false);
                 folder.Clear();
                 if (recordings is not null) Directory.Delete(recordings, recursive: true);
-                if (kept is null) Remove(checkpoints);
+                if (kept is null) NodeCheckpoints.Remove(checkpoints);
                 throw;
             }
             if (!security.IsRandom) launch.Told($"for gossip status, export and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
@@ -65,7 +67,7 @@ internal static class ClusterRunner
             await using (client.ConfigureAwait(false))
             {
                 client.Refused += launch.Told;
-                outcome = await new ClusterRun(setup, meter, supervisor, client, processes, launch, options).Run(folder).ConfigureAwait(false);
+                outcome = await new ClusterRun(setup, meter, supervisor, client, processes, launch, options).Run(folder, earlier).ConfigureAwait(false);
             }
         }
         if (recordings is not null)
@@ -74,9 +76,25 @@ internal static class ClusterRunner
             Directory.Delete(recordings, recursive: true);
         }
         // nodes have gone on since they were last measured
-        if (experiment is { ProtectsRows: true, Method: not LearnerOptions }) outcome = outcome with { Last = setup.Account!.Count(node => new Ledger(checkpoints).Of(node)).AddTo(outcome.Last) };
-        if (kept is null && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator)) Remove(checkpoints);
-        return new(Runner.Conclude(setup, outcome, folder, options), outcome.Points);
+        if (experiment is { ProtectsRows: true, Method: not LearnerOptions } && new Ledger(checkpoints).All() is var spent)
+            outcome = outcome with { Last = setup.Account!.Count(node => spent.GetValueOrDefault(node).Releases).AddTo(outcome.Last) };
+        Summary summary = Runner.Conclude(setup, outcome, folder, options);
+        if (kept is null && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum))
+        {
+            folder.FlushToDisk();
+            NodeCheckpoints.Remove(checkpoints);
+        }
+        else if (kept is null && NodeCheckpoints.AreIn(checkpoints))
+        {
+            launch.Told($"the checkpoints are kept; resume with: gossip run --resume {options.Folder}");
+        }
+        return new(summary, outcome.Points);
+    }
+
+    private static void RequireCheckpoints(RunFolder folder, string checkpoints)
+    {
+        if (NodeCheckpoints.AreIn(checkpoints)) return;
+        throw InputException.At(folder.Path, "no checkpoints of nodes", "the folder of an interrupted run; one with --checkpoint DIR continues when its command is repeated");
     }
 
     /// <summary>What children learn through their environment, where nobody else can read it.</summary>
@@ -106,12 +124,5 @@ internal static class ClusterRunner
     {
         if (Directory.Exists(recordings)) Directory.Delete(recordings, recursive: true);
         Directory.CreateDirectory(recordings);
-    }
-
-    private static void Remove(string checkpoints)
-    {
-        if (!Directory.Exists(checkpoints)) return;
-        foreach (string file in (string[])[.. Directory.EnumerateFiles(checkpoints, "node-*.checkpoint*"), .. Directory.EnumerateFiles(checkpoints, "server-*.checkpoint*"), .. Directory.EnumerateFiles(checkpoints, ".*.lock")]) File.Delete(file);
-        if (!Directory.EnumerateFileSystemEntries(checkpoints).Any()) Directory.Delete(checkpoints);
     }
 }

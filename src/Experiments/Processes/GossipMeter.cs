@@ -39,6 +39,8 @@ internal sealed class GossipMeter : ClusterMeter
 
     public override Graph Graph => _setup.Schedule.Graphs[0].Graph;
 
+    public override bool HasModel => _rows is not null;
+
     public override string Digest => _rows?.State.Digest() ?? "";
 
     public override (string RealTime, string Deaths, string Absence) Cautions => (

@@ -31,6 +31,14 @@ internal sealed class RunCounters
     /// <summary>The gradients of one node, in all its lives.</summary>
     public long GradientsOf(int node) => _gradients.GetValueOrDefault(node);
 
+    /// <summary>Continues the time and the counts of an interrupted run from its last measurement.</summary>
+    public void Continue(Measures.Row last)
+    {
+        (Time, Gradients, _exchanges, BytesSent) = (last.Time, Count("gradients"), 2 * Count("exchanges"), Count("bytes"));
+
+        long Count(string column) => double.IsNaN(last[column]) ? 0 : last.Count(column);
+    }
+
     /// <summary>Takes in what processes say now.</summary>
     public void Take(IReadOnlyList<ProcessReport> reports)
     {

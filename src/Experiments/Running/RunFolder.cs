@@ -105,15 +105,37 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>Removes what an earlier run left.</summary>
     public void Clear()
     {
-        foreach (string file in s_files) File.Delete(this[file]);
+        foreach (string file in Files().ToArray()) File.Delete(this[file]);
         Worth.WorthFiles.Clear(this);
-        foreach (string plan in Directory.EnumerateFiles(Path, "plan*.json"))
-            if (PlanName().IsMatch(System.IO.Path.GetFileName(plan))) File.Delete(plan);
     }
 
-    /// <summary>A run that has ended needs none.</summary>
+    /// <summary>The names of the files that a run has left here.</summary>
+    internal IEnumerable<string> Files() => s_files.Where(file => File.Exists(this[file]))
+        .Concat(Directory.EnumerateFiles(Path, "plan*.json").Select(plan => System.IO.Path.GetFileName(plan)).Where(plan => PlanName().IsMatch(plan)));
+
+    /// <summary>Has the system write the run's files to the disk, so that they survive a power cut. Their writers may keep them open.</summary>
+    internal void FlushToDisk()
+    {
+        foreach (string name in Files().Except([Checkpoint, PreviousCheckpoint]))
+        {
+            // Windows flushes only files that are open for writing
+            FileAccess access = OperatingSystem.IsWindows() ? FileAccess.Write : FileAccess.Read;
+            try
+            {
+                using Microsoft.Win32.SafeHandles.SafeFileHandle file = File.OpenHandle(this[name], FileMode.Open, access, FileShare.ReadWrite);
+                RandomAccess.FlushToDisk(file);
+            }
+            catch (Exception cause) when (OperatingSystem.IsWindows() && cause is IOException or UnauthorizedAccessException)
+            {
+                // another program holds it
+            }
+        }
+    }
+
+    /// <summary>A run that has ended needs none, once its results are on the disk.</summary>
     public void ForgetCheckpoints()
     {
+        if (File.Exists(this[Checkpoint]) || File.Exists(this[PreviousCheckpoint])) FlushToDisk();
         File.Delete(this[Checkpoint]);
         File.Delete(this[PreviousCheckpoint]);
     }

@@ -54,6 +54,7 @@ public static class Runner
         catch (InputException) when (session.Runnable.Events > 0)
         {
             // what a bad line ends has been learned: it is kept to be gone on from
+            metrics.Flush();
             session.SaveTo(folder);
             throw;
         }
@@ -80,13 +81,14 @@ public static class Runner
     }
 
     /// <summary>Begins the folder of a run with the experiment, and tells what should be known before the numbers are.</summary>
-    internal static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew)
+    internal static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew, bool keepsNodes = false)
     {
         foreach ((string key, string value) in setup.Experiment.Settings().Where(each => each.Key.Split('.')[0] is "problem" or "local" && each.Value.EndsWith(".csv", StringComparison.Ordinal)))
             if (folder.Replaces(setup.Experiment.Locate(value))) throw InputException.At(setup.Experiment.Source.PlaceOf(key), $"'{value}', which the run would replace", "another name, or another output folder");
         if (isNew)
         {
-            if (File.Exists(folder[RunFolder.Checkpoint])) options.Notice?.Invoke($"replacing an unfinished run in {options.Folder}");
+            if (!keepsNodes && UnfinishedRun.IsIn(folder))
+                options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {Path.Combine(options.Folder, UnfinishedRun.SetAside(folder))}");
             folder.Clear();
         }
         string resolved = setup.Experiment.ResolvedFor(folder.Path);

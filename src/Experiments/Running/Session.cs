@@ -29,6 +29,9 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     /// <summary>Whether a slice was left in the middle. Its thread still uses what runs, and nobody may free it.</summary>
     private bool _isLeft;
 
+    /// <summary>Whether the last measurements before the checkpoint were lost.</summary>
+    private bool _hasGap;
+
     /// <summary>A run of an experiment from its start, within this process or on others.</summary>
     public Session(Setup setup, double? end = null, IProcesses? processes = null) : this(setup, setup.Begin(processes), end)
     {
@@ -54,7 +57,17 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     {
         options.Planning?.Invoke(from is null ? "measuring the start" : "reading the checkpoint");
         if (from is null) Measure(options.Stop);
-        else Resume(folder, from, from.Recorded(folder, setup.Columns));
+        else Resume(folder, from, Recorded(folder, options, from));
+    }
+
+    /// <summary>The measurements before a checkpoint. Those that are lost leave a gap, but the start is measured again: all errors refer to it.</summary>
+    private List<Row> Recorded(RunFolder folder, RunOptions options, Checkpoint from)
+    {
+        List<Row> rows = RecordedRows.Read(folder, setup.Columns, from.Rows);
+        _hasGap = rows.Count < from.Rows;
+        if (!_hasGap) return rows;
+        options.Notice?.Invoke($"{RunFolder.Metrics} has only {rows.Count} of the {from.Rows} rows before the checkpoint: the curves have a gap, but the model is not affected");
+        return rows.Count > 0 ? rows : [Measured(options.Stop)];
     }
 
     /// <summary>Runs with a folder to the end, or until stopped.</summary>
@@ -84,12 +97,15 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         catch (RunFailedException)
         {
             // it broke off in the middle of something: what was before is whole
+            metrics.Flush();
+            folder.FlushToDisk();
             _kept.SaveTo(folder);
             throw;
         }
         metrics.Flush();
         if (_isLeft)
         {
+            folder.FlushToDisk();
             _kept.SaveTo(folder);
             throw new OperationCanceledException(options.Stop);
         }
@@ -122,7 +138,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         double every = _experiment.Checkpoint.Every ?? double.PositiveInfinity;
         double saveAt = run.Time + every;
         // a checkpoint may be of a moment whose measurement was interrupted
-        if ((Points.Count == 0 || _agenda.After(Points[^1].Time) <= run.Time) && !TryMeasure(stop)) return StopReason.Interrupted;
+        bool isDue = Points.Count == 0 || (_hasGap ? _agenda.After(Math.BitDecrement(run.Time)) : _agenda.After(Points[^1].Time)) <= run.Time;
+        if (isDue && !TryMeasure(stop)) return StopReason.Interrupted;
         while (true)
         {
             if (Judge() is { } reason) return reason;
@@ -164,8 +181,12 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         (run.Origin, Seconds, Points) = (from.Origin, from.Seconds, [.. points]);
     }
 
-    /// <summary>Saves this moment, to be gone on from.</summary>
-    public void SaveTo(RunFolder folder) => Now().Save(folder, run.Save);
+    /// <summary>Saves this moment, to be gone on from. The files that resuming reads reach the disk first.</summary>
+    public void SaveTo(RunFolder folder)
+    {
+        folder.FlushToDisk();
+        Now().Save(folder, run.Save);
+    }
 
     /// <inheritdoc/>
     public void Dispose()

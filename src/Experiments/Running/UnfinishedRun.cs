@@ -1,0 +1,37 @@
+using System.Text.RegularExpressions;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>Keeps a run that can be resumed when a new run begins in its folder.</summary>
+internal static partial class UnfinishedRun
+{
+    private const string Name = "unfinished";
+
+    /// <summary>Whether a folder has the checkpoints of a run in virtual time, or of a cluster in real time.</summary>
+    public static bool IsIn(RunFolder folder) =>
+        File.Exists(folder[RunFolder.Checkpoint])
+        || File.Exists(folder[RunFolder.PreviousCheckpoint])
+        || NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]);
+
+    /// <summary>Moves the run into a new subfolder, and returns that subfolder's name.</summary>
+    public static string SetAside(RunFolder folder)
+    {
+        IEnumerable<string> names = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? Name : $"{Name}-{number}");
+        string name = names.First(each => !Path.Exists(folder[each]));
+        RunFolder aside = new(Directory.CreateDirectory(folder[name]).FullName);
+        foreach (string file in folder.Files().ToArray())
+            File.Move(folder[file], aside[file]);
+        if (NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]))
+            Directory.Move(folder[RunFolder.Checkpoints], aside[RunFolder.Checkpoints]);
+        if (File.Exists(aside[RunFolder.Experiment]))
+        {
+            // the paths of a resolved experiment begin at its own folder, which is now one level deeper
+            string experiment = RelativeFolder().Replace(File.ReadAllText(aside[RunFolder.Experiment]), "$0../", 1);
+            aside.Write(RunFolder.Experiment, text => text.Write(experiment));
+        }
+        return name;
+    }
+
+    [GeneratedRegex("""^folder: (?>["']?)(?!/|[A-Za-z]:)""", RegexOptions.Multiline)]
+    private static partial Regex RelativeFolder();
+}
