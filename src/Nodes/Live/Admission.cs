@@ -35,7 +35,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 
     /// <summary>Whom its cluster has expelled, and how often somebody was seen there since the last answer.</summary>
     private readonly ConcurrentDictionary<string, int> _expelled = [];
-    private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt;
+    private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
     private string? _door;
@@ -43,6 +43,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 
     /// <summary>Whether anybody has been heard.</summary>
     public bool HasHeard => !_heard.IsEmpty;
+
+    /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
+    public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
     private bool MayBegin => wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self);
 
@@ -52,7 +55,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         if (double.IsNaN(_began)) _began = now;
         if (_isOver) return false;
         _isIn |= membership.IsMember;
-        if (!_isIn) Enter(now);
+        if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
+        else if (!_isIn) Enter(now);
         else if (membership.IsMember && _expelled.Count(other => other.Value >= Mute) >= membership.Members) Rejoin("the processes that this one gave up are still there; rejoining");
         if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
         _askedAt = now;
@@ -92,6 +96,17 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
             (_door, _joinedAt) = (other.Self, now);
             membership.Join(other.Self);
         }
+    }
+
+    /// <summary>
+    /// Whether a life that has taken its one way in has been no member for longer than any admission takes. A member may answer its greetings and
+    /// never admit it, or it may have been expelled without hearing of its removal.
+    /// </summary>
+    private bool IsLeftOutside(double now)
+    {
+        if (membership.IsMember || (!_isIn && _door is null)) _outsideSince = double.NaN;
+        else if (double.IsNaN(_outsideSince)) _outsideSince = now;
+        return now > _outsideSince + 3 * (JoinPatience + StableAfter);
     }
 
     private void Enter(double now)

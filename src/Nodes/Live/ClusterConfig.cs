@@ -7,9 +7,15 @@ internal static class ClusterConfig
 {
     public const string SystemName = "gossip";
 
+    /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
+    public const double LeastStableAfter = 5;
+
     private const string Threads = "Gossip.Nodes.Live.ThreadsConfigurator, Gossip.Nodes";
 
     private static readonly string[] Refused = ["json", "bytes", "akka-misc", "akka-system-msg", "daemon-create", "proto", "reliable-delivery"];
+
+    /// <summary>The same for any number of processes: news takes longer to reach more of them.</summary>
+    public static double StableAfter(double processes) => Math.Max(LeastStableAfter, 10 * Math.Log10(processes));
 
     /// <summary>
     /// Vectors do not travel here, so frames are small. Heartbeats have threads of their own; a member that is out of reach

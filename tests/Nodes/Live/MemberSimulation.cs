@@ -27,6 +27,9 @@ internal sealed class MemberSimulation
     /// <summary>The chance that a process is so starved when it is admitted that it is expelled before it hears of either.</summary>
     public double Starving { get; set; }
 
+    /// <summary>The chance that the member whom a life asks answers all its greetings, and never its requests to join.</summary>
+    public double Ignoring { get; set; }
+
     /// <summary>For how long there has been more than one cluster, at most.</summary>
     public double LongestApart { get; private set; }
 
@@ -48,6 +51,15 @@ internal sealed class MemberSimulation
     public void Kill(int process)
     {
         foreach (Life life in _lives.Where(l => l.IsAlive && l.Self == Address(process))) End(life);
+    }
+
+    /// <summary>A process hears that it is given up, and never that it is removed: the others have put it in quarantine by then.</summary>
+    public void GiveUp(int process)
+    {
+        Life life = _lives.Single(l => l.IsAlive && l.Self == Address(process));
+        life.Group!.Members.Remove(life);
+        Expel(life.Group, life);
+        (life.Group, life.IsUp) = (null, false);
     }
 
     /// <summary>The first members of the one cluster and the others expel each other, and both parts go on.</summary>
@@ -205,7 +217,11 @@ internal sealed class MemberSimulation
         string IMembership.Leader => Group?.Members.Where(m => m.IsUp).Select(m => m.Self).Order(StringComparer.Ordinal).FirstOrDefault() ?? "";
         bool IMembership.Knows(string address) => Group?.Members.Exists(m => m.Self == address) == true;
         bool IMembership.Reaches(string address) => Group?.Members.Exists(m => m.Self == address && (m.IsAlive || _all.Now < m.EndedAt + Missed)) == true;
-        void IMembership.Join(string address) => _all.Join(this, address, ++Attempt);
+        void IMembership.Join(string address)
+        {
+            if (_all.Ignoring == 0 || _all.Uniform() >= _all.Ignoring) _all.Join(this, address, ++Attempt);
+        }
+
         void IMembership.Rejoin(string why) => _all.Rejoin(this);
 
         void IMembership.Begin()

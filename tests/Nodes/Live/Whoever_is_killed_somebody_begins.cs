@@ -29,6 +29,31 @@ public class Whoever_is_killed_somebody_begins
         run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void And_who_is_left_outside_without_a_word_begins_a_new_life(bool isIgnored) => Effort.Seeds(1000, seed =>
+    {
+        MemberSimulation run = new(seed);
+        int processes = 3 + run.Below(4), unlucky = run.Below(processes);
+        for (int p = 0; p < processes; p++) run.Start(p, All(p, processes));
+        run.Run(40);
+        if (isIgnored)
+        {
+            run.Ignoring = 1;
+            run.Kill(unlucky);
+            run.Start(unlucky, All(unlucky, processes));
+        }
+        else
+        {
+            run.GiveUp(unlucky);
+        }
+        run.Run(run.Now + 30);
+        run.Ignoring = 0;
+        run.Run(run.Now + 60);
+        run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
+    });
+
     private static string[] All(int _, int processes) => [.. Enumerable.Range(0, processes).Select(MemberSimulation.Address)];
 
     private static void Storm(ulong seed, Func<int, int, string[]> seeds, double starving = 0)
