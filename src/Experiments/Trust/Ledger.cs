@@ -27,7 +27,7 @@ public sealed class Ledger(string folder)
     internal bool IsNew => !Directory.Exists(folder) || !Directory.EnumerateFiles(folder, "*-*.checkpoint*").Any();
 
     /// <summary>
-    /// Shares the counts with the members of a cluster, and returns the value for <see cref="HostOptions.Spending"/>; null where no rows are protected.
+    /// Shares the counts with the members of a cluster, and returns the table that the process's host needs; null where no rows are protected.
     /// From then on, nodes release only while their process is a member, so call it before they are set up.
     /// </summary>
     public SharedSpending? Share(Experiment experiment) => experiment.ProtectsRows ? _shared ??= new(_files.ReadAll(), _files.WriteTable) : null;
