@@ -37,7 +37,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
     {
-        ClusterPoller watch = new(client);
+        ClusterPoller watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
         await using (watch.ConfigureAwait(false))
         {
             using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, earlier);
@@ -244,9 +244,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (!supervisor.HasHope && reports.Count == 0) return "all processes have ended";
         if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
-        if (Stopwatch.GetElapsedTime(_movedAt) < Patience) return null;
+        TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
+        if (Stopwatch.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
-        return $"no progress for {Patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
+        return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
     }
 
     private void Tell(Measurement reading)

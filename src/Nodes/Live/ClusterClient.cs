@@ -154,7 +154,7 @@ public sealed class ClusterClient : IAsyncDisposable
                 return false;
             }
             isArriving = report?.Signs > signs;
-            if (isArriving) (signs, deadline) = (report!.Signs, Environment.TickCount64 + (long)(patience + Again).TotalMilliseconds);
+            if (isArriving) (signs, deadline) = (report!.Signs, Environment.TickCount64 + (long)(patience + Again + TimeFor(report.Numbers)).TotalMilliseconds);
             if (isFirst) Waits?.Invoke(process);
         }
         return false;

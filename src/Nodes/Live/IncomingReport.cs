@@ -24,6 +24,9 @@ internal sealed class IncomingReport(ReportWire question, Action<ReportWire> ask
     /// <summary>How often the process has shown that the report is on its way.</summary>
     public long Signs => Interlocked.Read(ref _signs);
 
+    /// <summary>The length of all rows that come in parts, as far as it is known.</summary>
+    public long Numbers { get; private set; }
+
     /// <summary>Whether the process may keep rows for this question.</summary>
     public bool IsHeld { get; private set; }
 
@@ -78,6 +81,7 @@ internal sealed class IncomingReport(ReportWire question, Action<ReportWire> ask
     private void Expect(int node, int length)
     {
         _rows[node] = new double[Math.Clamp(length, 0, Array.MaxLength)];
+        Numbers += _rows[node].Length;
         for (long offset = 0; offset < _rows[node].Length; offset += question.PartLength)
             _unasked.Enqueue((node, (int)offset));
         Interlocked.Increment(ref _signs);
