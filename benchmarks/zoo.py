@@ -1,14 +1,19 @@
 #!/usr/bin/env python3
 """How much less load the busiest node of each network of the Internet Topology Zoo could have: with better rates, and with as many other links.
 
-Usage: benchmarks/zoo.py [effort of each design, default 0.5s] [names ...]. A gradient takes 20 ms, an exchange 5 ms and the way.
+Usage: benchmarks/zoo.py ZOO [effort of each design, default 0.5s] [names ...]
+ZOO is a folder or a tar file with the Zoo's GML files. A gradient takes 20 ms, an exchange 5 ms and the way.
 """
 import json, os, pathlib, statistics, subprocess, sys, tarfile, tempfile
 from concurrent.futures import ThreadPoolExecutor
 
 HERE = pathlib.Path(__file__).resolve().parent
 GOSSIP = os.environ.get("GOSSIP", HERE.parent / "gossip")
-EFFORT, *NAMES = sys.argv[1:] or ["0.5s"]
+if len(sys.argv) < 2 or not os.path.exists(sys.argv[1]):
+    print("error: expected the path of the Zoo: a folder or a tar file with its GML files", file=sys.stderr)
+    sys.exit(2)
+ZOO = pathlib.Path(sys.argv[1])
+EFFORT, *NAMES = sys.argv[2:] or ["0.5s"]
 
 
 def gossip(command, file, *options):
@@ -27,10 +32,14 @@ def measure(file):
 
 
 with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor(os.cpu_count()) as pool:
-    with tarfile.open(HERE / "data" / "topology-zoo.tar.gz") as zoo:
-        for member in zoo:
-            pathlib.Path(folder, pathlib.Path(member.name).name).write_bytes(zoo.extractfile(member).read())
-    files = [file for file in sorted(pathlib.Path(folder).glob("*.gml")) if not NAMES or file.stem in NAMES]
+    if ZOO.is_file():
+        with tarfile.open(ZOO) as zoo:
+            for member in filter(tarfile.TarInfo.isfile, zoo):
+                pathlib.Path(folder, pathlib.Path(member.name).name).write_bytes(zoo.extractfile(member).read())
+    files = [file for file in sorted((ZOO if ZOO.is_dir() else pathlib.Path(folder)).rglob("*.gml")) if not NAMES or file.stem in NAMES]
+    if not files:
+        print(f"error: {ZOO}: found no GML file{' of these names' if NAMES else ''}, expected the Internet Topology Zoo", file=sys.stderr)
+        sys.exit(2)
     gossip("graph", files[0])    # builds the program, once
     print(f"{'network':<26}{'nodes':>6}{'links':>6}{'equal rates':>12}{'best rates':>12}{'designed':>12}{'bound':>8}{'less load':>10}")
     by_rates, by_links = [], []
