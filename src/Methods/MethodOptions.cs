@@ -10,4 +10,7 @@ public abstract record MethodOptions
 
     /// <summary>The names of measures that its runs record unasked.</summary>
     public virtual IReadOnlyList<string> Measures => [];
+
+    /// <summary>How to read the numbers of its runs, where they may mislead; null for most methods. It follows the result of a run on a graph.</summary>
+    public virtual string? Caveat => null;
 }

@@ -65,6 +65,17 @@ public sealed class Bilevel_methods : IDisposable
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("its loss: ");
     }
 
+    [Theory]
+    [InlineData("bo-rep", "not the learned weight")]
+    [InlineData("lv-hba", "check it with a sweep over problem.l2")]
+    public void Say_beside_their_result_how_to_read_it(string method, string ending)
+    {
+        Run("linear", $"method={method}", "problem.l2=0.1", "stop.time=40");
+        string outcome = Experiments.Running.Summary.FromJson(File.ReadAllText(_bench["out/summary.json"])).Outcome;
+        outcome.ShouldContain($"learned-l2 {Experiments.Running.NumberFormat.Number(State("l2")[0])}; the loss has the initial problem.l2");
+        outcome.ShouldEndWith(ending);
+    }
+
     [Fact]
     public void A_choice_in_the_wrong_place_is_told_its_own() =>
         Should.Throw<InputException>(() => Run("linear", "method=frugal")).Message.ShouldEndWith("frugal belongs in method.local.optimizer");

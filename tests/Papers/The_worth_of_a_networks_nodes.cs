@@ -68,6 +68,9 @@ public sealed class The_worth_of_a_networks_nodes : IDisposable
         WorthReport report = Valuation.Of(_bench["out"], new(Retrains: true));
         double[] worth = [.. report.Nodes.Select(node => node.Worth)], retrained = [.. report.Nodes.Select(node => node.Retrained!.Value)];
         Correlation.Pearson(worth, retrained).ShouldBeGreaterThan(0.85);
+        int wrong = worth.Zip(retrained).Count(pair => Math.Sign(pair.First) != Math.Sign(pair.Second));
+        report.Notes.ShouldContain($"in this run, {wrong} of 5 estimates have the wrong sign, and their correlation with retraining is {Correlation.Pearson(worth, retrained):0.00}");
+        report.Notes[0].ShouldContain("a third of the signs wrong");
         // a linear estimate of losing a fifth of the rows: it is 1.7 times the true change
         (worth[4] / retrained[4]).ShouldBeInRange(0.5, 2);
         worth.Sum().ShouldBe(0, 1e-10);

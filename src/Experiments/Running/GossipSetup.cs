@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
@@ -231,7 +232,11 @@ public sealed class GossipSetup : Setup
         Experiment.Messages is not null ? " (finer messages, or exchange.bits instead, may help)"
         : Options is GossipSgd { Kappa: not null } ? " (a smaller method.kappa may help)"
         : Options is GossipSgd { Outer: not null } ? " (a smaller method.outer.step-size or method.step-size may help)"
-        : Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : ""));
+        : Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : "")) + CaveatOf(run.Last);
+
+    /// <summary>The method's own measures and its caveat, to follow the result; empty where the method has no caveat.</summary>
+    private string CaveatOf(Row last) => Options.Caveat is not { } caveat ? ""
+        : $"{string.Concat(Options.Measures.Select(measure => $", {measure} {NumberFormat.Number(last[measure.Replace('-', '_')])}"))}; {caveat}";
 
     /// <inheritdoc/>
     internal override string Subtitle(Summary summary) =>

@@ -8,6 +8,8 @@ namespace Gossip.Experiments.Worth;
 
 public static partial class Valuation
 {
+    private const string HowFarToTrust = "on our example, over ten seeds, even ek-fac had a third of the signs wrong, and a correlation with retraining of 0.13 to 0.95; --retrain measures this run";
+
     /// <summary>
     /// An <see cref="InverseCurvature"/> takes the place of the further run. A network ends at no optimum, so ∇F is taken from the gradient of every row:
     /// without a node or a row, the others count more.
@@ -27,7 +29,7 @@ public static partial class Valuation
             throw InputException.At(path, $"a loss of {loss:G5} on the present data", $"{run.Loss:G5} as at the end of the run: run it again");
 
         PreparedTables tables = Problems.Options(experiment, setup.Nodes).ReadTables(how.Reading);
-        List<string> notes = [$"these are rough estimates for a network, by {Catalogue.NameOf(inverse)}: their sizes can be far off, which --retrain shows"], ofRows = [];
+        List<string> notes = [$"these are rough estimates for a network, by {Catalogue.NameOf(inverse)}: {HowFarToTrust}"], ofRows = [];
         if (inverse is IdentityCurvature) notes.Add("without a curvature, the sizes of the estimates mean nothing: read only their signs and their order");
         IFiniteSum validation = options.Validation is not { } file ? (IFiniteSum)problem.Test!
             : NetworkModels.Of(experiment)(tables.Nodes[0].Width, tables.Classes).Objective(RowsOf(file, TrainedModels.Read(path), tables, ofRows), 0, 0);
@@ -39,7 +41,9 @@ public static partial class Valuation
         problem.Gradient(w, g);
         Influence influence = new(problem, validation, w);
         double common = Vectors.Dot(g, p), withAll = options.Retrains ? LossWithout(null) : double.NaN;
-        return new(experiment.Name, influence.Loss, validation.Rows, Whole(problem, 0).L2, influence.OfL2(p), 0, [.. tables.Nodes.Select(OfNode)], notes) { PrivateNotes = ofRows, IsRough = !options.Retrains };
+        NodeWorth[] nodes = [.. tables.Nodes.Select(OfNode)];
+        if (options.Retrains) notes.Add(Agreement(nodes));
+        return new(experiment.Name, influence.Loss, validation.Rows, Whole(problem, 0).L2, influence.OfL2(p), 0, nodes, notes) { PrivateNotes = ofRows, IsRough = !options.Retrains };
 
         NodeWorth OfNode(Table rows, int node)
         {
@@ -56,6 +60,14 @@ public static partial class Valuation
             for (int part = 1; part <= 100; tell(part++)) training.Advance(part / 100.0 * run.Time);
             return validation.Value(Padding.Copy(training.Model));
         }
+    }
+
+    /// <summary>How well the estimates of this run agree with retraining.</summary>
+    private static string Agreement(NodeWorth[] nodes)
+    {
+        double correlation = MathNet.Numerics.Statistics.Correlation.Pearson(nodes.Select(node => node.Worth), nodes.Select(node => node.Retrained!.Value));
+        int wrong = nodes.Count(node => node.Worth * node.Retrained < 0);
+        return $"in this run, {wrong} of {nodes.Length} estimates have the wrong sign" + (double.IsFinite(correlation) ? $", and their correlation with retraining is {correlation:0.00}" : "");
     }
 
     private static Problem Without(Problem problem, int absent, ulong seed) => new([.. problem.Objectives.Select(IObjective (f, node) =>

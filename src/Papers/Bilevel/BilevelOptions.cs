@@ -21,6 +21,9 @@ public abstract record BilevelOptions : RoundOptions
     /// <inheritdoc/>
     public override IReadOnlyList<string> Measures => [LearnedL2.Key];
 
+    /// <inheritdoc/>
+    public override string Caveat => "the loss has the initial problem.l2 and all rows, not the learned weight";
+
     /// <summary>The method from the names of its rows, the model first, and a round. Nodes begin at the mean of their points.</summary>
     /// <exception cref="InputException">A node has no rows to split, or draws batches.</exception>
     private protected RoundMethod Of(IGossipFacts facts, string[] rows, params RoundStep[] round)

@@ -24,6 +24,9 @@ public sealed record LvHba(
     private const double Gamma1 = 100, Quarter = 0.25;
 
     /// <inheritdoc/>
+    public override string Caveat => $"{base.Caveat}. That weight is biased: it may be 20 % off, or several times too large; check it with a sweep over problem.l2";
+
+    /// <inheritdoc/>
     public override RoundMethod Build(IGossipFacts facts)
     {
         double eta = StepOf(facts, 1 - Validation);
