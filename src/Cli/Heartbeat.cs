@@ -8,7 +8,7 @@ internal sealed class Heartbeat : IDisposable
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(0.25), s_busy = TimeSpan.FromSeconds(1), s_every = TimeSpan.FromSeconds(5);
     private readonly string _name;
     private readonly TimeSpan _computed = Environment.CpuUsage.TotalTime;
-    private readonly Timer _timer;
+    private readonly ITimer _timer;
     private long _toldAt = Stopwatch.GetTimestamp();
     private bool _hasTold;
     private volatile string _last;
@@ -17,8 +17,11 @@ internal sealed class Heartbeat : IDisposable
     public Heartbeat(string name, string first)
     {
         (_name, _last) = (name, first);
-        _timer = new(_ => Look(), null, s_look, s_look);
+        _timer = Clock.CreateTimer(_ => Look(), null, s_look, s_look);
     }
+
+    /// <summary>What wakes it. Tests that compare all of standard error stop this clock.</summary>
+    public static TimeProvider Clock { get; set; } = TimeProvider.System;
 
     /// <summary>Says what it does now.</summary>
     public void Say(string text) => _last = text;

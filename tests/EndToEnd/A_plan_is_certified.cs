@@ -82,7 +82,7 @@ public sealed class A_plan_is_certified : IDisposable
         _shell.Write("plan.json", root.ToJsonString());
         Finished certified = _shell.Inside("certify", "plan.json");
         certified.Code.ShouldBe(1);
-        certified.Messages.ShouldStartWith("error: plan.json: ");
+        certified.Error.ShouldStartWith("error: plan.json: ");
         certified.Out.ShouldContain("does not hold: ");
     }
 

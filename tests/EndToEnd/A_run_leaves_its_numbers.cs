@@ -103,9 +103,9 @@ public sealed class A_run_leaves_its_numbers : IDisposable
     {
         Finished finished = _shell.Inside("run", "linear.yaml", "--set", "method={name: ad-psgd, step-size: 10}");
         finished.Code.ShouldBe(1);
-        finished.Messages.ShouldStartWith("error: linear diverged: the error is ");
+        finished.Error.ShouldStartWith("error: linear diverged: the error is ");
         finished.Error.ShouldContain("the limit is 1e12");
-        finished.Messages.Trim().Split('\n').Length.ShouldBe(1);
+        finished.Error.Trim().Split('\n').Length.ShouldBe(1);
         Files("runs/linear").ShouldBe(["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"]);
         _shell.Read("runs/linear/metrics.csv").Count(c => c == '\n').ShouldBeGreaterThan(2);
         JsonNode.Parse(_shell.Read("runs/linear/summary.json"))!["stop_reason"]!.GetValue<string>().ShouldBe("diverged");

@@ -51,7 +51,7 @@ public sealed class Graph_facts : IDisposable
     private JsonNode Facts(params string[] arguments)
     {
         Finished finished = _shell.Inside(["graph", "--json", .. arguments]);
-        finished.Messages.ShouldBeEmpty();
+        finished.Error.ShouldBeEmpty();
         return JsonNode.Parse(finished.Out)!;
     }
 

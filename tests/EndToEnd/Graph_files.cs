@@ -24,7 +24,7 @@ public sealed class Graph_files : IDisposable
     {
         string path = Path.Combine(Repository.Root, "examples/data/abilene.gml");
         Finished first = _shell.Inside(["graph", path, "--graphml", "a.graphml", "--map", "a.svg", "--json"]), second = _shell.Inside(["graph", "a.graphml", "--map", "b.svg", "--json"]);
-        first.Messages.ShouldBeEmpty();
+        first.Error.ShouldBeEmpty();
         JsonNode.Parse(first.Out)!["names"]!.AsArray().Select(name => name!.GetValue<string>()).ShouldContain("Kansas City");
         Lambda2(second).ShouldBe(Lambda2(first), 1e-12);
         _shell.Read("a.svg").ShouldContain("node Chicago");

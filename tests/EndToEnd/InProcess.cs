@@ -5,8 +5,11 @@ namespace Gossip.Tests;
 /// <summary>What a finished command left.</summary>
 public sealed record Finished(int Code, string Out, string Error)
 {
-    /// <summary>Standard error without the lines of progress, which only a slow machine writes.</summary>
-    public string Messages => Regex.Replace(Error, @"^(?!error:|note:)\S+: .*\n", "", RegexOptions.Multiline);
+    /// <summary>Whether the command had a process of its own. Only there does its clock run, so that it may tell its progress.</summary>
+    public bool IsOfProcess { get; init; }
+
+    /// <summary>Standard error; of a real process, without the lines of progress at its beginning, which all have one name.</summary>
+    public string Messages => IsOfProcess ? Regex.Replace(Error, @"\A(?!error:|note:)([\w-]+): .*\n(\1: .*\n)*", "") : Error;
 }
 
 /// <summary>
@@ -25,6 +28,7 @@ internal static class InProcess
         using StringWriter told = new(), erred = new();
         try
         {
+            Cli.Heartbeat.Clock = new StoppedClock();
             Console.SetOut(told);
             Console.SetError(erred);
             foreach ((string key, string value) in environment) Environment.SetEnvironmentVariable(key, value);
@@ -54,5 +58,11 @@ internal static class InProcess
                 Environment.CurrentDirectory = before;
             }
         }
+    }
+
+    private sealed class StoppedClock : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 }

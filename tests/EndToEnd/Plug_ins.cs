@@ -157,7 +157,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         finished.Code.ShouldBe(2);
         finished.Out.ShouldBeEmpty();
         finished.Error.Replace($"compiling {file}\n", "", StringComparison.Ordinal).ShouldStartWith($"error: {expected}");
-        finished.Messages.Count(c => c == '\n').ShouldBeLessThanOrEqualTo(2);
+        finished.Error.Count(c => c == '\n').ShouldBeLessThanOrEqualTo(2);
     }
 
     [Fact]

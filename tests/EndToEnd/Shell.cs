@@ -115,7 +115,7 @@ public sealed class Shell : IDisposable
             process.Kill(entireProcessTree: true);
             throw new TimeoutException("gossip did not end");
         }
-        return new(process.ExitCode, output.GetAwaiter().GetResult(), error.GetAwaiter().GetResult());
+        return new(process.ExitCode, output.GetAwaiter().GetResult(), error.GetAwaiter().GetResult()) { IsOfProcess = true };
     }
 
     /// <summary>Waits for something to become true.</summary>
