@@ -52,7 +52,7 @@ public sealed record SeaServer : ServerRule, IChecked
         if (Diameter is null && GradientBound is not null) yield return new("diameter", "a diameter, as gradient-bound is set");
     }
 
-    private sealed class AtWork(Learner learner) : IServerStep
+    internal sealed class AtWork(Learner learner) : IServerStep
     {
         public void Take(Span<double> displacement, Span<double> model)
         {

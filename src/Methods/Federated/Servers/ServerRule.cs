@@ -5,7 +5,7 @@ namespace Gossip.Methods.Federated;
 /// <summary>
 /// What a server makes of D = Σ ωᵢ δᵢ, the displacement that a round has gathered. A round without updates changes nothing.
 /// </summary>
-public abstract record ServerRule
+public abstract partial record ServerRule
 {
     /// <summary>η_g where nobody says another.</summary>
     public virtual double UsualRate => 1;
