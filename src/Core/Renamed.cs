@@ -3,8 +3,8 @@ using System.Text.Json.Nodes;
 namespace Gossip.Core;
 
 /// <summary>
-/// Columns, keys of JSON and metrics that have a better name now. In this version the old name stands next to the new one with the same content, and files
-/// with either are read. This is the only place that knows the old names: to retire them, empty the list.
+/// Columns, keys of JSON and metrics that have a better name now. The old name stands next to the new one with the same content, and files
+/// with either are read. This is the only place that knows the old names. They stay for good.
 /// </summary>
 public static class Renamed
 {

@@ -43,7 +43,7 @@ internal sealed class OnlineSetup : Setup
         Method = OnlineMethods.Of(experiment, Facts);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];
+        Warnings = [.. experiment.Choices, .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];
         Fingerprint = FingerprintOf();
     }
 
@@ -239,6 +239,7 @@ internal sealed class OnlineSetup : Setup
         string path = experiment.Locate(s.File!);
         if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
         TableReader table = TableReader.Read(path, s.OfRows!, experiment.Problem.Table, experiment.Problem.Standardise, experiment.Problem.Bias, experiment.Problem.Scale, reading);
+        table = table with { Loss = Earlier.HalvedLoss.Of(experiment, table.Loss) };
         return table.Smoothness > 0 ? table : throw Problems.NothingToLearn(experiment.Place("problem", "stream.file"));
     }
 
@@ -262,7 +263,7 @@ internal sealed class OnlineSetup : Setup
     private static LiveStream Live(Experiment experiment, StreamSettings s, LineSource lines)
     {
         ProblemSettings problem = experiment.Problem;
-        return new(lines, s.OfRows!.OfRow(s.Classes ?? 0), new(s.Features)
+        return new(lines, Earlier.HalvedLoss.Of(experiment, s.OfRows!.OfRow(s.Classes ?? 0)), new(s.Features)
         {
             Names = s.Names,
             Skips = s.OnInvalidLine == "skip",

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
+using Gossip.Core;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Federated;
@@ -32,46 +33,53 @@ public static class ClusterDigest
     /// <summary>32 bytes.</summary>
     internal static byte[] Of(Experiment experiment, RatedGraph graph, double mu, double l, int dimension)
     {
-        StringBuilder text = Common(experiment, experiment is { StepSchedule: null, Privacy: null } ? Agreed : [.. Agreed, "stop.time"], dimension, graph.Graph.Nodes);
-        if (experiment.HasSecretNoise) (mu, l) = (experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0);
+        string[] agreed = experiment is { StepSchedule: null, Privacy: null } ? Agreed : [.. Agreed, "stop.time"];
         // rounded: the last bits may depend on the machine that computed them
-        text.Append(CultureInfo.InvariantCulture, $"mu={mu:E8}\nl={l:E8}\n");
-        return OfGraph(experiment, graph, text);
+        byte[] With(double least, double most) => Hash(experiment, agreed, dimension, graph.Graph.Nodes, OfGraph(experiment, graph, FormattableString.Invariant($"mu={least:E8}\nl={most:E8}\n")));
+        if (!experiment.HasSecretNoise) return With(mu, l);
+        byte[] digest = With(experiment.Problem.Mu ?? 0, experiment.Problem.L ?? 0);
+        // earlier releases hashed the constants of the rows in private runs too
+        EarlierDigests.Add(digest, [With(mu, l)]);
+        return digest;
     }
 
     /// <summary>The same for methods with a server, whose weights follow from the clients' times and the run's, and which know no μ and L; 32 bytes.</summary>
     internal static byte[] OfFederated(Experiment experiment, Federation federation)
     {
-        StringBuilder text = Common(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients);
-        text.Append(CultureInfo.InvariantCulture, $"rate={federation.Method.Local.Rate:E8}\n");
-        return SHA256.HashData(Encoding.UTF8.GetBytes(text.ToString()));
+        byte[] rate = Encoding.UTF8.GetBytes(FormattableString.Invariant($"rate={federation.Method.Local.Rate:E8}\n"));
+        return Hash(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients, rate);
     }
 
     /// <summary>The same for learners on a graph, who agree on how many rounds there are, and on their domain; 32 bytes.</summary>
     internal static byte[] OfLearners(OnlineSetup setup)
     {
         Experiment experiment = setup.Experiment;
-        StringBuilder text = Common(experiment, Agreed, setup.Stream.Dimension, setup.Graph!.Schedule.Nodes);
-        text.Append(CultureInfo.InvariantCulture, $"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={setup.Rounds}\ndiameter={setup.Facts.Diameter:E8}\n");
-        return OfGraph(experiment, setup.Graph.Schedule.Graphs[0], text);
+        string facts = FormattableString.Invariant($"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={setup.Rounds}\ndiameter={setup.Facts.Diameter:E8}\n");
+        return Hash(experiment, Agreed, setup.Stream.Dimension, setup.Graph!.Schedule.Nodes, OfGraph(experiment, setup.Graph.Schedule.Graphs[0], facts));
     }
 
-    private static byte[] OfGraph(Experiment experiment, RatedGraph graph, StringBuilder text)
+    /// <summary>Some facts, then the graph and its rates.</summary>
+    private static byte[] OfGraph(Experiment experiment, RatedGraph graph, string facts)
     {
-        text.Append(CultureInfo.InvariantCulture, $"optimal={experiment.Rates.Kind == RateSettings.Optimal}\n");
-        using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        sha.AppendData(Encoding.UTF8.GetBytes(text.ToString()));
-        sha.AppendData(MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()));
-        if (experiment.Rates.Kind != RateSettings.Optimal)
-            foreach (double rate in graph.Rates) sha.AppendData(Encoding.UTF8.GetBytes(rate.ToString("E8", CultureInfo.InvariantCulture)));
-        return sha.GetHashAndReset();
+        bool isOptimal = experiment.Rates.Kind == RateSettings.Optimal;
+        string rates = isOptimal ? "" : string.Concat(graph.Rates.Select(rate => rate.ToString("E8", CultureInfo.InvariantCulture)));
+        return [.. Encoding.UTF8.GetBytes($"{facts}optimal={isOptimal}\n"), .. MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()), .. Encoding.UTF8.GetBytes(rates)];
     }
 
-    private static StringBuilder Common(Experiment experiment, string[] agreed, int dimension, int nodes)
+    /// <summary>The hash of the agreed settings, the sizes and the rest. The first release listed the settings in another way, which its checkpoints still show.</summary>
+    private static byte[] Hash(Experiment experiment, string[] agreed, int dimension, int nodes, byte[] rest)
     {
-        StringBuilder text = new("gossip cluster 1\n");
-        foreach ((string key, string value) in experiment.Settings())
-            if (agreed.Any(a => a.EndsWith('.') ? key.StartsWith(a, StringComparison.Ordinal) : key == a) && !Own.Contains(key)) text.Append(CultureInfo.InvariantCulture, $"{key}={value}\n");
-        return text.Append(CultureInfo.InvariantCulture, $"d={dimension}\nn={nodes}\n");
+        KeyValuePair<string, string>[] settings = [.. experiment.Settings().Where(pair => IsAgreed(pair.Key))];
+        byte[] digest = Of(settings);
+        EarlierDigests.Add(digest, Earlier.FirstReleaseSettings.Of(settings).Select(Of));
+        return digest;
+
+        bool IsAgreed(string key) => agreed.Any(a => a.EndsWith('.') ? key.StartsWith(a, StringComparison.Ordinal) : key == a) && !Own.Contains(key);
+
+        byte[] Of(IEnumerable<KeyValuePair<string, string>> listed)
+        {
+            string text = FormattableString.Invariant($"gossip cluster 1\n{string.Concat(listed.Select(pair => $"{pair.Key}={pair.Value}\n"))}d={dimension}\nn={nodes}\n");
+            return SHA256.HashData([.. Encoding.UTF8.GetBytes(text), .. rest]);
+        }
     }
 }

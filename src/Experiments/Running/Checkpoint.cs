@@ -15,7 +15,10 @@ namespace Gossip.Experiments.Running;
 /// <param name="Seconds">Seconds it has computed.</param>
 internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, Fingerprint Fingerprint, int Rows, double Origin, double Seconds)
 {
-    private const string Mark = "gossip checkpoint 1";
+    private const string Mark = "gossip checkpoint 2", MarkWithoutInputs = "gossip checkpoint 1";
+
+    /// <summary>The hashes of the run's input files, by key; null in checkpoints of earlier releases.</summary>
+    public IReadOnlyDictionary<string, string>? Inputs { get; init; }
 
     /// <summary>Writes it to a run's folder, with what the runtime has to say.</summary>
     public void Save(RunFolder folder, Action<BinaryWriter> runtime) =>
@@ -31,8 +34,15 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     /// <summary>Hands what the runtime said then to <paramref name="runtime"/>.</summary>
     public static void Restore(RunFolder folder, Action<BinaryReader> runtime) => Read(folder, from =>
     {
-        ReadFields(from);
-        runtime(from);
+        Checkpoint fields = ReadFields(from);
+        if (fields.Inputs is null && fields.Settings.ContainsKey("problem.stream.input"))
+        {
+            // the first release saved less of a live learner, which tells so by the end of its state: there, the checksum must not follow
+            long length = from.BaseStream.Length - from.BaseStream.Position - System.Security.Cryptography.SHA256.HashSizeInBytes;
+            using BinaryReader state = new(new MemoryStream(from.ReadBytes(checked((int)length))));
+            runtime(state);
+        }
+        else runtime(from);
         return true;
     });
 
@@ -44,11 +54,13 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
         {
             string then = Find(Settings, key) ?? "nothing", found = Find(now, key) ?? "nothing";
             // a default that is written down today need not have been, and the other way round
-            bool isUsual = then == "nothing" ? !experiment.Source.IsGiven(key) : found == "nothing" && KnownKey.All.Any(known => known.Path == key && known.Key.Usual == then);
-            if (then != found && !isUsual)
+            bool isUsual = then == "nothing" ? !experiment.Source.IsGiven(key) || KnownKey.IsUsual(key, found) : found == "nothing" && KnownKey.IsUsual(key, then);
+            // the first release saved the state of servers and learners whatever this key said
+            bool isImplied = Inputs is null && (key, then, found) is ("record.state", "false", "true");
+            if (then != found && !isUsual && !isImplied)
                 throw InputException.At($"--resume {folder.Path}: {key}", $"'{found}'", $"'{then}', as in the interrupted run");
         }
-        if (fingerprint.DifferingKey(Fingerprint) is { } changed)
+        if (SameInputs.DifferingKey(this, experiment, fingerprint, folder) is { } changed)
             throw InputException.At($"--resume {folder.Path}: {(experiment.Problem.Program is not null && changed == "problem.data" ? "problem.command" : changed)}", "different contents", "the contents of the interrupted run");
     }
 
@@ -91,20 +103,21 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
         string whole = ChecksummedFile.Newest(paths)
             ?? throw InputException.At(folder.Path, "damaged checkpoints", "an intact checkpoint.bin or checkpoint.previous.bin");
         BinaryReader reader = ChecksummedFile.Open(whole);
-        if (reader.ReadString() == Mark) return reader;
+        long start = reader.BaseStream.Position;
+        if (reader.ReadString() is Mark or MarkWithoutInputs)
+        {
+            reader.BaseStream.Position = start;
+            return reader;
+        }
         reader.Dispose();
         throw InputException.At(whole, "a checkpoint of another version", $"a '{Mark}'");
     }
 
     private void WriteFields(BinaryWriter to)
     {
-        to.Write(Mark);
-        to.Write(Settings.Count);
-        foreach ((string key, string value) in Settings)
-        {
-            to.Write(key);
-            to.Write(value);
-        }
+        to.Write(Inputs is null ? MarkWithoutInputs : Mark);
+        WritePairs(to, Settings);
+        if (Inputs is not null) WritePairs(to, Inputs);
         to.Write(Fingerprint.Data);
         to.Write(Fingerprint.Start);
         to.Write(Fingerprint.Graph);
@@ -116,9 +129,27 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
 
     private static Checkpoint ReadFields(BinaryReader from)
     {
-        SortedDictionary<string, string> settings = new(StringComparer.Ordinal);
-        for (int k = from.ReadInt32(); k > 0; k--) settings.Add(from.ReadString(), from.ReadString());
+        bool hasInputs = from.ReadString() == Mark;
+        SortedDictionary<string, string> settings = ReadPairs(from);
+        SortedDictionary<string, string>? inputs = hasInputs ? ReadPairs(from) : null;
         Fingerprint fingerprint = new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString());
-        return new(OldNames.Of(settings), fingerprint, from.ReadInt32(), from.ReadDouble(), from.ReadDouble());
+        return new(OldNames.Of(settings), fingerprint, from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Inputs = inputs };
+    }
+
+    private static void WritePairs(BinaryWriter to, IReadOnlyDictionary<string, string> pairs)
+    {
+        to.Write(pairs.Count);
+        foreach ((string key, string value) in pairs)
+        {
+            to.Write(key);
+            to.Write(value);
+        }
+    }
+
+    private static SortedDictionary<string, string> ReadPairs(BinaryReader from)
+    {
+        SortedDictionary<string, string> pairs = new(StringComparer.Ordinal);
+        for (int k = from.ReadInt32(); k > 0; k--) pairs.Add(from.ReadString(), from.ReadString());
+        return pairs;
     }
 }

@@ -42,6 +42,9 @@ public abstract class Setup : IDisposable
     /// <summary>What the run computes on, in hashes.</summary>
     public abstract Fingerprint Fingerprint { get; }
 
+    /// <summary>The hashes of its input files, for checkpoints; computed at first use.</summary>
+    internal IReadOnlyDictionary<string, string> InputHashes => field ??= Running.InputHashes.Of(Experiment);
+
     /// <summary>The plans behind optimal rates, one for each different graph; none for other rates.</summary>
     public virtual IReadOnlyList<Plan> Plans => [];
 

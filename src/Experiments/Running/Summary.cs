@@ -2,6 +2,7 @@ using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Running;
@@ -15,6 +16,7 @@ public sealed record Summary
         NewLine = "\n",
         PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower,
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { AllowMissingKeys } },
         Converters = { new FiniteOrNull(), new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower) },
     };
 
@@ -282,4 +284,11 @@ public sealed record Summary
 
     /// <summary>Reads what <see cref="ToJson"/> wrote, in this version or an earlier one.</summary>
     public static Summary FromJson(string json) => JsonNode.Parse(json) is { } tree && Renamed.Once(tree).Deserialize<Summary>(Options) is { } read ? read : throw new JsonException("no object");
+
+    /// <summary>A section of a summary may lack keys that came with later releases. The summary's own required keys tell it from other files.</summary>
+    private static void AllowMissingKeys(JsonTypeInfo type)
+    {
+        if (type.Type == typeof(Summary)) return;
+        foreach (JsonPropertyInfo key in type.Properties) key.IsRequired = false;
+    }
 }

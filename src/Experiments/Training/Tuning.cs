@@ -14,7 +14,7 @@ internal static class Tuning
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
         if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData() is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
-        experiment = experiment with { Choices = [.. Notes(experiment)] };
+        experiment = experiment with { Choices = [.. experiment.Source.Notes, .. Notes(experiment)] };
         if (experiment.Defaults.Count > 0 && IsUnscaled(experiment)) experiment = Scaled(experiment, options);
         if (OpenKey(experiment) is not { } key) return make(experiment, options);
         using Setup any = make(experiment.With(key, 1), options);

@@ -15,7 +15,7 @@ namespace Gossip.Experiments.Yaml;
 /// Readers never throw for a user's mistake; they note it and return a stand-in, so that a misspelt key is told as
 /// such and not as the absence of the right one. <see cref="Check"/> throws the most telling mistake.
 /// </remarks>
-public sealed class Document
+public sealed partial class Document
 {
     /// <summary>Marks the scalar that stood where <c>--set</c> needed a section: <c>method: dadao</c> with <c>--set method.chi1=2</c>.</summary>
     internal const string ShortForm = "";
@@ -49,7 +49,7 @@ public sealed class Document
         .ToDictionary(same => same.Key, same => string.Join(", ", same.Select(plugin => plugin.Hash)));
 
     /// <summary>The same file with further changes, not read yet.</summary>
-    internal Func<IEnumerable<Change>, Document> With { get; private init; } = null!;
+    internal Func<IEnumerable<Change>, Document> With { get; private set; } = null!;
 
     /// <summary>Reads YAML; <paramref name="name"/> is what mistakes are told under.</summary>
     public static Document Parse(string text, string name, IEnumerable<string>? changes = null) =>
@@ -64,6 +64,7 @@ public sealed class Document
         if (root is not YamlMappingNode tree)
             throw InputException.At($"{name}:{root.Start.Line}", Describe(root), "keys with values, such as 'graph: ring:16'");
         Document document = new(name, tree) { With = more => Parse(text, name, [.. changes, .. more], inside) };
+        document.IsResolvedByFirstRelease = HasDefaultsOfFirstRelease(tree);
         OldNames.Replace(document, tree, isWhole: false);
         IEnumerable<Change> given = Plugin.Given.Select(path => new Change(PluginKey.Name, JsonSerializer.Serialize(path), "--plugin"));
         foreach ((int k, Change change) in given.Concat(changes).Index())
@@ -81,6 +82,8 @@ public sealed class Document
     {
         foreach (Section section in _sections) section.NoteUnknownKeys();
         foreach (string message in _unknown.Concat(_wrong).Concat(_missing)) throw new InputException(message);
+        KeepIgnored();
+        KeepMarksOfFirstRelease();
         foreach (Section section in Enumerable.Reverse(_sections)) section.Collapse();
     }
 
@@ -97,6 +100,7 @@ public sealed class Document
     internal void Choose(string key, int item)
     {
         _tree.Children[key] = ((YamlSequenceNode)_tree.Children[key]).Children[item];
+        Repeat(fresh => fresh.Choose(key, item));
         OldNames.Replace(this, _tree, isWhole: true);
     }
 
@@ -143,8 +147,11 @@ public sealed class Document
 
     internal void Unknown(YamlNode node, string path, string message) => _unknown.Add($"{Place(node, path)}: {message}");
 
-    internal void Wrong(YamlNode node, string path, string expected) =>
+    internal void Wrong(YamlNode node, string path, string expected)
+    {
+        _refusals.Add((path, expected));
         _wrong.Add(InputException.At(Place(node, path), Describe(node), expected).Message);
+    }
 
     internal void Missing(string path, string expected) => _missing.Add($"{Name}: {path}: found nothing, expected {expected}");
 

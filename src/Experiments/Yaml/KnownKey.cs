@@ -27,6 +27,9 @@ internal sealed record KnownKey(string Section, Key Key, Entry Owner, string? Be
     /// <summary>What has keys below it; nothing where a word or a list says all.</summary>
     private IReadOnlyList<Entry> Inner => Key.Inner.All(entry => entry.Keys.Count == 0 || entry.IsOfNumbers) ? [] : Key.Inner;
 
+    /// <summary>Whether a value is the default of the key at a path.</summary>
+    public static bool IsUsual(string path, string value) => All.Any(known => (known.Path == path || known.Word == path) && known.Key.Usual == value);
+
     /// <summary>The path of a key in a section.</summary>
     public static string Join(string section, string key) => section == "" ? key : $"{section}.{key}";
 

@@ -32,7 +32,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         }
         using BinaryReader from = ChecksummedFile.Open(path);
         if (from.ReadString() != Mark) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
-        if (!from.ReadBytes(digest.Length).AsSpan().SequenceEqual(digest))
+        if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest))
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment; restore it, or remove the checkpoint to reset the node");
         (int id, uint incarnation, double time, long gradients, int count) =
             (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64(), from.ReadInt32());

@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// <summary>The server's state as a process keeps it, and what it has promised, on disk: for its next life, and for the day on which all processes that keep the state die together.</summary>
 internal static class ServerCheckpoint
 {
-    private const string Mark = "gossip server 2";
+    private const string Mark = "gossip server 2", MarkWithoutPromise = "gossip server 1";
 
     /// <summary>Gives a process what it kept in an earlier life, if a folder has that; false where that was no state.</summary>
     /// <exception cref="InputException">It is damaged, or of another experiment.</exception>
@@ -17,14 +17,15 @@ internal static class ServerCheckpoint
         if (ChecksummedFile.Newest(there, there + ".previous") is not { } path)
             return File.Exists(there) ? throw InputException.At(there, "a damaged checkpoint", "an intact one; remove it to use those of other processes") : false;
         using BinaryReader from = ChecksummedFile.Open(path);
-        if (from.ReadString() != Mark) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
-        if (!from.ReadBytes(digest.Length).AsSpan().SequenceEqual(digest) || from.ReadInt32() != replica.State.Length)
+        string mark = from.ReadString();
+        if (mark is not (Mark or MarkWithoutPromise)) throw InputException.At(path, "a checkpoint of another version", $"a '{Mark}'");
+        if (!EarlierDigests.Match(from.ReadBytes(digest.Length), digest) || from.ReadInt32() != replica.State.Length)
             throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment, or none");
         (ulong term, long version) = (from.ReadUInt64(), from.ReadInt64());
         double[] state = new double[replica.State.Length];
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(state.AsSpan()));
         replica.Keep(term, version, state);
-        replica.Recall(from.ReadUInt64(), from.ReadInt32());
+        if (mark == Mark) replica.Recall(from.ReadUInt64(), from.ReadInt32());
         return term > 0;
     }
 
