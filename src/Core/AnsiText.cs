@@ -10,13 +10,16 @@ internal sealed class AnsiText : DecoderFallback
     /// <summary>The encoding of texts that people bring.</summary>
     public static Encoding OrUtf8 { get; } = Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new AnsiText());
 
+    /// <summary>Whether a byte was no UTF-8.</summary>
+    public bool WasUsed { get; private set; }
+
     /// <inheritdoc/>
     public override int MaxCharCount => 4;
 
     /// <inheritdoc/>
-    public override DecoderFallbackBuffer CreateFallbackBuffer() => new Letters();
+    public override DecoderFallbackBuffer CreateFallbackBuffer() => new Letters(this);
 
-    private sealed class Letters : DecoderFallbackBuffer
+    private sealed class Letters(AnsiText owner) : DecoderFallbackBuffer
     {
         private string _text = "";
         private int _at;
@@ -25,6 +28,7 @@ internal sealed class AnsiText : DecoderFallback
 
         public override bool Fallback(byte[] bytesUnknown, int index)
         {
+            owner.WasUsed = true;
             (_text, _at) = (s_letters.GetString(bytesUnknown), 0);
             return true;
         }

@@ -4,7 +4,7 @@ namespace Gossip.Core;
 /// A user's mistake, told in one line: where it is, what was found there, what was expected instead.
 /// The command line prints the message and exits with code 2; nothing has been written by then.
 /// </summary>
-public sealed class InputException(string message) : Exception(message)
+public sealed class InputException(string message) : Exception(ControlCharacters.Show(message))
 {
     /// <summary>What <c>gossip install</c> would bring, if that is all that is missing.</summary>
     public string? Installable { get; init; }

@@ -17,8 +17,11 @@ public static class InputFile
     public static Stream Open(string path, string expected, ReadOptions? reading = null) => new WatchedStream(Found(path, expected), path, reading ?? new());
 
     /// <summary>Opens a text of any size, whose lines are not longer than a string can be: in UTF-8, or as older programs write it.</summary>
-    public static StreamReader OpenText(string path, string expected, ReadOptions? reading = null) =>
-        new(new WatchedStream(Found(path, expected), path, reading ?? new(), LongestLine), AnsiText.OrUtf8, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
+    public static StreamReader OpenText(string path, string expected, ReadOptions? reading = null) => OpenText(path, expected, reading, AnsiText.OrUtf8);
+
+    /// <summary>Opens a text in an encoding, unless a byte order mark states another.</summary>
+    internal static StreamReader OpenText(string path, string expected, ReadOptions? reading, Encoding encoding) =>
+        new(new WatchedStream(Found(path, expected), path, reading ?? new(), LongestLine), encoding, detectEncodingFromByteOrderMarks: true, bufferSize: 1 << 16);
 
     /// <summary>Text that somebody else sends, such as over a socket; it cannot fill the memory with one line.</summary>
     public static StreamReader OpenText(Stream from, string name) => new(new WatchedStream(from, name, new(), LongestLiveLine), Encoding.UTF8);
@@ -55,7 +58,7 @@ public static class InputFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw InputException.At(path, File.Exists(path) ? "a file that cannot be read" : "no such file", expected);
+            throw InputException.At(path, File.Exists(path) ? "a file that cannot be read" : "no such file", expected + UserPath.Hint(path));
         }
     }
 }

@@ -27,7 +27,7 @@ public sealed record ProblemOptions
     /// <summary>How the columns of the files are understood.</summary>
     public ColumnOptions Table { get; init; } = new();
 
-    /// <summary>The target column, or several; null: the column y, or else the last.</summary>
+    /// <summary>The target column, or several; null: a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target { get => Table.Target; init => Table = Table with { Target = value }; }
 
     /// <summary>The column of a single file that says which node a row belongs to; null where it has none.</summary>
@@ -226,7 +226,7 @@ public sealed record ProblemOptions
         : TableSet.Read(mine, null, Table, null).NeedsAll ? $"all of them: text columns and gaps need the rows of all nodes{OrSums}"
         : $"problem.mu and problem.l as well, or a {ProblemFacts.FileName}: nodes do not know each other's";
 
-    private DataSource Find() => DataSource.Find(Path.Combine(Folder, Data)) is var found && NodeNames is { } names ? found.For(names) : found;
+    private DataSource Find() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
 
     /// <summary>
     /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.
@@ -284,6 +284,7 @@ public sealed record ProblemOptions
     private IObjective[] Quadratics(DataSource source, ReadOptions? reading)
     {
         if (Batch is not null) throw InputException.At("batch", $"{Batch}", "no batch: a quadratic has no rows to draw from");
+        FileGroup.RefuseUnusedKeys(source.Files, Table);
         var objectives = new List<IObjective>();
         foreach (string file in source.Files)
         {

@@ -83,9 +83,9 @@ public sealed class Tables_as_people_have_them : IDisposable
         Read("when,y\n" + string.Join('\n', dates.Split(' ').Select(date => $"{date},1")), new() { Dates = DateColumns.Days }).Tables[0].Features.ShouldBe(days);
 
     [Fact]
-    public void Dates_that_may_be_two_days_are_texts()
+    public void Dates_that_may_be_two_days_are_refused_with_the_doubt()
     {
-        Read("when,y\n1/2/2024,1\n3/4/2024,2\n", new() { Dates = DateColumns.Days }).Tables[0].Columns.ShouldBe(["when=1/2/2024", "when=3/4/2024"]);
+        Should.Throw<InputException>(() => Read("when,y\n1/2/2024,1\n3/4/2024,2\n", new() { Dates = DateColumns.Days })).Message.ShouldContain("'1/2/2024', where the day or the month may come first");
         string rows = "when,y\n" + string.Concat(Enumerable.Range(1, 28).Select(day => $"2024-02-{day:00},{day}\n"));
         Should.Throw<InputException>(() => Read(rows)).Message.ShouldEndWith("problem.drop: when removes the column, problem.dates: days makes numbers of dates");
     }

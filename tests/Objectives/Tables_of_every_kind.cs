@@ -46,8 +46,8 @@ public sealed class Tables_of_every_kind : IDisposable
         byte[] whole = File.ReadAllBytes(TestData.Of($"tables/kinds.csv.{ending}"));
         string cut = _folder.Write($"cut.csv.{ending}", whole[..^20]), two = _folder.Write($"two.csv.{ending}", [.. whole, .. whole]);
         Should.Throw<InputException>(() => Read(cut)).Message.ShouldBe($"{cut}: found a broken file, expected readable data");
-        // the second header is a row among numbers
-        Should.Throw<InputException>(() => Read(two)).Message.ShouldStartWith($"{two}, line 6: found 'age' in column");
+        // the second header is skipped
+        Read(two).Nodes[0].Lines!.Order().ShouldBe([2, 3, 4, 5, 7, 8, 9, 10]);
     }
 
     [Fact]

@@ -40,6 +40,15 @@ public sealed class Live_lines
     }
 
     [Fact]
+    public void May_have_the_booleans_and_gaps_of_Python()
+    {
+        LiveStream stream = Of(new(3) { Names = ["a", "b", "c"] }, ["""{"x": {"a": NaN, "b": null, "c": true}, "y": true}"""]);
+        stream.Next().ShouldBeTrue();
+        stream.Row(0).ToArray().ShouldBe([0, 0, 1]);
+        stream.Target(0).ToArray().ShouldBe([1]);
+    }
+
+    [Fact]
     public void Count_by_their_weight()
     {
         LiveStream stream = Of(new(1), ["""{"x": [2], "y": 3, "weight": 5}"""]);

@@ -7,10 +7,10 @@ internal static class ArffFile
 {
     private const string Attribute = "@attribute", Data = "@data";
 
-    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
     {
-        using StreamReader reader = DataFile.OpenText(path, reading);
-        return CsvFile.Read(path, Lines(reader, path), options with { Header = true }, new(',', HasComma: false));
+        using StreamReader reader = DataFile.OpenText(path, reading, decoding);
+        return CsvFile.Read(path, Lines(reader, path), options with { Header = true }, new() { Dialect = new(',', HasComma: false), IsBare = true });
     }
 
     private static IEnumerable<(int Number, string Text)> Lines(StreamReader reader, string path)

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Numerics;
 using Apache.Arrow;
 using Apache.Arrow.Compression;
@@ -9,7 +10,7 @@ namespace Gossip.Objectives;
 /// <summary>Apache Arrow's files and streams, and Feather, which are the same since its version 2: columns of numbers, texts, dates, or true and false.</summary>
 internal static class ArrowFile
 {
-    public static RawData Read(string path, ReadOptions? reading)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
         using Stream file = DataFile.OpenSeekable(path, reading);
         try
@@ -18,7 +19,7 @@ internal static class ArrowFile
             file.Position = 0;
             if (first == 'F') throw InputException.At(path, "version 1 of Feather", "version 2, an Arrow file");
             using ArrowStreamReader reader = first == 'A' ? new ArrowFileReader(file, new CompressionCodecFactory()) : new ArrowStreamReader(file, new CompressionCodecFactory());
-            return Read(path, reader);
+            return Read(path, reader, options);
         }
         catch (Exception error) when (error is not (InputException or OperationCanceledException or OverflowException or OutOfMemoryException))
         {
@@ -27,14 +28,14 @@ internal static class ArrowFile
         }
     }
 
-    private static RawData Read(string path, ArrowStreamReader reader)
+    private static RawData Read(string path, ArrowStreamReader reader, ColumnOptions options)
     {
         Cells? cells = null;
         while (reader.ReadNextRecordBatch() is { } batch)
         {
             using (batch)
             {
-                cells ??= new(path, batch.ColumnCount, Cells.Record);
+                cells ??= new(path, [.. batch.Schema.FieldsList.Select(field => field.Name)], options, Cells.Record);
                 Action<int>[] columns = [.. Enumerable.Range(0, batch.ColumnCount).Select(k => Adder(batch.Column(k), cells, path, batch.Schema.GetFieldByIndex(k).Name))];
                 for (int row = 0; row < batch.Length; row++)
                 {
@@ -43,7 +44,7 @@ internal static class ArrowFile
                 }
             }
         }
-        return cells?.Done([.. reader.Schema.FieldsList.Select(field => field.Name)]) ?? throw InputException.At(path, "no rows", "one sample per row");
+        return cells?.Done() ?? throw InputException.At(path, "no rows", "one sample per row");
     }
 
     /// <summary>What adds the cell of a row.</summary>
@@ -73,8 +74,12 @@ internal static class ArrowFile
         _ => throw InputException.At(path, $"values of type {column.Data.DataType.Name} in column {name}", Cells.Expected),
     };
 
-    private static Action<int> Numbers<T>(PrimitiveArray<T> all, Cells cells) where T : struct, INumberBase<T> =>
-        row => cells.Add(all.GetValue(row) is { } value ? double.CreateChecked(value) : double.NaN);
+    private static Action<int> Numbers<T>(PrimitiveArray<T> all, Cells cells) where T : struct, INumberBase<T> => row =>
+    {
+        if (all.GetValue(row) is not { } value) cells.AddGap();
+        else if (cells.IsAtClient) cells.AddText(value.ToString(null, CultureInfo.InvariantCulture));
+        else cells.Add(double.CreateChecked(value));
+    };
 
     private static Action<int> Categories(DictionaryArray all, Action<int> add, Cells cells)
     {

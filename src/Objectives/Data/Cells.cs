@@ -8,9 +8,10 @@ namespace Gossip.Objectives;
 /// texts of its column. A column with numbers and texts is refused only where it is used.
 /// </summary>
 /// <param name="path">The file.</param>
-/// <param name="width">Number of columns.</param>
+/// <param name="header">The names of the columns, or the fields of a first line that may turn out to be a row.</param>
+/// <param name="options">The client column, whose cells are names whatever they look like, and the rules of reading.</param>
 /// <param name="unit">What a row is called in messages: a line, or a <see cref="Record"/> of a file without lines.</param>
-internal sealed class Cells(string path, int width, string unit = "line")
+internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOptions options, string unit = "line")
 {
     /// <summary>A row of a binary file.</summary>
     public const string Record = "record";
@@ -21,39 +22,58 @@ internal sealed class Cells(string path, int width, string unit = "line")
     /// <summary>Texts are NaN until all rows are read, with their number in the low bits; a gap has 0 there.</summary>
     private const long OfText = 0x7FF8_0000_0000_0000;
 
+    private readonly int _width = header.Count;
+    private readonly int _client = options.IsLegacy ? -1 : ClientOf(header, options.ClientColumn);
+    private readonly List<string> _gapWords = [];
     private readonly List<int> _lines = [];
-    private readonly bool[] _hasNumbers = new bool[width];
+    private readonly bool[] _hasNumbers = new bool[header.Count];
     private readonly Dictionary<int, Dictionary<string, int>> _texts = [];
     private readonly Dictionary<int, string> _found = [];
-    private double[] _values = new double[width];
+    private double[] _values = new double[header.Count];
     private int _count;
     private bool _hasGaps;
 
     public int Rows => _lines.Count;
 
-    public int Width => width;
+    public int Width => _width;
+
+    /// <summary>The column that names clients; −1 for none.</summary>
+    public int Client => _client;
+
+    /// <summary>Whether the next cell names a client.</summary>
+    public bool IsAtClient => _client >= 0 && _count % _width == _client;
 
     /// <summary>Begins a row, which stands on this line.</summary>
     public void Begin(int line)
     {
-        Capacity.Require(_lines.Count + 1, width, path);
+        Capacity.Require(_lines.Count + 1, _width, path);
         _lines.Add(line);
-        if (_count + width > _values.Length) Array.Resize(ref _values, (int)Math.Min(Array.MaxLength, Math.Max(2L * _values.Length, _count + width)));
+        if (_count + _width > _values.Length) Array.Resize(ref _values, (int)Math.Min(Array.MaxLength, Math.Max(2L * _values.Length, _count + _width)));
     }
 
     public void Add(double number)
     {
-        if (double.IsInfinity(number))
+        if (double.IsInfinity(number) || IsAtClient && !double.IsNaN(number))
         {
+            if (IsAtClient) ClientNames.RequireExact(number, path);
             AddText(number.ToString(CultureInfo.InvariantCulture));
             return;
         }
         if (double.IsNaN(number)) _hasGaps = true;
-        else _hasNumbers[_count % width] = true;
+        else _hasNumbers[_count % _width] = true;
         _values[_count++] = double.IsNaN(number) ? double.NaN : number;
     }
 
     public void AddGap() => Add(double.NaN);
+
+    /// <summary>Adds a field of a text file: a number where it is one, and else a text or a gap.</summary>
+    public void AddField(ReadOnlySpan<char> field, bool hasComma)
+    {
+        if (!IsAtClient && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value)) Add(value);
+        else if (options.IsLegacy) AddText(CsvLines.Plain(field));
+        else if (!IsAtClient && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
+        else AddText(FormulaGuard.Remove(CsvLines.Plain(field)));
+    }
 
     /// <summary>Adds a time as the text that other files have for it.</summary>
     public void AddTime(DateTime? time) => AddText(time is { } known ? Text(known) : "");
@@ -61,19 +81,21 @@ internal sealed class Cells(string path, int width, string unit = "line")
     /// <summary>Adds a text, or a gap where it stands for one.</summary>
     public void AddText(ReadOnlySpan<char> text)
     {
-        if (TextNumbers.IsGap(text))
+        if (!options.IsLegacy) text = SameText.Normalise(text);
+        // NA is also North America
+        if (TextNumbers.IsGap(text) && !(IsAtClient && text is "NA" or "None"))
         {
-            AddGap();
+            AddGapWord(text);
             return;
         }
-        int column = _count % width;
+        int column = _count % _width;
         if (!_texts.TryGetValue(column, out Dictionary<string, int>? texts))
         {
             _texts[column] = texts = new(StringComparer.Ordinal);
             _found[column] = $"{path}, {unit} {_lines[^1]}: found '{text}'";
         }
         Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> known = texts.GetAlternateLookup<ReadOnlySpan<char>>();
-        if (!known.TryGetValue(text, out int number)) known[text] = number = texts.Count;
+        if (!known.TryGetValue(text, out int number) && !TryFindTruth(texts, text, out number)) known[text] = number = texts.Count;
         _values[_count++] = BitConverter.Int64BitsToDouble(OfText + number + 1);
     }
 
@@ -81,34 +103,73 @@ internal sealed class Cells(string path, int width, string unit = "line")
 
     public bool HasTexts(int column) => _texts.ContainsKey(column);
 
+    /// <summary>The sum of the numbers in a column so far.</summary>
+    public double Sum(int column) => NumbersIn(column).Sum();
+
+    /// <summary>How many numbers in a column are not 0.</summary>
+    public int CountNonzero(int column) => NumbersIn(column).Count(number => number != 0);
+
+    /// <summary>The table, with the names of the header.</summary>
+    public RawData Done() => Done(header, lastIsFirst: false);
+
     /// <summary>The table, with the row that was added last in front of all others where <paramref name="lastIsFirst"/>.</summary>
-    public RawData Done(string[]? names, bool lastIsFirst = false)
+    public RawData Done(IReadOnlyList<string>? given, bool lastIsFirst)
     {
         if (_values.Length != _count) Array.Resize(ref _values, _count);
         int[] lines = [.. _lines];
         if (lastIsFirst && lines.Length > 1)
         {
-            Rotate(_values, width);
+            Rotate(_values, _width);
             Rotate(lines, 1);
         }
         Dictionary<int, string[]> words = [], mixed = [];
         foreach ((int column, Dictionary<string, int> texts) in _texts)
         {
-            string[] sorted = [.. texts.Keys.Order(StringComparer.Ordinal)];
+            string[] sorted = column == _client ? ClientNames.Sort(texts.Keys) : [.. texts.Keys.Order(StringComparer.Ordinal)];
             int[] place = new int[sorted.Length];
             for (int k = 0; k < sorted.Length; k++) place[texts[sorted[k]]] = k;
-            for (int at = column; at < _count; at += width)
+            for (int at = column; at < _count; at += _width)
                 if (TextOf(_values[at]) is { } text) _values[at] = _hasNumbers[column] ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
-            (_hasNumbers[column] ? mixed : words)[column] = sorted;
+            (_hasNumbers[column] ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
-        return new RawData(path, names, width, new Numbers<double>(_values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, HasGaps = _hasGaps };
+        string[]? names = given is null ? null : options.IsLegacy ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
+        return new RawData(path, names, _width, new Numbers<double>(_values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
     }
 
     /// <summary>A time as ISO 8601 has it, without what is 0 at its end.</summary>
-    public static string Text(DateTime time) => time.ToString(time.TimeOfDay == TimeSpan.Zero ? "yyyy-MM-dd" : "yyyy-MM-ddTHH:mm:ss.FFFFFFF", CultureInfo.InvariantCulture);
+    public static string Text(DateTime time) => SheetCells.Iso(time);
 
     /// <summary>The number of a text that stands among numbers; null for these and for gaps.</summary>
     public static int? TextOf(double cell) => double.IsNaN(cell) && (int)BitConverter.DoubleToInt64Bits(cell) is > 0 and var number ? number - 1 : null;
+
+    /// <summary>The column of a name, or of a number from 1 on, which x1 is too; −1 for none.</summary>
+    private static int ClientOf(IReadOnlyList<string> header, string? client)
+    {
+        if (client is null) return -1;
+        int named = header.Select(name => SameText.Normalise(name)).ToList().IndexOf(SameText.Normalise(client));
+        if (!int.TryParse(client.TrimStart('x'), NumberStyles.None, CultureInfo.InvariantCulture, out int number) || number > header.Count) return named;
+        // a first row may have the same number in another column
+        return named >= 0 && !char.IsAsciiDigit(client[0]) ? named : number - 1;
+    }
+
+    private IEnumerable<double> NumbersIn(int column) => Enumerable.Range(0, Rows).Select(row => _values[row * _width + column]).Where(double.IsFinite);
+
+    private void AddGapWord(ReadOnlySpan<char> word)
+    {
+        int index = 0;
+        while (index < _gapWords.Count && !word.SequenceEqual(_gapWords[index])) index++;
+        if (index == _gapWords.Count && index < GapWords.Most && !word.IsEmpty) _gapWords.Add(word.ToString());
+        _hasGaps = true;
+        _values[_count++] = index < _gapWords.Count ? GapWords.Gap(index) : double.NaN;
+    }
+
+    /// <summary>Finds another spelling of the same truth value among the texts of a column.</summary>
+    private bool TryFindTruth(Dictionary<string, int> texts, ReadOnlySpan<char> text, out int number)
+    {
+        number = 0;
+        if (options.IsLegacy || SameText.Truth(text) is not { } truth) return false;
+        return texts.Keys.FirstOrDefault(known => SameText.Truth(known) == truth) is { } same && texts.TryGetValue(same, out number);
+    }
 
     private static void Rotate<T>(T[] all, int by)
     {

@@ -76,7 +76,9 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
 
     private double Named(string positive)
     {
-        if (tables[0].Texts is { } texts) return texts.ToList().IndexOf(positive) is >= 0 and var place ? place : throw Unknown(texts);
+        if (tables[0].Texts is { } texts) return texts.ToList().FindIndex(text => text == positive || SameText.AreSame(text, SameText.Normalise(positive)) && !texts.Contains(positive)) is >= 0 and var place ? place : throw Unknown(texts);
+        // JSON and Parquet store true and false as 1 and 0
+        if (SameText.Truth(positive) is { } truth && _labels.IsSubsetOf([0, 1])) return truth ? 1 : 0;
         if (double.TryParse(positive, NumberStyles.Float, CultureInfo.InvariantCulture, out double label) && (!isWhole || _labels.Contains(label))) return label;
         throw Unknown([.. _labels.Take(100).Select(Text)]);
 

@@ -1,3 +1,4 @@
+using System.Text;
 using Gossip.Core;
 
 namespace Gossip.Objectives;
@@ -8,7 +9,7 @@ public sealed record ColumnOptions
     /// <summary>The most different texts of a column that becomes indicators by itself.</summary>
     internal const int MostTexts = 100;
 
-    /// <summary>The target column, or several; null: the column y, or else the last.</summary>
+    /// <summary>The target column, or several; null: a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target { get; init; }
 
     /// <summary>The column that says which node a row belongs to; null where there is none.</summary>
@@ -38,6 +39,18 @@ public sealed record ColumnOptions
     /// <summary>The label of the positive class, where a loss has two; null: the larger.</summary>
     public string? Positive { get; init; }
 
+    /// <summary>The sheet of a workbook, by its name or its number from 1; null: the first visible sheet.</summary>
+    public string? Sheet { get; init; }
+
+    /// <summary>The encoding of text files, such as windows-1250; null: UTF-8, or else Windows-1252.</summary>
+    public string? Encoding { get; init; }
+
+    /// <summary>Words such as None that are categories in text columns, and no missing values.</summary>
+    public ColumnNames? NotMissing { get; init; }
+
+    /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs and models.</summary>
+    internal bool IsLegacy { get; init; }
+
     /// <summary>The index of the first feature of files that leave out what is 0; null: the least in the file.</summary>
     internal int? FirstIndex { get; init; }
 
@@ -46,7 +59,7 @@ public sealed record ColumnOptions
 
     /// <summary>What files of new rows are read by.</summary>
     internal ColumnOptions ForNewRows(int? firstIndex) =>
-        new() { Header = Header, Decimal = Decimal, Categories = Categories, Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse, FirstIndex = firstIndex };
+        new() { Header = Header, Decimal = Decimal, Categories = Categories, Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse, FirstIndex = firstIndex, Encoding = Encoding, IsLegacy = IsLegacy };
 
     /// <summary>What is known of the rows of all nodes, where these files are those of some; null where it is all in them.</summary>
     internal AllSums? All { get; init; }
@@ -61,4 +74,15 @@ public sealed record ColumnOptions
         "none" => 0,
         _ => int.TryParse(Categories, out int limit) && limit > 0 ? limit : throw InputException.At("categories", $"'{Categories}'", "auto, none or a number above 0"),
     };
+
+    /// <summary>Files of sums store the text of these options, so later options appear in it only where they are set.</summary>
+    private bool PrintMembers(StringBuilder text)
+    {
+        text.Append($"Target = {Target}, ClientColumn = {ClientColumn}, Columns = {Columns}, Drop = {Drop}, Header = {Header}, Decimal = {Decimal}, ");
+        text.Append($"Dates = {Dates}, Categories = {Categories}, Missing = {Missing}, Positive = {Positive}");
+        if (Sheet is not null) text.Append($", Sheet = {Sheet}");
+        if (Encoding is not null) text.Append($", Encoding = {Encoding}");
+        if (NotMissing is not null) text.Append($", NotMissing = {NotMissing}");
+        return true;
+    }
 }

@@ -19,7 +19,7 @@ internal static class ColumnOrder
                 continue;
             if (order is not null)
             {
-                roles[k] = Arrange(file, WithTargets(file, roles[k], options, order, targets), order, origin);
+                roles[k] = Arrange(file, options.IsLegacy ? roles[k] : WithTargets(file, roles[k], options, order, targets), order, origin);
             }
             else if (k == 0)
             {

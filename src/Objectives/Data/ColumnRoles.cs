@@ -20,24 +20,32 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         HashSet<int>? chosen = options.Columns is null ? null : Found(data, options.Columns, "columns");
         // a separator at the end of each line makes a column of nothing
         if (data.HasGaps && data.Width > 1 && data.Names?[^1] is null or "" && IsEmpty(data, data.Width - 1)) dropped.Add(data.Width - 1);
+        // a sheet whose table begins in column B has one in front
+        if (data.HasGaps && !options.IsLegacy)
+            foreach (int k in Enumerable.Range(0, data.Width).Where(k => data.Names?[k] is null or "" && !dropped.Contains(k) && IsEmpty(data, k)))
+            {
+                notes.Add($"column {k + 1} is empty and has no name, so it is skipped");
+                dropped.Add(k);
+            }
+        if (client < 0 && data.Names?[0] == LeafFile.ClientColumn && LeafFile.IsAt(data.Source)) dropped.Add(0);
         if (chosen is null && data.Names is not null)
             foreach (int k in Enumerable.Range(0, data.Width).Where(k => k != client && s_index.Contains(data.Names[k]) && !dropped.Contains(k) && CountsRows(data, k)))
             {
                 notes.Add($"column {k + 1} has no name and contains row numbers, so it is not a feature; problem.columns can select it");
                 dropped.Add(k);
             }
-        int[] targets = data.Labels is null ? TargetsOf(data, options.Target, k => k != client && !dropped.Contains(k))
+        int[] targets = data.Labels is null ? TargetsOf(data, options, k => k != client && !dropped.Contains(k), notes)
             : options.Target is null ? [] : throw InputException.At(data.Source, "no column names", $"no target '{options.Target}': files of this kind contain their own targets");
         int[] features = [.. Enumerable.Range(0, data.Width).Where(k => k != client && !targets.Contains(k) && !dropped.Contains(k) && chosen?.Contains(k) != false)];
         return features.Length > 0 ? new(features, targets, client) : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
     }
 
-    private static int[] TargetsOf(RawData data, ColumnNames? target, Func<int, bool> isLeft)
+    private static int[] TargetsOf(RawData data, ColumnOptions options, Func<int, bool> isLeft, List<string> notes)
     {
         int last = data.Width - 1;
         while (last >= 0 && !isLeft(last)) last--;
         if (data.Width < 2 || last < 0) throw InputException.At(data.Source, "one column", "features and a target");
-        if (target is null) return [data.Names is not null && data.Find("y") is >= 0 and var y && isLeft(y) ? y : last];
+        if (options.Target is not { } target) return [DefaultTarget.Of(data, last, isLeft, options, notes)];
         int[] columns = [.. target.Names.Select(name => data.Column(name, "target column"))];
         if (columns.Length != columns.Distinct().Count()) throw InputException.At(data.Source, $"a duplicate column in the targets {target}", "each once");
         return columns.Length < data.Width ? columns : throw InputException.At(data.Source, $"all {data.Width} columns as targets", "at least one feature");

@@ -9,7 +9,7 @@ public static class DataFile
     public const string Kinds = ".csv, .tsv, .xlsx, .parquet, .arrow, .feather, .jsonl, .arff, .libsvm, .svm, .npy, .npz, or …-idx3-ubyte";
 
     /// <summary>
-    /// Reads one file. The targets are the columns of <paramref name="target"/>, or else the one called y, or else the
+    /// Reads one file. The targets are the columns of <paramref name="target"/>, or else one called y, label or target, or else the
     /// last; LIBSVM has it in front, IDX and a NumPy file X.npy have it in a second file beside them.
     /// </summary>
     public static Table Read(string path, ColumnNames? target = null, ReadOptions? reading = null) => TableSet.Read(path, new() { Target = target }, reading).Tables[0];
@@ -28,24 +28,27 @@ public static class DataFile
     {
         try
         {
+            if (Directory.Exists(path)) return TextValues.Of(TableParts.Read(path, options, reading), options);
             string? kind = FileKind.Of(path);
+            TextDecoding decoding = new(options.Encoding, "problem.encoding");
             if (options.Header is { } header && kind is not (FileKind.Csv or FileKind.Excel)) throw InputException.At("problem.header", $"{header}", $"no header: {Path.GetFileName(path)} is not a text file or a sheet");
-            if (options.Decimal != DecimalMark.Auto && kind != FileKind.Csv) throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {Path.GetFileName(path)} is not a text file");
-            return TextValues.Of(kind switch
+            if (options.Decimal != DecimalMark.Auto && kind is not (FileKind.Csv or FileKind.Excel)) throw InputException.At("problem.decimal", $"{options.Decimal}", $"no decimal: {Path.GetFileName(path)} is not a text file");
+            RawData data = TextValues.Of(kind switch
             {
-                FileKind.Csv => CsvFile.Read(path, options, reading),
-                FileKind.Arff => ArffFile.Read(path, options, reading),
+                FileKind.Csv => CsvFile.Read(path, options, reading, decoding),
+                FileKind.Arff => ArffFile.Read(path, options, reading, decoding),
                 FileKind.Excel => ExcelFile.Read(path, options, reading),
-                FileKind.JsonLines => JsonLinesFile.Read(path, reading),
+                FileKind.JsonLines => JsonLinesFile.Read(path, options, reading, decoding),
                 FileKind.Libsvm => LibsvmFile.Read(path, options.FirstIndex, reading),
                 FileKind.Idx => IdxFile.Read(path, reading),
                 FileKind.Numpy when options.Target is null && LabelFileLocator.Of(path) is { } labels => NumpyFile.Read(path, reading).With(NumpyFile.Read(labels, reading)),
                 FileKind.Numpy => NumpyFile.Read(path, reading),
                 FileKind.Zipped => NumpyArchive.Read(path, reading),
-                FileKind.Parquet => ParquetFile.Read(path, reading),
-                FileKind.Arrow => ArrowFile.Read(path, reading),
+                FileKind.Parquet => ParquetFile.Read(path, options, reading),
+                FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/add-a-method.md shows how to add one"),
             }, options);
+            return decoding.Note is { } assumed ? data with { Notes = [.. data.Notes, assumed] } : data;
         }
         catch (Exception error) when (error is InvalidDataException or EndOfStreamException)
         {
@@ -65,6 +68,8 @@ public static class DataFile
     internal static Stream Open(string path, ReadOptions? reading) => InputFile.Open(path, "data", reading);
 
     internal static StreamReader OpenText(string path, ReadOptions? reading) => InputFile.OpenText(path, "data", reading);
+
+    internal static StreamReader OpenText(string path, ReadOptions? reading, TextDecoding decoding) => InputFile.OpenText(path, "data", reading, decoding.Encoding);
 
     /// <summary>The file, from any place: what is compressed is unpacked first.</summary>
     internal static Stream OpenSeekable(string path, ReadOptions? reading)

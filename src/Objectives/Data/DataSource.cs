@@ -4,36 +4,52 @@ using Gossip.Core;
 namespace Gossip.Objectives;
 
 /// <summary>The data files that a path stands for.</summary>
-/// <param name="Files">The files: in the order of the numbers in their names where these are 0, 1, 2, …, else in ordinal order.</param>
+/// <param name="Files">The files in natural order: site-2 before site-10. A table in several parts is given by its folder.</param>
 /// <param name="PerNode">Whether each file is one node's: the path is a folder or has wildcards.</param>
 /// <param name="Folder">The folder in which they are.</param>
 public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, string Folder)
 {
-    /// <summary>Finds the files of a path: a file, a folder, or a file name with * or ? in it.</summary>
+    /// <summary>The name of each file's site: the file's name without its ending, or the name of its folder.</summary>
+    internal IReadOnlyList<string> Sites => SiteFiles.Names(Files, Folder);
+
+    /// <summary>Finds the files of a path: a file, a folder with a file or a subfolder for each node, or a path with * or ? in it.</summary>
     public static DataSource Find(string path)
     {
-        string folder = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".";
-        if (Directory.Exists(path)) return Shards(path, Path.TrimEndingDirectorySeparator(path), "*");
-        if (Path.GetFileName(path).AsSpan().ContainsAny('*', '?') && Directory.Exists(folder))
-            return Shards(path, folder, Path.GetFileName(path));
+        path = UserPath.Combine("", path);
+        string folder = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".", name = Path.GetFileName(path);
         if (File.Exists(path)) return new DataSource([path], false, folder);
-        string hint = Directory.Exists(folder)
-            ? Nearest.Hint(Path.GetFileName(path), Directory.EnumerateFileSystemEntries(folder).Select(entry => Path.GetFileName(entry)))
-            : "";
-        throw InputException.At(path, "no such file or folder", $"data{hint}");
+        if (Directory.Exists(path)) return Shards(path, Path.TrimEndingDirectorySeparator(path), In(path, "*"));
+        if (SiteFiles.HasWildcard(path))
+        {
+            string root = folder;
+            while (SiteFiles.HasWildcard(root) && !Directory.Exists(root)) root = Path.GetDirectoryName(root) is { Length: > 0 } above ? above : ".";
+            if (Directory.Exists(root)) return Shards(path, root, SiteFiles.Expand(folder).SelectMany(each => name == "" ? [SiteFiles.OfFolder(each)] : In(each, name)));
+        }
+        string hint = Directory.Exists(folder) ? Nearest.Hint(name, Directory.EnumerateFileSystemEntries(folder).Select(entry => Path.GetFileName(entry))) : "";
+        throw InputException.At(path, "no such file or folder", $"data{hint}{UserPath.Hint(path)}");
+    }
+
+    /// <summary>The files of a path as some options read them: with a client column, a folder of parts is one table.</summary>
+    internal static DataSource Find(string path, ColumnOptions options)
+    {
+        DataSource found = Find(path);
+        if (options.IsLegacy) return found with { Files = InOrderOfNumbers([.. found.Files.Order(StringComparer.Ordinal)]) };
+        bool isOneTable = options.ClientColumn is not null && Directory.Exists(path) && TableParts.AreParts(found.Folder, SiteFiles.Below(found.Folder));
+        return isOneTable ? new([found.Folder], false, found.Folder) : found;
     }
 
     /// <summary>The files in the order of nodes that are named like them; as they are where they have other names.</summary>
-    public DataSource For(IReadOnlyList<string> nodes)
-    {
-        ILookup<string, string> named = Files.ToLookup(file => Path.GetFileName(file).Split('.')[0]);
-        return PerNode && Files.Count == nodes.Count && nodes.All(node => named[node].Count() == 1) ? this with { Files = [.. nodes.Select(node => named[node].Single())] } : this;
-    }
+    public DataSource For(IReadOnlyList<string> nodes) =>
+        !PerNode || Files.Count != nodes.Count ? this : Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) ?? Arranged(nodes, Sites) ?? this;
+
+    /// <summary>The same as <see cref="For(IReadOnlyList{string})"/>, by the rules of some options.</summary>
+    internal DataSource For(IReadOnlyList<string> nodes, ColumnOptions options) =>
+        options.IsLegacy && Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) is null ? this : For(nodes);
 
     /// <summary>The files of some nodes alone, told by the number in a file's name.</summary>
     public DataSource Of(IReadOnlyList<int> nodes)
     {
-        ILookup<int?, string> numbered = Files.ToLookup(Number);
+        ILookup<int?, string> numbered = Files.Zip(Sites).ToLookup(pair => NumberIn(pair.Second) ?? Number(pair.First), pair => pair.First);
         return this with
         {
             Files = [.. nodes.Select(node => numbered[node].ToArray() switch
@@ -51,23 +67,36 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     /// <summary>Reads all files; they have the same features.</summary>
     public IReadOnlyList<Table> Read(ColumnNames? target = null, ReadOptions? reading = null) => TableSet.Read(this, null, new() { Target = target }, reading).Tables;
 
-    /// <summary>The last number in a file's name, without its ending.</summary>
-    private static int? Number(string path)
+    private DataSource? Arranged(IReadOnlyList<string> nodes, IEnumerable<string> names)
     {
-        ReadOnlySpan<char> stem = Path.GetFileNameWithoutExtension(Unpacking.NameOf(path)).AsSpan();
+        ILookup<string, string> named = names.Zip(Files).ToLookup(pair => pair.First, pair => pair.Second);
+        return nodes.All(node => named[node].Count() == 1) ? this with { Files = [.. nodes.Select(node => named[node].Single())] } : null;
+    }
+
+    /// <summary>The data files in a folder whose names match, or else the data of its subfolders whose names do.</summary>
+    private static string?[] In(string folder, string pattern)
+    {
+        string[] files = SiteFiles.In(folder, pattern);
+        // a README or some settings in JSON may stand beside the folders of sites
+        if (files.Any(DataFile.IsFeatureFile) || files.Length > 1 && !files.Any(Path.HasExtension)) return files;
+        string?[] sites = [.. SiteFiles.Subfolders(folder, pattern).Select(SiteFiles.OfFolder)];
+        return sites.Any(site => site is not null) ? sites : files;
+    }
+
+    private static DataSource Shards(string path, string folder, IEnumerable<string?> found) =>
+        found.OfType<string>().ToArray() is [_, ..] files ? new(InOrderOfNumbers(files), true, folder) : throw InputException.At(path, "no data files", $"one file per node ({DataFile.Kinds})");
+
+    /// <summary>Files with the numbers 0, 1, 2, … in their names go by these, whatever else the names say.</summary>
+    private static string[] InOrderOfNumbers(string[] files) =>
+        files.Select(Number).Order().SequenceEqual(Enumerable.Range(0, files.Length).Cast<int?>()) ? [.. files.OrderBy(Number)] : files;
+
+    /// <summary>The last number in a file's name, without its ending.</summary>
+    private static int? Number(string path) => NumberIn(Path.GetFileNameWithoutExtension(Unpacking.NameOf(path)));
+
+    private static int? NumberIn(ReadOnlySpan<char> stem)
+    {
         int end = stem.LastIndexOfAnyInRange('0', '9') + 1, begin = end;
         while (begin > 0 && char.IsAsciiDigit(stem[begin - 1])) begin--;
         return int.TryParse(stem[begin..end], NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
-    }
-
-    private static DataSource Shards(string path, string folder, string pattern)
-    {
-        string[] all = Directory.GetFiles(folder, pattern), files = [.. all.Where(DataFile.IsFeatureFile)];
-        // files without a known ending count where no other is there
-        if (files.Length == 0) files = [.. all.Where(file => !Path.HasExtension(file) && FileKind.Of(file) is not null)];
-        Array.Sort(files, StringComparer.Ordinal);
-        if (files.Select(Number).Order().SequenceEqual(Enumerable.Range(0, files.Length).Cast<int?>())) files = [.. files.OrderBy(Number)];
-        if (files.Length == 0) throw InputException.At(path, "no data files", $"one file per node ({DataFile.Kinds})");
-        return new DataSource(files, true, folder);
     }
 }

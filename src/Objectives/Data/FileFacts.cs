@@ -19,10 +19,10 @@ public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IRea
     /// <summary>Reads the files.</summary>
     public static FileFacts Of(DataSource source, ColumnOptions options, ReadOptions? reading = null)
     {
-        RawData[] data = [.. source.Files.Select(file => DataFile.ReadRaw(file, options, reading))];
+        List<string> notes = [];
+        RawData[] data = FileGroup.Read(source.Files, options, reading, notes);
         if (data[0].Width > Capacity.Numbers / NumbersEach)
             throw InputException.At(data[0].Source, FormattableString.Invariant($"{data[0].Width:N0} columns"), FormattableString.Invariant($"at most {Capacity.Numbers / NumbersEach:N0}: this machine's memory holds descriptions of no more"));
-        List<string> notes = [];
         try
         {
             TableMaker maker = new(data, options, notes);
@@ -30,7 +30,7 @@ public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IRea
         }
         catch (InputException refusal)
         {
-            notes.Add($"a run would stop here: {refusal.Message}");
+            notes.Add($"a run would stop here: {refusal.Message}{(data[0].SheetChoice is { } choice ? $"; {choice}" : "")}");
         }
         return new(FileColumn.Of(data[0], ColumnRoles.Of(data[0], options, [])), data[0].Rows, notes) { Data = data, Options = options };
     }
@@ -43,7 +43,7 @@ public sealed record FileFacts(IReadOnlyList<FileColumn> Columns, int Rows, IRea
     {
         bool isWhole = Data.Length == 1 && Options.ClientColumn is null;
         if (isWhole && nodes is null) return null;
-        TableMaker maker = new(Data, Options with { Missing = MissingValues.Mean, Categories = "none" }, []);
+        TableMaker maker = new(Data, Options with { Missing = MissingValues.Mean, Categories = "none", Dates = DateColumns.Text }, []);
         IReadOnlyList<Table> tables = [.. Data.SelectMany(maker.Make).Select(Gaps.WithTargets)];
         double[] labels = [.. tables.SelectMany(table => table.Targets).Distinct().Take(Split.MaxClasses + 1)];
         bool areClasses = tables[0].Outputs == 1 && (tables[0].Texts is not null || labels.Length is > 1 and <= Split.MaxClasses && Array.TrueForAll(labels, double.IsInteger));

@@ -26,7 +26,7 @@ internal static partial class FileKind
     }
 
     /// <summary>The kind of a file that can be opened; null where it is none of these.</summary>
-    public static string? Of(string path) => OfName(path) ?? OfContent(path);
+    public static string? Of(string path) => Directory.Exists(path) ? null : OfName(path) ?? OfContent(path);
 
     private static string? OfContent(string path)
     {
@@ -45,7 +45,7 @@ internal static partial class FileKind
         }
         if (start.AsSpan().ContainsAnyInRange((byte)0, (byte)8)) return start is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] ? Csv : null;
         string? line = Encoding.UTF8.GetString(start).TrimStart('\uFEFF').Split('\n').FirstOrDefault(text => !string.IsNullOrWhiteSpace(text) && text[0] is not ('#' or '%'));
-        return line is null ? null : line[0] is '{' or '[' ? JsonLines : line.StartsWith("@relation", StringComparison.OrdinalIgnoreCase) ? Arff : SparseRow().IsMatch(line) ? Libsvm : Csv;
+        return line is null ? null : line.TrimStart()[0] is '{' or '[' ? JsonLines : line.StartsWith("@relation", StringComparison.OrdinalIgnoreCase) ? Arff : SparseRow().IsMatch(line) ? Libsvm : Csv;
     }
 
     [GeneratedRegex(@"^[-+.,\d\w]+(\s+qid:\d+)?\s+\d+:[-+.\d]")]

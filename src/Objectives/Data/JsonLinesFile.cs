@@ -1,75 +1,100 @@
 using System.Text.Json;
 using Gossip.Core;
+using Row = System.Collections.Generic.IEnumerable<(string Name, System.Text.Json.JsonElement Value)>;
 
 namespace Gossip.Objectives;
 
-/// <summary>JSON lines: an object a line, or a list of such objects, whose names are those of the columns, with numbers, texts, true, false or null. A list is a column for each of its numbers.</summary>
+/// <summary>
+/// JSON: an object a line, or one of the <see cref="JsonTables"/>. Keys name the columns, and a key that a row lacks is a gap. A list is a
+/// column for each of its numbers.
+/// </summary>
 internal static class JsonLinesFile
 {
-    public static RawData Read(string path, ReadOptions? reading)
+    private const string Example = "an object such as {\"a\": 1, \"y\": 2}";
+
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
     {
-        using StreamReader reader = DataFile.OpenText(path, reading);
-        Dictionary<string, int>? columns = null;
-        Cells? cells = null;
-        JsonElement[] row = [];
-        foreach ((int number, JsonElement each) in Rows(reader, path))
+        List<string> names = [];
+        Dictionary<string, int> columns = [];
+        // A pass that meets a new key below the first row only collects keys from there on, and a second pass reads the values.
+        return ReadOnce() ?? ReadOnce() ?? throw InputException.At(path, "no rows", "one sample per line");
+
+        RawData? ReadOnce()
         {
-            string place = $"{path}, line {number}";
-            List<(string Name, JsonElement Value)> found = [.. Flat(each, place)];
-            if (columns is null)
+            using StreamReader reader = DataFile.OpenText(path, reading, decoding);
+            Cells? cells = null;
+            JsonElement[] values = [];
+            foreach ((int number, Row row) in Rows(reader, path, options.IsLegacy))
             {
-                columns = [];
-                foreach ((string name, _) in found)
-                    if (!columns.TryAdd(name, columns.Count)) throw InputException.At(place, $"'{name}' twice", "unique names");
-                cells = new(path, columns.Count);
-                row = new JsonElement[columns.Count];
+                string place = $"{path}, line {number}";
+                List<(string Name, JsonElement Value)> found = [.. Flat(row)];
+                AddNames(found, names, columns, place);
+                cells ??= new(path, names, options);
+                if (cells.Width < names.Count) continue;
+                if (values.Length == 0) values = new JsonElement[cells.Width];
+                Array.Clear(values);
+                foreach ((string name, JsonElement value) in found) values[columns[name]] = value;
+                cells.Begin(number);
+                foreach (JsonElement value in values) Add(cells, value, place);
             }
-            Array.Clear(row);
-            foreach ((string name, JsonElement value) in found)
-                row[columns.TryGetValue(name, out int column) ? column : throw InputException.At(place, $"'{name}', which is not in the first line", $"one of {string.Join(", ", columns.Keys.Take(8))}")] = value;
-            cells!.Begin(number);
-            foreach (JsonElement value in row) Add(cells, value, place);
+            return cells?.Width == names.Count ? cells.Done() : null;
         }
-        return cells?.Done([.. columns!.Keys]) ?? throw InputException.At(path, "no rows", "one sample per line");
     }
 
-    /// <summary>The objects with their lines, or of one list their numbers.</summary>
-    private static IEnumerable<(int Number, JsonElement Row)> Rows(StreamReader reader, string path)
+    /// <summary>Puts each new key behind the key that precedes it in its row.</summary>
+    private static void AddNames(List<(string Name, JsonElement Value)> row, List<string> names, Dictionary<string, int> columns, string place)
     {
-        if (reader.Peek() == '[')
+        if (row.TrueForAll(field => columns.ContainsKey(field.Name))) return;
+        HashSet<string> seen = [];
+        int at = 0;
+        foreach ((string name, _) in row)
         {
-            using JsonDocument all = Parsed(reader.ReadToEnd(), path);
-            foreach ((int k, JsonElement row) in all.RootElement.EnumerateArray().Index()) yield return (k + 1, row);
+            if (!seen.Add(name)) throw InputException.At(place, $"'{name}' twice", "unique names");
+            if (columns.ContainsKey(name)) at = names.IndexOf(name) + 1;
+            else names.Insert(at++, name);
+        }
+        foreach ((int k, string name) in names.Index()) columns[name] = k;
+    }
+
+    /// <summary>The rows with their lines, or with their numbers where the file is one value.</summary>
+    private static IEnumerable<(int Number, Row Row)> Rows(StreamReader reader, string path, bool isLegacy)
+    {
+        using IEnumerator<(int Number, string Text)> lines = Lines(reader).GetEnumerator();
+        if (!lines.MoveNext()) yield break;
+        (int first, string text) = lines.Current;
+        using JsonDocument? line = PythonJson.TryParse(text);
+        if (line is null || !lines.MoveNext())
+        {
+            using JsonDocument? indented = line is null ? Parsed($"{text}\n{reader.ReadToEnd()}", text.StartsWith('[') ? path : $"{path}, line {first}") : null;
+            JsonElement root = (line ?? indented)!.RootElement;
+            IEnumerable<Row>? rows = isLegacy && root.ValueKind == JsonValueKind.Object ? null : JsonTables.Rows(root, path);
+            foreach ((int k, Row row) in (rows ?? [JsonTables.Fields(root, $"{path}, line {first}")]).Index()) yield return (rows is null ? first : k + 1, row);
             yield break;
         }
+        yield return (first, JsonTables.Fields(line.RootElement, $"{path}, line {first}"));
+        do
+        {
+            string place = $"{path}, line {lines.Current.Number}";
+            using JsonDocument row = Parsed(lines.Current.Text, place);
+            yield return (lines.Current.Number, JsonTables.Fields(row.RootElement, place));
+        } while (lines.MoveNext());
+    }
+
+    private static IEnumerable<(int Number, string Text)> Lines(StreamReader reader)
+    {
         for (int number = 1; reader.ReadLine() is { } line; number++)
-        {
-            if (string.IsNullOrWhiteSpace(line)) continue;
-            using JsonDocument row = Parsed(line, $"{path}, line {number}");
-            yield return (number, row.RootElement);
-        }
+            if (!string.IsNullOrWhiteSpace(line)) yield return (number, line);
     }
 
-    private static JsonDocument Parsed(string line, string place)
-    {
-        try
-        {
-            return JsonDocument.Parse(line);
-        }
-        catch (JsonException)
-        {
-            throw InputException.At(place, "invalid JSON", "an object such as {\"a\": 1, \"y\": 2}");
-        }
-    }
+    private static JsonDocument Parsed(string text, string place) => PythonJson.TryParse(text) ?? throw InputException.At(place, "invalid JSON", Example);
 
-    private static IEnumerable<(string Name, JsonElement Value)> Flat(JsonElement line, string place)
+    private static Row Flat(Row row)
     {
-        if (line.ValueKind != JsonValueKind.Object) throw InputException.At(place, "no object", "one such as {\"a\": 1, \"y\": 2}");
-        foreach (JsonProperty each in line.EnumerateObject())
+        foreach ((string name, JsonElement value) in row)
         {
-            if (each.Value.ValueKind != JsonValueKind.Array) yield return (each.Name, each.Value);
+            if (value.ValueKind != JsonValueKind.Array) yield return (name, value);
             else
-                foreach ((int k, JsonElement item) in each.Value.EnumerateArray().Index()) yield return ($"{each.Name}{k + 1}", item);
+                foreach ((int k, JsonElement item) in value.EnumerateArray().Index()) yield return ($"{name}{k + 1}", item);
         }
     }
 
@@ -79,9 +104,10 @@ internal static class JsonLinesFile
         {
             case JsonValueKind.Undefined or JsonValueKind.Null: cells.AddGap(); break;
             case JsonValueKind.True or JsonValueKind.False: cells.Add(value.GetBoolean() ? 1 : 0); break;
+            case JsonValueKind.Number when cells.IsAtClient: cells.AddText(value.GetRawText()); break;
             case JsonValueKind.Number when value.TryGetDouble(out double number): cells.Add(number); break;
             case JsonValueKind.String: cells.AddText(value.GetString()); break;
-            default: throw InputException.At(place, $"'{value}'", "a number, a text, true, false or null");
+            default: throw InputException.At(place, value.ToString() is { Length: > 60 } text ? $"'{text[..60]}…'" : $"'{value}'", "a number, a text, true, false or null");
         }
     }
 }

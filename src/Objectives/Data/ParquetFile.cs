@@ -9,13 +9,13 @@ namespace Gossip.Objectives;
 /// <summary>Apache Parquet: flat columns of whole or real numbers, of true and false (1 and 0), of texts or dates, in any number of row groups.</summary>
 internal static class ParquetFile
 {
-    public static RawData Read(string path, ReadOptions? reading)
+    public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
     {
         using Stream file = DataFile.OpenSeekable(path, reading);
         try
         {
             ParquetFooter.Check(file, path);
-            return ReadAsync(path, file).GetAwaiter().GetResult();
+            return ReadAsync(path, file, options).GetAwaiter().GetResult();
         }
         catch (Exception error) when (error is not (InputException or OperationCanceledException or OverflowException or OutOfMemoryException))
         {
@@ -24,11 +24,11 @@ internal static class ParquetFile
         }
     }
 
-    private static async Task<RawData> ReadAsync(string path, Stream file)
+    private static async Task<RawData> ReadAsync(string path, Stream file, ColumnOptions options)
     {
         await using ParquetReader reader = await ParquetReader.CreateAsync(file, leaveStreamOpen: true).ConfigureAwait(false);
         DataField[] columns = [.. reader.Schema.Fields.Select(field => Flat(field, path))];
-        Cells cells = new(path, columns.Length, Cells.Record);
+        Cells cells = new(path, [.. columns.Select(column => column.Name)], options, Cells.Record);
         for (int g = 0; g < reader.RowGroupCount; g++)
         {
             using ParquetRowGroupReader group = reader.OpenRowGroupReader(g);
@@ -38,6 +38,8 @@ internal static class ParquetFile
             for (int c = 0; c < columns.Length; c++)
             {
                 read[c] = IsText(columns[c].ClrType) ? await Texts(group, columns[c], rows).ConfigureAwait(false)
+                    : c == cells.Client && columns[c].ClrType == typeof(long) ? await Ids<long>(group, columns[c], rows).ConfigureAwait(false)
+                    : c == cells.Client && columns[c].ClrType == typeof(ulong) ? await Ids<ulong>(group, columns[c], rows).ConfigureAwait(false)
                     : columns[c].ClrType == typeof(DateTime) ? await Times(group, columns[c], rows).ConfigureAwait(false) : await Values(group, columns[c], rows).ConfigureAwait(false);
             }
             for (int r = 0; r < rows; r++)
@@ -50,7 +52,7 @@ internal static class ParquetFile
                 }
             }
         }
-        return cells.Done([.. columns.Select(column => column.Name)]);
+        return cells.Done();
     }
 
     private static DataField Flat(Field field, string path)
@@ -80,6 +82,18 @@ internal static class ParquetFile
             times = [.. all.Select(time => (DateTime?)time)];
         }
         return [.. times.Select(time => time is { } known ? Cells.Text(known) : null)];
+    }
+
+    /// <summary>Whole numbers as texts: beyond 2⁵³, different ids would become one real number.</summary>
+    private static async Task<string?[]> Ids<T>(ParquetRowGroupReader group, DataField column, int rows) where T : struct, IFormattable
+    {
+        List<string> ids = [];
+        double[] places = await Values<T>(group, column, rows, id =>
+        {
+            ids.Add(id.ToString(null, CultureInfo.InvariantCulture));
+            return ids.Count - 1;
+        }).ConfigureAwait(false);
+        return [.. places.Select(place => double.IsNaN(place) ? null : ids[(int)place])];
     }
 
     private static string Told(Type type) => type.IsGenericType || type.IsArray ? "bytes" : $"values of type {type.Name}";

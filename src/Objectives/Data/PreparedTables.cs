@@ -20,17 +20,29 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// </summary>
     internal static PreparedTables? Of(ProblemOptions options, DataSource source, RowsLoss? loss, IReadOnlyList<int>? own, ReadOptions? reading)
     {
+        try
+        {
+            return Prepare(options, source, loss, own, reading);
+        }
+        catch (InputException mistake) when (ExcelFile.WithOtherSheets(mistake, source.Files[0], options.Table) is { } fuller)
+        {
+            throw fuller;
+        }
+    }
+
+    private static PreparedTables? Prepare(ProblemOptions options, DataSource source, RowsLoss? loss, IReadOnlyList<int>? own, ReadOptions? reading)
+    {
         ColumnOptions columns = options.Table;
         if (source.PerNode && columns.ClientColumn is { } column) throw InputException.At(source.Folder, $"several files with the client column '{column}'", "one file");
         bool isAll = own is null, advises = isAll && reading?.Advises != false, isOneFile = !source.PerNode && columns.ClientColumn is null;
-        TableSet read = TableSet.Read(source, options.Test is { } file && isAll ? DataSource.Find(Path.Combine(options.Folder, file)) : null, columns, reading);
+        TableSet read = TableSet.Read(source, options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
         (IReadOnlyList<Table> tables, Table? test) = (read.Tables, read.Test);
         if (!isOneFile && isAll) options.CheckNodes(tables.Count, source.PerNode ? "files" : "clients");
         List<string> notes = [.. read.Notes];
-        if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
-            notes.Add($"data files are not named like the nodes of the graph, so nodes get them in their order: {Path.GetFileName(source.Files[0])} goes to {named[0]}");
+        if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && source.Sites[0] != named[0] && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
+            notes.Add($"data files are not named like the nodes of the graph, so nodes get them in their order: {Path.GetRelativePath(source.Folder, source.Files[0])} goes to {named[0]}");
         if (columns.ClientColumn is not null && options.NodeNames is { } nodes) tables = AtNodes(tables, nodes);
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref test, columns.Missing, notes, sums);

@@ -28,6 +28,18 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>Whether some cells have no value.</summary>
     public bool HasGaps { get; init; }
 
+    /// <summary>The words that were taken for gaps; see <see cref="Objectives.GapWords"/>.</summary>
+    public IReadOnlyList<string> GapWords { get; init; } = [];
+
+    /// <summary>The column whose <see cref="Words"/> are the names of clients, in the order of <see cref="ClientNames"/>; −1 for none.</summary>
+    public int Client { get; init; } = -1;
+
+    /// <summary>Which sheet of a workbook this is, and which others there are; null where there is no choice.</summary>
+    public string? SheetChoice { get; init; }
+
+    /// <summary>Whether some dates became numbers of days.</summary>
+    public bool HasDates { get; init; }
+
     /// <summary>Whether its numbers have decimal commas.</summary>
     public bool HasComma { get; init; }
 
@@ -47,6 +59,17 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         for (int k = 0; k < labels.Width; k++) labels.RequireValues(k);
         return this with { Labels = labels };
     }
+
+    /// <summary>The cells of a column.</summary>
+    public IEnumerable<double> CellsOf(int column)
+    {
+        double[] values = Values;
+        for (int at = column; at < values.Length; at += Width) yield return values[at];
+    }
+
+    /// <summary>The text or the word for a gap that a cell of a column stands for; null for numbers and empty cells.</summary>
+    public string? TextOf(int column, double cell) =>
+        Cells.TextOf(cell) is { } text ? Mixed[column][text] : double.IsNaN(cell) ? Objectives.GapWords.WordOf(this, cell) : Words.GetValueOrDefault(column)?[(int)cell];
 
     /// <summary>The name of a column, for messages.</summary>
     public string NameOf(int column) => Names?[column] is { Length: > 0 } name ? name : $"{column + 1}";
@@ -74,6 +97,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     public int Find(string name)
     {
         int first = Array.IndexOf(Names!, name), last = Array.LastIndexOf(Names!, name);
+        if (first < 0 && SameText.Normalise(name) is var plain && plain != name) return Find(plain);
         return first == last ? first : throw InputException.At(Source, $"'{name}' as the name of columns {first + 1} and {last + 1}", "unique column names");
     }
 
@@ -91,6 +115,6 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         if (!HasGaps) return;
         double[] values = Values;
         for (int row = 0; row < Rows; row++)
-            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"nothing in column {NameOf(column)}", "a value");
+            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"{Objectives.GapWords.Describe(this, values[row * Width + column])} in column {NameOf(column)}", "a value");
     }
 }

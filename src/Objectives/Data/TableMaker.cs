@@ -21,7 +21,7 @@ internal sealed class TableMaker
         _options = options;
         List<string> told = [];
         _roles = ColumnOrder.RolesOf(files, options, told);
-        notes.AddRange(files.SelectMany(file => file.Notes).Concat(told).Distinct());
+        notes.AddRange(NotesOf(files).Concat(told).Distinct());
         _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
         if (_isPlain) return;
@@ -31,6 +31,8 @@ internal sealed class TableMaker
         {
             string name = files[0].FeatureOf(_roles[0].Features[p]);
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
+            if (options is { Dates: DateColumns.Days, IsLegacy: false } && _features[p] is { } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
+                throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column");
             if (_features[p] is { IsFlag: false, IsLeft: false } texts && !options.IsPart) texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit);
         }
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
@@ -39,6 +41,8 @@ internal sealed class TableMaker
             : $"each text of a column becomes a feature, 0 or 1: {WordList.Of([.. several.Select(texts => $"{texts.Name} ({texts.Width})")])}; problem.drop removes columns");
         if (_roles[0].Client >= 0) _client = TextColumn.Of(files, [.. _roles.Select(role => role.Client)], options);
         if (_roles[0].Targets is [_]) _target = TextColumn.Of(files, [.. _roles.Select(role => role.Targets[0])], options, options.All?.Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _)) == true ? options.All.Labels : null);
+        foreach (TextColumn column in several.Where(texts => !texts.IsLeft).Concat([_client, _target]).OfType<TextColumn>())
+            if (SameText.FindCaseTwins(column.Texts) is { } twins) notes.Add($"{twins} in column {column.Name} differ only by letter case, and are kept apart");
         foreach ((int k, RawData file) in files.Index())
             if (_roles[k].Targets.Length > 1)
                 foreach (int column in _roles[k].Targets) file.RequireNumbers(column);
@@ -61,16 +65,24 @@ internal sealed class TableMaker
             data.Labels?.Values ?? Targets(data, roles, values), data.Lines, data.Labels?.Width ?? roles.Targets.Length)
         { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps };
         if (roles.Client < 0) return [table];
-        int[]? places = _client?.Places(data, roles.Client);
+        if (!_options.IsLegacy) ClientNames.RequireExact(data.CellsOf(roles.Client).Max(Math.Abs), data.Source);
+        // names that were read as such stand in their order already
+        string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
+        int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
         return
         [
             .. from row in Enumerable.Range(0, data.Rows)
                let cell = values[row * data.Width + roles.Client]
                group row by places?[(int)cell] ?? cell into rows
                orderby rows.Key
-               select table.Take([.. rows], _client?.Texts[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
+               select table.Take([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
         ];
     }
+
+    /// <summary>The notes of all files; one that not all of them have begins with its file.</summary>
+    private static IEnumerable<string> NotesOf(IReadOnlyList<RawData> files) =>
+        files.SelectMany(file => file.Notes.Select(note => (Note: note, File: Path.GetFileName(file.Source)))).GroupBy(each => each.Note, each => each.File)
+            .Select(same => same.Count() == files.Count ? same.Key : $"{WordList.Of([.. same.Distinct()], 3)}: {same.Key}");
 
     private double[] Features(RawData data, ColumnRoles roles, double[] values)
     {
@@ -125,6 +137,6 @@ internal sealed class TableMaker
         for (int r = 0; r < data.Rows; r++)
             foreach (int column in used)
                 if (double.IsNaN(values[r * data.Width + column]))
-                    throw InputException.At(data.Place(r), $"nothing in column {data.NameOf(column)}", "a value; problem.missing: drop, mean, median or indicator accepts gaps");
+                    throw InputException.At(data.Place(r), $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}", "a value; problem.missing: drop, mean, median or indicator accepts gaps");
     }
 }

@@ -22,26 +22,30 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     internal static TableSet Read(DataSource source, DataSource? test, ColumnOptions options, ReadOptions? reading)
     {
         List<string> notes = [];
-        RawData[] files = [.. source.Files.Concat(test?.Files ?? []).Select(file => DataFile.ReadRaw(file, options, reading))];
-        int? first = files.Min(file => file.FirstIndex);
-        bool hasComma = files.Any(file => file.HasComma);
-        for (int k = 0; k < files.Length; k++)
+        RawData[] files = FileGroup.Read([.. source.Files, .. test?.Files ?? []], options, reading, notes);
+        try
         {
-            // files that belong together are written alike, though one alone may not show it
-            if (files[k].FirstIndex > first) files[k] = DataFile.ReadRaw(files[k].Source, options with { FirstIndex = 0 }, reading);
-            if (options.Decimal == DecimalMark.Auto && hasComma && !files[k].HasComma && FileKind.Of(files[k].Source) == FileKind.Csv)
-                files[k] = DataFile.ReadRaw(files[k].Source, options with { Decimal = DecimalMark.Comma }, reading);
+            return Of(files, source.Files.Count, options, notes);
         }
+        catch (InputException mistake) when (files[0].SheetChoice is { } choice)
+        {
+            throw new InputException($"{mistake.Message}; {choice}");
+        }
+    }
+
+    /// <summary>The tables of files, of which the first <paramref name="count"/> are learnt from.</summary>
+    private static TableSet Of(RawData[] files, int count, ColumnOptions options, List<string> notes)
+    {
         TableMaker maker = new(files, options, notes);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.Make)];
-        int count = source.Files.Count, width = made.Take(count).Max(tables => tables[0].Width);
+        int width = made.Take(count).Max(tables => tables[0].Width);
         for (int k = 0; k < files.Length; k++)
         {
             if (files[k].FirstIndex is not null && made[k][0].Width < width) made[k] = [.. made[k].Select(table => table.WidenedTo(width))];
             if (made[k][0].Width != made[0][0].Width) throw InputException.At(files[k].Source, $"{made[k][0].Width} features", $"{made[0][0].Width} as in {Path.GetFileName(files[0].Source)}");
             if (k > 0 && k < count && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
-        return new([.. made.Take(count).SelectMany(tables => tables)], test is null ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
+        return new([.. made.Take(count).SelectMany(tables => tables)], count == files.Length ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
         { FirstIndex = files[0].FirstIndex, NeedsAll = files.Any(file => file.Words.Count > 0 || file.HasGaps && options.Missing > MissingValues.Drop) };
     }
 }

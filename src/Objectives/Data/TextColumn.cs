@@ -44,6 +44,12 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
             if (other < 0) throw InputException.At(files[k].Source, $"numbers in column {files[k].NameOf(places[k])}", "text as at other nodes");
             throw new InputException($"{files[other].Found[places[other]]} in column {files[other].NameOf(places[other])}, expected a number as in {Path.GetFileName(files[k].Source)}");
         }
+        // one site writes True and another TRUE
+        if (!options.IsLegacy && texts.Where(text => SameText.Truth(text) is not null).ToArray() is var flags && flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
+        {
+            texts.ExceptWith(flags);
+            texts.UnionWith(flags.Select(text => $"{SameText.Truth(text)}"));
+        }
         return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && options.Missing is not (MissingValues.Refuse or MissingValues.Drop), options.TextLimit == 0);
     }
 
@@ -51,7 +57,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     public void Check(string source, long rows, int? limit)
     {
         if (limit is { } most ? Texts.Length > most : !AreKinds(Texts.Length, rows))
-            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; problem.drop: {Name} removes the column, " + (TextValues.AreDates(Texts)
+            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; problem.drop: {Name} removes the column, " + (DateTexts.IsDate(Texts[0])
                 ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text"));
     }
 
@@ -60,7 +66,9 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
 
     /// <summary>The place among all texts of each text of one file.</summary>
     public int[] Places(RawData data, int column) =>
-        data.Words.TryGetValue(column, out string[]? words) ? [.. words.Select(word => Array.BinarySearch(Texts, word, StringComparer.Ordinal))] : [];
+        data.Words.TryGetValue(column, out string[]? words) ? [.. words.Select(PlaceOf)] : [];
+
+    private int PlaceOf(string text) => Array.BinarySearch(Texts, text, StringComparer.Ordinal) is >= 0 and var place ? place : Array.FindIndex(Texts, known => SameText.AreSame(known, text));
 
     /// <summary>Writes the features of a cell, which were 0: <paramref name="place"/> is that of its text, or −1 for a gap.</summary>
     public void Write(int place, Span<double> features)

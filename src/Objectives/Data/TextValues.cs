@@ -5,25 +5,23 @@ namespace Gossip.Objectives;
 /// <summary>Texts of a table that somebody wants to be understood: dates as numbers, and numbers among texts as texts.</summary>
 internal static class TextValues
 {
-    /// <summary>The orders in which dates are written. Those of a column have to fit one alone, as 31/12/2024 does, and 1/2/2024 does not.</summary>
-    private static readonly string[][] s_orders = [.. ((string[][])[["yyyy-M-d", "yyyy/M/d", "yyyy-M", "yyyy/M"], ["d.M.yyyy"], ["d/M/yyyy", "d-M-yyyy"], ["M/d/yyyy", "M-d-yyyy"], ["d-MMM-yyyy", "d MMM yyyy"], ["MMM d, yyyy"], ["MMM-yyyy", "MMM yyyy"]])
-        .Select(dates => dates.SelectMany(date => (string[])[date, $"{date} H:m", $"{date} H:m:s.FFFFFFFK", $"{date}TH:m:s.FFFFFFFK"]).ToArray())];
-
     public static RawData Of(RawData data, ColumnOptions options)
     {
         if (data.Found.Count == 0) return data;
         Dictionary<int, string[]> words = data.Words.ToDictionary(), mixed = data.Mixed.ToDictionary();
         double[] values = data.Values;
+        bool hasDates = data.HasDates;
         if (options.Dates == DateColumns.Days)
         {
             foreach ((int column, string[] texts) in data.Words)
             {
-                if (Days(texts) is not { } days) continue;
+                if (column == data.Client || DateTexts.Days(texts) is not { } days) continue;
                 for (int at = column; at < values.Length; at += data.Width)
                     if (!double.IsNaN(values[at])) values[at] = days[(int)values[at]];
-                words.Remove(column);
+                hasDates |= words.Remove(column);
             }
         }
+        if (!options.IsLegacy && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed);
         // whoever says how many texts a column may have knows that some of them look like numbers
         if (options.TextLimit is > 0 and var limit)
         {
@@ -41,28 +39,27 @@ internal static class TextValues
                 mixed.Remove(column);
             }
         }
-        return data with { Words = words, Mixed = mixed };
+        return data with { Words = words, Mixed = mixed, HasDates = hasDates };
     }
 
-    /// <summary>Whether all texts are dates.</summary>
-    public static bool AreDates(string[] texts) => Days(texts) is not null;
-
-    private static double[]? Days(string[] texts)
+    /// <summary>Numbers that JSON or Parquet store as text. A few whole numbers in a column of their own stay categories: they are codes.</summary>
+    private static void ReadQuotedNumbers(RawData data, Dictionary<int, string[]> words, Dictionary<int, string[]> mixed)
     {
-        double[][] fitting = [.. s_orders.Select(formats => Days(texts, formats)).OfType<double[]>()];
-        return fitting.Length > 0 && fitting.All(days => days.SequenceEqual(fitting[0])) ? fitting[0] : null;
-    }
-
-    private static double[]? Days(string[] texts, string[] formats)
-    {
-        double[] days = new double[texts.Length];
-        for (int k = 0; k < texts.Length; k++)
+        double[] values = data.Values;
+        foreach ((int column, string[] texts) in words.Concat(mixed).Where(column => column.Key != data.Client && column.Value.All(text => double.IsFinite(Number(text)))).ToList())
         {
-            if (!DateTime.TryParseExact(texts[k], formats, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out DateTime time)) return null;
-            days[k] = (time - DateTime.UnixEpoch).TotalDays;
+            double[] numbers = [.. texts.Select(Number)];
+            bool isMixed = mixed.Remove(column);
+            bool areCodes = numbers.All(double.IsInteger) && TextColumn.AreKinds(texts.Length, data.Rows) || numbers.Distinct().Count() < texts.Length || texts.Any(text => text.Length > 15 && !text.Contains('.'));
+            if (!isMixed && areCodes) continue;
+            words.Remove(column);
+            for (int at = column; at < values.Length; at += data.Width)
+                if (Cells.TextOf(values[at]) is { } text) values[at] = numbers[text];
+                else if (!isMixed && !double.IsNaN(values[at])) values[at] = numbers[(int)values[at]];
         }
-        return days;
     }
+
+    private static double Number(string text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
 
     private static string Text(double number) => number.ToString(CultureInfo.InvariantCulture);
 }

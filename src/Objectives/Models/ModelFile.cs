@@ -106,6 +106,8 @@ public static class ModelFile
                 Categories = (string?)preparation?["category_limit"] ?? "auto",
                 Missing = (bool?)preparation?["drops_gaps"] == true ? MissingValues.Drop : MissingValues.Refuse,
                 FirstIndex = (int?)preparation?["first_index"],
+                Encoding = (string?)preparation?["encoding"],
+                IsLegacy = preparation is not null && (int?)preparation["reading"] is null or 1,
             },
         };
 
@@ -128,6 +130,8 @@ public static class ModelFile
         json["subtracted"] = ByName(names, features.Shifts, except: 0);
         json["then_multiplied_by"] = ByName(names, features.Factors, except: 1);
         json["intercept"] = features.HasBias;
+        if (reading.Encoding is { } encoding) json["encoding"] = encoding;
+        json["reading"] = reading.IsLegacy ? 1 : 2;
         return json;
     }
 

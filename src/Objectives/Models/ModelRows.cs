@@ -17,7 +17,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
         ColumnOptions given = columns ?? model.Features.Reading;
-        ModelRows[] parts = [.. DataSource.Find(path).Files.Select(file => Of(DataFile.ReadRaw(file, given, reading), model, given))];
+        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file => Of(DataFile.ReadRaw(file, given, reading), model, given))];
         if (parts.Any(part => part.IsLabelled != parts[0].IsLabelled)) throw InputException.At(path, "targets in some files only", "targets in all of them, or in none");
         return new(HeldOut.Joined([.. parts.Select(part => part.Rows)]), parts[0].IsLabelled, [.. parts.SelectMany(part => part.Notes).Distinct()]);
     }
@@ -27,11 +27,15 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample a line");
         ModelColumns columns = ModelColumns.Of(data, model);
         FeatureMap map = model.Features;
+        // None is a category where it was one in training
+        foreach ((string source, int at) in map.Sources.Zip(columns.Features))
+            if (at >= 0 && map.Categories.TryGetValue(source, out IReadOnlyList<string>? texts)) data = GapWords.AsTexts(data, at, texts.Except([FeatureMap.Gap]));
+        if (columns.Targets is [var target]) data = GapWords.AsTexts(data, target, map.Classes);
         RawData dated = data;
         // dates that were numbers in training are numbers here
         if (map.Sources.Index().Any(source => columns.Features[source.Index] is >= 0 and var at && data.Words.ContainsKey(at) && !map.Categories.ContainsKey(source.Item)))
             dated = TextValues.Of(data with { Content = new Numbers<double>([.. data.Values]) }, new() { Dates = DateColumns.Days });
-        List<string> notes = columns.Note is { } note ? [note] : [];
+        List<string> notes = columns.Note is { } note ? [.. data.Notes, note] : [.. data.Notes];
         double[] features = Features(data, dated, map, columns.Features, notes, given.Missing == MissingValues.Drop);
         (RawData labels, int[] places) = data.Labels is { } apart ? (apart, [.. Enumerable.Range(0, apart.Width)]) : (data, columns.Targets);
         double[] targets = places.Length == 0 ? new double[data.Rows] : model.IsClassifier ? Classes(labels, places[0], model) : Numbers(labels, places);
@@ -46,7 +50,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         double[] plain = data.Values, asDated = ReferenceEquals(dated, data) ? plain : dated.Values;
         Dictionary<string, int> place = map.Sources.Zip(places).ToDictionary();
         foreach ((string column, IReadOnlyList<string> texts) in map.Categories)
-            if (data.Words.GetValueOrDefault(place[column])?.Except(texts).ToArray() is { Length: > 0 } others)
+            if (data.Words.GetValueOrDefault(place[column])?.Where(word => !texts.Any(text => SameText.AreSame(text, word))).ToArray() is { Length: > 0 } others)
                 notes.Add($"column {column} has texts that training did not: {string.Join(", ", others.Take(5))}{(others.Length > 5 ? " and others" : "")}; all features of the column are 0 there");
         foreach ((int k, (string column, string? text)) in map.Origins.Index())
         {
@@ -57,7 +61,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             bool isFlag = text is null && from.Words.TryGetValue(at, out string[]? words) && words.All(word => bool.TryParse(word, out _)), hasGaps = map.Categories.TryGetValue(column, out IReadOnlyList<string>? known) && known.Contains(FeatureMap.Gap);
             if (text is null && !isFlag && from.Words.ContainsKey(at)) from.RequireNumbers(at);
             double? fill = text is not null ? hasGaps || map.Fills.ContainsKey(column) ? 0 : null : map.Fills.TryGetValue(column, out double usual) ? usual : dropsGaps ? double.NaN : null;
-            double match = text is null ? double.NaN : NumberOf(data, at, text);
+            double match = text is null ? double.NaN : NumberOf(data, at, text, map.Reading.IsLegacy);
             for (int r = 0; r < data.Rows; r++)
             {
                 double cell = values[r * data.Width + at];
@@ -73,14 +77,17 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     }
 
     /// <summary>The number that stands for a text in the cells of a column; NaN where the column does not have it.</summary>
-    private static double NumberOf(RawData data, int column, string text) =>
-        data.Words.TryGetValue(column, out string[]? words) ? Array.BinarySearch(words, text, StringComparer.Ordinal) is >= 0 and var place ? place : double.NaN
+    private static double NumberOf(RawData data, int column, string text, bool isExact) =>
+        data.Words.TryGetValue(column, out string[]? words) ? (isExact ? Array.IndexOf(words, text) : PlaceOf(words, text)) is >= 0 and var place ? place : double.NaN
         : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
+
+    /// <summary>The place of a text, or else of another spelling of the same truth value; −1 for none.</summary>
+    private static int PlaceOf(string[] texts, string text) => Array.IndexOf(texts, text) is >= 0 and var place ? place : Array.FindIndex(texts, other => SameText.AreSame(other, text));
 
     private static InputException Refused(RawData data, int row, int column)
     {
         data.RequireNumbers(column);
-        return InputException.At(data.Place(row), $"nothing in column {data.NameOf(column)}", "a value, as in training");
+        return InputException.At(data.Place(row), $"{GapWords.Describe(data, data.Values[row * data.Width + column])} in column {data.NameOf(column)}", "a value, as in training");
     }
 
     private static double[] Numbers(RawData data, int[] columns)
@@ -103,7 +110,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         double Of(int row, double cell)
         {
             string label = data.Words.TryGetValue(column, out string[]? words) ? words[(int)cell] : cell.ToString(CultureInfo.InvariantCulture);
-            int place = Array.IndexOf(classes, label);
+            int place = PlaceOf(classes, label);
             // one class against all others; and of two numbers the negative one is 0 or −1
             if (place < 0 && isSigned && (classes[0] == $"not {classes[1]}" || (label, classes[0]) is ("0", "-1") or ("-1", "0"))) place = 0;
             return place < 0 ? throw InputException.At(data.Place(row), $"label {label}", $"one of the classes {string.Join(", ", classes.Take(10))}") : isSigned ? 2 * place - 1 : place;

@@ -117,16 +117,7 @@ public sealed class LiveStream : RowStream
     {
         string expected = _options.Names is null ? """{"x": [numbers], "y": number}""" : """{"x": {"name": number}, "y": number}""";
         string Shown() => $"'{(line.Length > 60 ? line[..60] + "…" : line)}'";
-        JsonDocument document;
-        try
-        {
-            document = JsonDocument.Parse(line);
-        }
-        catch (JsonException)
-        {
-            throw InputException.At(_source.Place, Shown(), expected);
-        }
-        using (document)
+        using (JsonDocument document = PythonJson.TryParse(line) ?? throw InputException.At(_source.Place, Shown(), expected))
         {
             if (document.RootElement.ValueKind != JsonValueKind.Object
                 || !document.RootElement.TryGetProperty("x", out JsonElement x) || x.ValueKind != (_options.Names is null ? JsonValueKind.Array : JsonValueKind.Object)
@@ -149,7 +140,7 @@ public sealed class LiveStream : RowStream
         _features.Prepare(_row);
     }
 
-    /// <summary>Features by name; one that is left out is NaN.</summary>
+    /// <summary>Features by name; one that is left out, null or NaN is NaN.</summary>
     private void Named(JsonElement x, Span<double> to, IReadOnlyList<string> names)
     {
         to.Fill(double.NaN);
@@ -157,10 +148,12 @@ public sealed class LiveStream : RowStream
         {
             int k = 0;
             while (k < names.Count && !feature.NameEquals(names[k])) k++;
-            if (k < names.Count) to[k] = Number(feature.Value, feature.Name);
+            if (k < names.Count) to[k] = IsMissing(feature.Value) ? double.NaN : Number(feature.Value, feature.Name);
             else Ignore(feature.Name, Nearest.Hint(feature.Name, names));
         }
     }
+
+    private static bool IsMissing(JsonElement value) => value.ValueKind == JsonValueKind.Null || value.ValueKind == JsonValueKind.String && value.ValueEquals("NaN");
 
     private void Ignore(string key, string advice)
     {
@@ -176,7 +169,8 @@ public sealed class LiveStream : RowStream
     }
 
     private double Number(JsonElement element, string key) =>
-        element.ValueKind == JsonValueKind.Number && element.TryGetDouble(out double value) && double.IsFinite(value)
+        element.ValueKind is JsonValueKind.True or JsonValueKind.False ? element.GetBoolean() ? 1 : 0
+        : element.ValueKind == JsonValueKind.Number && element.TryGetDouble(out double value) && double.IsFinite(value)
             ? value
             : throw InputException.At(_source.Place, $"{element.GetRawText()} in {key}", "a finite number");
 }

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Gossip.Objectives;
+namespace Gossip.Core;
 
 /// <summary>Numbers in text, with a decimal point or comma and maybe with separated thousands: 1,234.5 or 1.234,5.</summary>
 internal static class TextNumbers
@@ -45,6 +45,13 @@ internal static class TextNumbers
             length += text.Length - end - 1;
         }
         return double.TryParse(plain[..length], NumberStyles.Float, CultureInfo.InvariantCulture, out value);
+    }
+
+    /// <summary>Reads a number that was copied from a page: with the minus sign of print, in full width, or with no-break spaces around it.</summary>
+    public static bool TryReadTypeset(ReadOnlySpan<char> text, bool hasComma, out double value)
+    {
+        value = 0;
+        return (text.ContainsAny('\u2212', '\u00A0', '\u200B') || text.ContainsAnyInRange('\uFF10', '\uFF19')) && TryRead(SameText.Normalise(text.ToString().Replace('\u2212', '-').Replace('\uFF0E', '.')), hasComma, out value) && double.IsFinite(value);
     }
 
     /// <summary>Whether a separator cuts digits into threes: 1,234 and 12,345,678.</summary>

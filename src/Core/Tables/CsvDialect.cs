@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace Gossip.Objectives;
+namespace Gossip.Core;
 
 /// <summary>How a table is written as text: what separates its fields, and its numbers' decimal mark.</summary>
 /// <param name="Separator">Between two fields; a blank stands for any number of blanks and tabs.</param>
@@ -13,17 +13,17 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
     private static readonly SearchValues<char> s_ofNumbers = SearchValues.Create("0123456789+-.,eE");
 
     /// <summary>What the first lines say, and a note where they may mean something else; <paramref name="fields"/> is room for those of a line, <paramref name="said"/> the separator where the file tells it.</summary>
-    public static CsvDialect Of(IReadOnlyList<string> lines, DecimalMark mark, List<Range> fields, out string? note, char? said = null)
+    public static CsvDialect Of(IReadOnlyList<string> lines, bool? isComma, List<Range> fields, out string? note, char? said = null)
     {
         note = null;
-        char separator = said ?? (lines.Count == 0 ? ',' : Separators.FirstOrDefault(each => IsRegular(lines, each, fields), Fallback(lines[0])));
-        if (mark != DecimalMark.Auto) return new(separator, mark == DecimalMark.Comma);
+        char separator = said ?? (lines.Count == 0 ? ',' : RegularSeparator(lines, fields) ?? Fallback(lines[0]));
+        if (isComma is { } given) return new(separator, given);
         int points = 0, commas = 0;
         string? either = null, thousands = null;
         foreach (string line in lines)
         {
             if (!line.AsSpan().ContainsAny('.', ',') || separator == ',' && !line.Contains('"') && !line.Contains('.')) continue;
-            CsvFile.Split(line, separator, fields);
+            CsvLines.Split(line, separator, fields);
             foreach (Range field in fields)
             {
                 ReadOnlySpan<char> text = line.AsSpan(field);
@@ -49,6 +49,9 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
         return new(separator, hasComma);
     }
 
+    /// <summary>The surest separator that cuts all lines alike; null where none does.</summary>
+    public static char? RegularSeparator(IReadOnlyList<string> lines, List<Range> fields) => Separators.Cast<char?>().FirstOrDefault(each => IsRegular(lines, each!.Value, fields));
+
     /// <summary>Whether points or commas cut a text as no number has them: 31.12.2024.</summary>
     private static bool IsDate(ReadOnlySpan<char> text) => text.Count('.') > 1 && !TextNumbers.IsGrouped(Whole(text, ','), '.') || text.Count(',') > 1 && !TextNumbers.IsGrouped(Whole(text, '.'), ',');
 
@@ -65,7 +68,7 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
         foreach (string line in lines)
         {
             if (!line.Contains(separator) && !(separator == ' ' && line.Contains('\t'))) return false;
-            CsvFile.Split(line, separator, fields);
+            CsvLines.Split(line, separator, fields);
             if (width == 0) width = fields.Count;
             if (fields.Count < 2 || fields.Count != width) return false;
         }
@@ -73,5 +76,5 @@ internal readonly record struct CsvDialect(char Separator, bool HasComma)
     }
 
     /// <summary>What lines of different lengths are told by.</summary>
-    private static char Fallback(string line) => line.Contains(',') ? ',' : line.Contains(';') ? ';' : line.Contains('\t') ? '\t' : ',';
+    public static char Fallback(string line) => line.Contains(',') ? ',' : line.Contains(';') ? ';' : line.Contains('\t') ? '\t' : ',';
 }

@@ -1,0 +1,23 @@
+namespace Gossip.Core;
+
+/// <summary>What is known of a table in text before it is read; null leaves a point to detection.</summary>
+internal sealed record TableHints
+{
+    /// <summary>Whether a line names the columns.</summary>
+    public bool? HasHeader { get; init; }
+
+    /// <summary>Whether fractions have a decimal comma.</summary>
+    public bool? HasComma { get; init; }
+
+    /// <summary>The dialect, where the file's format fixes it.</summary>
+    public CsvDialect? Dialect { get; init; }
+
+    /// <summary>Recognises the header by its fields, among several lines of text above the rows.</summary>
+    public Func<string[], bool>? IsHeader { get; init; }
+
+    /// <summary>The comments above the first line. The source of the lines fills the list while it is read.</summary>
+    public IReadOnlyList<(int Number, string Text)> Comments { get; init; } = [];
+
+    /// <summary>Whether all lines below the first are rows: titles, units and remarks are not looked for.</summary>
+    public bool IsBare { get; init; }
+}

@@ -1,0 +1,145 @@
+namespace Gossip.Core;
+
+/// <summary>
+/// The reader of tables in text, for samples and for links. It finds the dialect and passes on the header and the rows.
+/// Titles, units, repeated headers, bare separators and remarks below the rows are skipped, each with a note.
+/// </summary>
+internal sealed class TableText : IDisposable
+{
+    /// <summary>How much is looked at to find out how a file is written.</summary>
+    private const int FirstLines = 10_000,
+        FirstLetters = 1_000_000;
+
+    private const int MostQuoted = 40;
+
+    private readonly IEnumerator<(int Number, string Text)> _source;
+    private readonly List<(int Number, string Text)> _ahead = [];
+    private readonly List<int> _empty = [];
+    private readonly List<int> _repeated = [];
+    private readonly List<string> _notes = [];
+    private readonly TableHints _hints;
+    private readonly TableShape? _shape;
+
+    /// <summary>Reads the first lines.</summary>
+    public TableText(string path, IEnumerable<(int Number, string Text)> lines, TableHints hints)
+    {
+        _source = lines.GetEnumerator();
+        _hints = hints;
+        for (int letters = 0; _ahead.Count < FirstLines && letters < FirstLetters && MoveNext(); letters += _source.Current.Text.Length)
+            _ahead.Add(_source.Current);
+        char? separator = TakeStatedSeparator() ?? hints.Dialect?.Separator;
+        if (_ahead.Count == 0)
+            throw InputException.At(path, "no rows", "one sample per line");
+        // One line alone has nothing above or below it.
+        if (!hints.IsBare && _ahead.Count + hints.Comments.Count > 1)
+        {
+            _shape = new([.. _ahead.Select(line => line.Text)], separator);
+            separator = _shape.Separator;
+            SkipTop(_shape);
+        }
+        string? doubt = null;
+        Dialect = hints.Dialect ?? CsvDialect.Of([.. _ahead.Select(line => line.Text)], hints.HasComma, [], out doubt, separator);
+        if (doubt is not null)
+            _notes.Add(doubt);
+    }
+
+    /// <summary>The separator and the decimal mark.</summary>
+    public CsvDialect Dialect { get; }
+
+    /// <summary>Whether <see cref="First"/> is certainly the header.</summary>
+    public bool HasHeader { get; private set; }
+
+    /// <summary>The header, or else the first row.</summary>
+    public (int Number, string Text) First => _ahead[0];
+
+    /// <summary>What was skipped or assumed, a sentence each; complete after <see cref="Rest"/>.</summary>
+    public IEnumerable<string> Notes => _notes.Concat(Describe(_empty, "only separators")).Concat(Describe(_repeated, "the header again"));
+
+    /// <summary>The rows below <see cref="First"/>. They can be enumerated once.</summary>
+    public IEnumerable<(int Number, string Text)> Rest()
+    {
+        List<(int Number, string Text)> tail = [];
+        foreach ((int Number, string Text) line in Remaining())
+        {
+            if (HasHeader && line.Text.AsSpan().TrimStart('\uFEFF').SequenceEqual(First.Text))
+            {
+                _repeated.Add(line.Number);
+                continue;
+            }
+            tail.Add(line);
+            if (tail.Count <= TableShape.MostBelow)
+                continue;
+            yield return tail[0];
+            tail.RemoveAt(0);
+        }
+        int rows = _shape is null ? tail.Count : tail.FindLastIndex(line => !_shape.IsProse(_shape.Split(line.Text))) + 1;
+        // A table of nothing but prose is a mistake to report.
+        rows = rows == 0 ? tail.Count : rows;
+        foreach ((int Number, string Text) line in tail.Take(rows))
+            yield return line;
+        foreach ((int Number, string Text) line in tail.Skip(rows))
+            Skip(line, "a remark below the rows");
+    }
+
+    /// <summary>Notes that a line is no row, and why.</summary>
+    public void Skip((int Number, string Text) line, string reason)
+    {
+        string text = line.Text.Trim(',', ';', '\t', ' ').ReplaceLineEndings(" ").Replace('\t', ' ');
+        _notes.Add($"line {line.Number} is skipped as {reason}: '{(text.Length > MostQuoted ? $"{text[..MostQuoted]}…" : text)}'");
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _source.Dispose();
+
+    private static IEnumerable<string> Describe(List<int> lines, string content) =>
+        lines.Count == 0
+            ? []
+            :
+            [
+                $"lines with {content} are skipped: {WordList.Of([.. lines.Take(3).Select(line => $"{line}")])}{(lines.Count > 3 ? $" and {lines.Count - 3} more" : "")}",
+            ];
+
+    private IEnumerable<(int Number, string Text)> Remaining()
+    {
+        for (int k = 1; k < _ahead.Count; k++)
+            yield return _ahead[k];
+        while (MoveNext())
+            yield return _source.Current;
+    }
+
+    private bool MoveNext()
+    {
+        while (_source.MoveNext())
+        {
+            if (_hints.IsBare || _source.Current.Text.AsSpan().TrimStart(",;|\t \"\u00A0").Length > 0)
+                return true;
+            _empty.Add(_source.Current.Number);
+        }
+        return false;
+    }
+
+    /// <summary>Excel takes its separator from a first line such as <c>sep=;</c>.</summary>
+    private char? TakeStatedSeparator()
+    {
+        if (_ahead is not [{ Text: { Length: 5 } first }, ..] || !first.StartsWith("sep=", StringComparison.OrdinalIgnoreCase))
+            return null;
+        _ahead.RemoveAt(0);
+        return first[4];
+    }
+
+    private void SkipTop(TableShape shape)
+    {
+        TableTop top = TableTop.Of([.. _ahead.Select(line => line.Text)], shape, _hints);
+        foreach (int k in top.Skipped)
+            Skip(_ahead[k], top.Header >= 0 && k > top.Header ? "units or a second header" : "a title");
+        foreach (int k in top.Skipped.Reverse())
+            _ahead.RemoveAt(k);
+        HasHeader = top.Header >= 0;
+        if (HasHeader || _hints.HasHeader == false || _hints.Comments is not [.., var comment] || !shape.IsRow(shape.Split(First.Text)))
+            return;
+        if (TableTop.HeaderInComment(comment.Text, shape) is not { } header)
+            return;
+        _ahead.Insert(0, (comment.Number, header));
+        HasHeader = true;
+    }
+}

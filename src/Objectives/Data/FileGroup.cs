@@ -1,0 +1,102 @@
+using Gossip.Core;
+
+namespace Gossip.Objectives;
+
+/// <summary>Reads files that belong together. They are written alike, so one file may settle what another leaves in doubt.</summary>
+internal static class FileGroup
+{
+    /// <summary>The cells of all files; decisions that could have been meant otherwise go to <paramref name="notes"/>.</summary>
+    public static RawData[] Read(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
+    {
+        RefuseUnusedKeys(paths, options);
+        RawData[] files = [.. paths.Select(path => DataFile.ReadRaw(path, options, reading))];
+        int? firstIndex = files.Min(file => file.FirstIndex);
+        bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);
+        for (int k = 0; k < files.Length; k++)
+        {
+            if (files[k].FirstIndex > firstIndex)
+                files[k] = DataFile.ReadRaw(paths[k], options with { FirstIndex = 0 }, reading);
+            if (hasComma && !files[k].HasComma && FileKind.Of(paths[k]) == FileKind.Csv)
+                files[k] = ReadWithCommas(files[k], options, reading);
+        }
+        if (options.IsLegacy)
+            return files;
+        List<string> found = [];
+        GapWords.Settle(files, options, found);
+        MatchLetterCase(files, options, found);
+        MatchTruthValues(files);
+        if (options.Dates == DateColumns.Days && !files.Any(file => file.HasDates))
+            found.Add("problem.dates: days has no effect: no column has dates such as 2024-12-31");
+        notes.AddRange(found.Distinct());
+        return files;
+    }
+
+    /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>
+    private static RawData ReadWithCommas(RawData file, ColumnOptions options, ReadOptions? reading)
+    {
+        RawData again = DataFile.ReadRaw(file.Source, options with { Decimal = DecimalMark.Comma }, reading);
+        return !options.IsLegacy && again.Found.Count > file.Found.Count ? file : again;
+    }
+
+    /// <summary>Refuses a sheet or an encoding that applies to none of the files.</summary>
+    public static void RefuseUnusedKeys(IReadOnlyList<string> paths, ColumnOptions options)
+    {
+        string first = Path.GetFileName(paths[0]);
+        if (options.Sheet is { } sheet && !paths.Any(path => FileKind.Of(path) == FileKind.Excel))
+            throw InputException.At("problem.sheet", sheet, $"no sheet: {first} is not a workbook");
+        if (
+            options.Encoding is { } encoding
+            && !paths.Any(path => FileKind.Of(path) is FileKind.Csv or FileKind.Arff or FileKind.JsonLines or null)
+        )
+            throw InputException.At("problem.encoding", encoding, $"no encoding: {first} is not a table in text");
+    }
+
+    /// <summary>A column Age in one file is the column age of the first, where nothing else could be.</summary>
+    private static void MatchLetterCase(RawData[] files, ColumnOptions options, List<string> notes)
+    {
+        if ((options.Order ?? files[0].Names) is not { } wanted)
+            return;
+        for (int k = 0; k < files.Length; k++)
+        {
+            if (files[k].Names is not { } names)
+                continue;
+            string[] missing = [.. wanted.Except(names)];
+            string[] others = [.. names.Except(wanted)];
+            foreach (string name in missing)
+            {
+                if (others.Where(other => other.Equals(name, StringComparison.OrdinalIgnoreCase)).ToArray() is not [var twin])
+                    continue;
+                files[k] = files[k] with { Names = [.. files[k].Names!.Select(each => each == twin ? name : each)] };
+                notes.Add($"column '{twin}' of {Path.GetFileName(files[k].Source)} is read as '{name}': they differ only by letter case");
+            }
+        }
+    }
+
+    /// <summary>True and False become 1 and 0 where another file has numbers in that column, as JSON and Parquet give them.</summary>
+    private static void MatchTruthValues(RawData[] files)
+    {
+        RawData[] read = [.. files];
+        for (int k = 0; k < files.Length; k++)
+        {
+            foreach ((int column, string[] texts) in read[k].Words.Where(each => each.Value.All(text => SameText.Truth(text) is not null)))
+            {
+                string name = read[k].FeatureOf(column);
+                if (!read.Any(other => HasZerosAndOnes(other, name)))
+                    continue;
+                double[] values = files[k].Values;
+                for (int at = column; at < values.Length; at += files[k].Width)
+                {
+                    if (!double.IsNaN(values[at]))
+                        values[at] = SameText.Truth(texts[(int)values[at]]) == true ? 1 : 0;
+                }
+                files[k] = files[k] with { Words = files[k].Words.Where(each => each.Key != column).ToDictionary() };
+            }
+        }
+    }
+
+    private static bool HasZerosAndOnes(RawData file, string name) =>
+        Array.IndexOf(file.Names ?? [], name) is >= 0 and var column
+        && !file.Found.ContainsKey(column)
+        && file.CellsOf(column).Any(cell => cell is 0 or 1)
+        && file.CellsOf(column).All(cell => cell is 0 or 1 or double.NaN);
+}

@@ -1,0 +1,73 @@
+using Gossip.Core;
+
+namespace Gossip.Objectives;
+
+/// <summary>A table that is stored as a folder of parts, as Spark, Arrow and LEAF write it. A subfolder such as year=2024 adds a column.</summary>
+internal static class TableParts
+{
+    private const string NoValue = "__HIVE_DEFAULT_PARTITION__";
+
+    /// <summary>Whether the files below a folder are parts of one table, and not a training file beside a test file.</summary>
+    public static bool AreParts(string folder, IReadOnlyList<string> files) =>
+        files.Count > 0 && (files.All(file => IsPart(folder, file)) || LeafFile.IsAt(files[0]));
+
+    /// <summary>The key and the value in the name of a partition's folder; null for other names.</summary>
+    public static (string Key, string Value)? PartitionOf(string name) =>
+        name.Split('=', 2) is [{ Length: > 0 } key, var value] ? (key, Uri.UnescapeDataString(value)) : null;
+
+    /// <summary>Reads all parts as one table.</summary>
+    public static RawData Read(string folder, ColumnOptions options, ReadOptions? reading)
+    {
+        Cells? cells = null;
+        string[] names = [];
+        List<string> notes = [];
+        foreach (string file in SiteFiles.Below(folder))
+        {
+            RawData part = DataFile.ReadRaw(file, options, reading);
+            string[] own = [.. Enumerable.Range(0, part.Width).Select(part.FeatureOf)];
+            (string Key, string Value)[] partitions =
+            [
+                .. Partitions(Path.GetRelativePath(folder, file)).Where(each => !own.Contains(each.Key)),
+            ];
+            string[] all = [.. partitions.Select(each => each.Key), .. own];
+            names = cells is null ? all : names;
+            if (all.Length != names.Length || all.Except(names).Any())
+                throw InputException.At(file, $"the columns {WordList.Of(all)}", $"those of the other parts: {WordList.Of(names)}");
+            cells ??= new(folder, names, options, Cells.Record);
+            Append(cells, part, [.. partitions.Select(each => each.Value)], [.. names.Select(name => Array.IndexOf(all, name))]);
+            notes.AddRange(part.Notes);
+        }
+        return (cells ?? throw InputException.At(folder, "no data files", "the parts of a table")).Done() with
+        {
+            Notes = [.. notes.Distinct()],
+        };
+    }
+
+    private static bool IsPart(string folder, string file) =>
+        Path.GetFileName(file).StartsWith("part-", StringComparison.Ordinal)
+        || Path.GetFileName(file).StartsWith("part.", StringComparison.Ordinal)
+        || FileKind.OfName(file) is FileKind.Parquet or FileKind.Arrow
+            && Partitions(Path.Combine(Path.GetFileName(folder), Path.GetRelativePath(folder, file))).Any();
+
+    private static IEnumerable<(string Key, string Value)> Partitions(string relative) =>
+        relative.Split(Path.DirectorySeparatorChar).SkipLast(1).Select(PartitionOf).OfType<(string, string)>();
+
+    private static void Append(Cells cells, RawData part, string[] partitions, int[] order)
+    {
+        double[] values = part.Values;
+        for (int row = 0; row < part.Rows; row++)
+        {
+            cells.Begin(cells.Rows + 1);
+            foreach (int k in order)
+            {
+                int column = k - partitions.Length;
+                if (column < 0)
+                    cells.AddField(partitions[k] == NoValue ? "" : partitions[k], hasComma: false);
+                else if (part.TextOf(column, values[row * part.Width + column]) is { } text)
+                    cells.AddText(text);
+                else
+                    cells.Add(values[row * part.Width + column]);
+            }
+        }
+    }
+}

@@ -1,0 +1,105 @@
+using System.Text;
+using Gossip.Core;
+
+namespace Gossip.Objectives.Tests;
+
+/// <summary>Names stay apart, texts that look the same are one, and no default goes against the file.</summary>
+public sealed class Texts_in_tables : IDisposable
+{
+    private readonly Folder _folder = new();
+
+    public void Dispose() => _folder.Dispose();
+
+    [Theory]
+    [InlineData("9000000000000000002 9000000000000000001", "9000000000000000001 9000000000000000002")]
+    [InlineData("1.10 1.1 1.05", "1.05 1.1 1.10")]
+    [InlineData("site-10 site-2 7", "7 site-2 site-10")]
+    [InlineData("10.0 2.0", "2 10")]
+    [InlineData("NA EU", "EU NA")]
+    public void Clients_are_names_in_natural_order(string found, string expected)
+    {
+        string rows = string.Concat(found.Split(' ').Select(id => $"{id},1,2\n"));
+        Read("id,a,y\n" + rows, new() { ClientColumn = "id" }).Tables.Select(table => table.Owner).ShouldBe(expected.Split(' '));
+    }
+
+    [Fact]
+    public void Accents_and_blanks_make_no_further_category()
+    {
+        TableSet read = Read(
+            "town,y\nS\u00E3o Paulo,1\nSa\u0303o\u00A0Paulo,2\n\" S\u00E3o Paulo\u200B \",3\n\uD55C,4\n\u1112\u1161\u11AB,5\n"
+        );
+        read.Categories["town"].ShouldBe(["S\u00E3o Paulo", "\uD55C"]);
+    }
+
+    [Fact]
+    public void Spellings_that_differ_by_case_get_a_note() =>
+        Read("sex,y\nmale,1\nMale,2\n")
+            .Notes.ShouldContain("'Male' and 'male' in column sex differ only by letter case, and are kept apart");
+
+    [Theory]
+    [InlineData("two.csv", "a,y\n3,FALSE\n4,TRUE\n")]
+    [InlineData("two.jsonl", "{\"a\":3,\"y\":false}\n{\"a\":4,\"y\":true}\n")]
+    public void True_is_one_label_in_every_spelling(string name, string text)
+    {
+        _folder.Write("one.csv", "a,y\n1,True\n2,False\n5,true\n");
+        _folder.Write(name, text);
+        PreparedTables read = new ProblemOptions { Data = _folder.Path, Loss = "logistic" }.ReadTables();
+        read.Nodes.SelectMany(table => table.Targets).ShouldBe([1, -1, 1, -1, 1]);
+    }
+
+    [Fact]
+    public void None_is_a_category_among_texts_unless_gaps_are_expected()
+    {
+        const string Text = "pain,y\nMild,1\nNone,2\n";
+        Read(Text).Tables[0].Features.ShouldBe([1, 0, 0, 1]);
+        Read(Text, new() { Missing = MissingValues.Drop })
+            .Notes.ShouldContain(note => note.StartsWith("'None' in column pain is read as a missing value"));
+        Read(Text, new() { Missing = MissingValues.Drop, NotMissing = "None" }).Categories["pain"].ShouldBe(["Mild", "None"]);
+    }
+
+    [Theory]
+    [InlineData("a,y\n1,1\nNA,2\n", "line 3: found 'NA', a missing value, in column a")]
+    [InlineData("a,y\nTrue,1\nNone,2\n", "line 3: found 'None', a missing value, in column a")]
+    public void A_word_that_was_taken_for_a_gap_is_quoted(string text, string message) =>
+        Should.Throw<InputException>(() => Read(text)).Message.ShouldContain(message);
+
+    [Fact]
+    public void An_assumed_encoding_is_named_and_another_can_be_chosen()
+    {
+        string path = _folder.Write("t.csv", CodePagesEncodingProvider.Instance.GetEncoding(1250)!.GetBytes("town,y\nŁódź,1\nBrno,2\n"));
+        TableSet.Read(path, new()).Notes.ShouldContain(note => note.Contains("read as Windows-1252; problem.encoding"));
+        TableSet.Read(path, new() { Encoding = "cp1250" }).Categories["town"].ShouldBe(["Brno", "Łódź"]);
+        Should
+            .Throw<InputException>(() => TableSet.Read(path, new() { Encoding = "klingon" }))
+            .Message.ShouldStartWith("problem.encoding: found 'klingon'");
+    }
+
+    [Theory]
+    [InlineData("label,p,q", 1, "the target is column label, not q")]
+    [InlineData("p,Target,q", 2, "the target is column Target, not q")]
+    [InlineData("x,y,label", 2, "the target is column y, not label")]
+    [InlineData("X,Y,kind", 3, "the target is column kind, not Y")]
+    public void A_column_with_the_name_of_a_target_wins_or_is_mentioned(string header, double target, string note)
+    {
+        TableSet read = Read($"{header}\n1,2,3\n");
+        read.Tables[0].Targets.ShouldBe([target]);
+        read.Notes.ShouldHaveSingleItem().ShouldStartWith(note);
+    }
+
+    [Theory]
+    [InlineData("31/12/24", "'31/12/24', whose year has two digits")]
+    [InlineData("soon", "'soon', which is no date")]
+    public void Days_are_refused_with_the_date_that_prevents_them(string date, string message)
+    {
+        string text = $"when,y\n30/12/2024,1\n29/12/2024,2\n{date},3\n";
+        Should.Throw<InputException>(() => Read(text, new() { Dates = DateColumns.Days })).Message.ShouldContain(message);
+    }
+
+    [Fact]
+    public void Options_at_their_defaults_have_the_text_that_files_of_sums_store() =>
+        $"{new ColumnOptions()}".ShouldBe(
+            "ColumnOptions { Target = , ClientColumn = , Columns = , Drop = , Header = , Decimal = Auto, Dates = Text, Categories = auto, Missing = Refuse, Positive =  }"
+        );
+
+    private TableSet Read(string text, ColumnOptions? options = null) => TableSet.Read(_folder.Write("t.csv", text), options ?? new());
+}
