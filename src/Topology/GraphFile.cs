@@ -80,8 +80,23 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
 
     private static GraphFile Read(GraphText text, GraphReading reading, bool isPart)
     {
-        GraphDraft draft = new(text);
-        GraphFormat.Of(text).Read(text, draft);
+        bool isWorkbook = LinkTable.IsWorkbook(text);
+        if (reading.Sheet is { } sheet && !isWorkbook) throw InputException.At("sheet", sheet, $"no sheet: {Path.GetFileName(text.Name)} is not a workbook");
+        text = isWorkbook ? LinkTable.OfWorkbook(text, reading.Sheet) : reading.IsLegacy ? text : text.Decoded(reading.Encoding);
+        try
+        {
+            return Of(text, reading, isPart);
+        }
+        catch (InputException mistake) when (text.SheetChoice is { } choice)
+        {
+            throw new InputException($"{mistake.Message}; {choice}");
+        }
+    }
+
+    private static GraphFile Of(GraphText text, GraphReading reading, bool isPart)
+    {
+        GraphDraft draft = FormatChoice.Read(text, reading);
+        if (text.SheetChoice is { } choice && reading.Sheet is null) draft.Notes.Add(choice);
         GraphFile file = draft.Rounds.IsEmpty ? new DraftRules(draft, reading).Apply() : draft.Rounds.Apply(draft, reading);
         if (file.Graph.Edges.IsEmpty) return isPart ? file : throw InputException.At(text.Name, "places without links", "a graph; 'gossip design' chooses links for places");
         if (reading.Part == GraphPart.Largest) return file.Largest();

@@ -28,12 +28,12 @@ public static class GraphSpec
     {
         string name = text.Trim().Split(':', ',')[0].TrimEnd();
         if (Generators.Contains(name))
-            return (reading ?? GraphReading.Usual) == GraphReading.Usual ? Generate(new(text.Trim(), seed, place, folder))
+            return (reading ?? GraphReading.Usual) with { IsLegacy = false } == GraphReading.Usual ? Generate(new(text.Trim(), seed, place, folder))
                 : throw InputException.At(place, $"the generator '{text.Trim()}' with parallel, part or weight", "a graph file, or none of these keys");
-        string path = Path.Combine(folder, text.Trim());
+        string path = UserPath.Combine(folder, text.Trim());
         if (File.Exists(path)) return GraphFile.Read(path, reading, isPart);
         throw InputException.At(place, $"'{text.Trim()}', neither a generator nor a file in {Path.GetFullPath(folder)}",
-            "a graph file or one of " + string.Join(" ", Generators) + (Nearest.Hint(name, Generators) is { Length: > 0 } hint ? hint : "; docs/add-a-method.md shows how to add one"));
+            "a graph file or one of " + string.Join(" ", Generators) + (Nearest.Hint(name, Generators) + UserPath.Hint(text) is { Length: > 0 } hint ? hint : "; docs/add-a-method.md shows how to add one"));
     }
 
     /// <summary>The edges as long as there is room for them.</summary>

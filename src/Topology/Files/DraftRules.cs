@@ -14,6 +14,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     {
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
         draft.Notes.ForEach(Note);
+        if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
         int[] position = Numbered();
         LinkBundles links = new(draft.Links, position);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
@@ -28,7 +29,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             if (draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
                 Note($"the link {NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}, so the times of exchanges do not use that column");
         return new(
-            new Graph(position.Length, links.Edges, draft.Name) { Names = Named(position), Places = Placed(position) },
+            new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
             Costs(links, isSum))
         {
@@ -103,5 +104,5 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         return ordered;
     }
 
-    private void Note(string text) => _notes.Add($"{draft.Name}: {text}");
+    private void Note(string text) => _notes.Add($"{Path.GetFileName(draft.Name)}: {text}");
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 
@@ -20,23 +21,27 @@ internal sealed partial class EdgeList : GraphFormat
         bool isOwn = true;
         to.IsDirected = Directed().IsMatch(file.Start);
         if (GraphText.Number(Gradient().Match(file.Start).Groups[1].Value) is > 0 and < double.PositiveInfinity and var gradient) to.Gradient = gradient;
-        foreach ((int line, string text) in Rows(file).Skip(BeginsWithCounts(file) ? 1 : 0))
+        int? count = NodeCount(file);
+        bool? areNumbered = to.IsLegacy ? true : null;
+        foreach ((int line, string text) in Rows(file).Skip(count is not null || BeginsWithCounts(file) ? 1 : 0))
         {
             to.Line = line;
-            int brace = text.IndexOf('{', StringComparison.Ordinal);
+            int brace = BraceIn(text);
             string[] cells = LineCells.Of(brace < 0 ? text : text[..brace]);
             if (columns == 0)
             {
                 columns = cells.Length;
-                if (Head(file, cells) is var (a, b))
+                if (Head(file, cells, to.IsLegacy) is var (a, b))
                 {
                     (head, from, end) = (cells, a, b);
+                    NoteIgnored(to, [.. cells.Where((_, k) => k != a && k != b)]);
                     continue;
                 }
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
             }
             if (cells.Length != columns) throw file.Wrong(line, $"{cells.Length} columns", $"{columns} as in the lines before");
-            to.Link(to.Node(Id(cells[from])), to.Node(Id(cells[end])));
+            if (!to.IsLegacy && (cells[from] == "" || cells[end] == "")) throw file.Wrong(line, "a link without a node", "a name or a number for both ends");
+            to.Link(to.Node(Name(cells[from])), to.Node(Name(cells[end])));
             isOwn &= head is null && brace < 0;
             if (brace >= 0) Attributes(to, text[brace..]);
             for (int k = 0; k < columns; k++)
@@ -45,9 +50,40 @@ internal sealed partial class EdgeList : GraphFormat
                 else if (k > 1) Unnamed(file, to, k == 2 ? LinkWeight.Ignore : LinkWeight.Cost, cells[k]);
             }
         }
+        if (count is { } stated && stated != to.Ids.Count) throw InputException.At(file.Name, $"links among {to.Ids.Count} nodes", $"{stated} nodes, as the first line says");
         isOwn &= to.Ids.TrueForAll(id => int.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number < to.Ids.Count);
         if (isOwn) to.Unnamed = LinkWeight.Rate;
         else if (head is null && columns > 3) to.Numbers.Forget(LinkWeight.Cost);
+
+        // 1.0 is node 1 among whole numbers, and a name beside 1.1
+        string Name(string cell) => Id(cell) is var id && (id == cell || (areNumbered ??= !HasFractions(file, from, end))) ? id : cell;
+    }
+
+    private static bool HasFractions(GraphText file, int from, int end) =>
+        Rows(file).Select(row => LineCells.Of(row.Text)).Any(cells => cells.Length > Math.Max(from, end) && (GraphText.Number(cells[from]) % 1 > 0 || GraphText.Number(cells[end]) % 1 > 0));
+
+    /// <summary>Names the columns whose numbers do not count: those of unknown meaning, and all but the last of one meaning.</summary>
+    private static void NoteIgnored(GraphDraft to, string[] names)
+    {
+        string[] ignored = [.. names.Where((name, k) => name != "" && (to.ColumnOf(name) is not { } column || names.Skip(k + 1).Any(later => to.ColumnOf(later)?.Weight == column.Weight)))];
+        if (ignored.Length > 0) to.Notes.Add($"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time, latency, bandwidth and length counts, also with a unit as in latency_ms");
+    }
+
+    /// <summary>The number of nodes, where it stands alone in the first line.</summary>
+    private static int? NodeCount(GraphText file) =>
+        int.TryParse(Rows(file).FirstOrDefault().Text?.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out int nodes) && Rows(file).Skip(1).Any() ? nodes : null;
+
+    /// <summary>Where the attributes of a link begin, outside quotes; −1 where there are none.</summary>
+    private static int BraceIn(string text)
+    {
+        int brace = text.IndexOf('{', StringComparison.Ordinal);
+        while (brace >= 0 && int.IsOddInteger(text.AsSpan(0, brace).Count('"')))
+        {
+            // CSV quotes attributes that have a comma
+            if (QuotedAttributes().IsMatch(text.AsSpan(brace - 1))) return brace;
+            brace = text.IndexOf('{', brace + 1);
+        }
+        return brace;
     }
 
     /// <summary>Takes what stands in braces behind a link, as Python prints it.</summary>
@@ -57,8 +93,11 @@ internal sealed partial class EdgeList : GraphFormat
     }
 
     /// <summary>The lines that say something.</summary>
-    internal static IEnumerable<(int Line, string Text)> Rows(GraphText file) =>
-        file.Lines().Where(line => !line.Text.StartsWith('%')).Select(line => (line.Line, Text: Comment().Replace(line.Text, ""))).Where(line => !string.IsNullOrWhiteSpace(line.Text));
+    internal static IEnumerable<(int Line, string Text)> Rows(GraphText file) => WithoutComments(file.Lines());
+
+    /// <summary>Those of some lines that say something.</summary>
+    internal static IEnumerable<(int Line, string Text)> WithoutComments(IEnumerable<(int Line, string Text)> lines) =>
+        lines.Where(line => !line.Text.StartsWith('%')).Select(line => (line.Line, Text: line.Text.Contains('#') ? Comment().Replace(line.Text, "") : line.Text)).Where(line => !string.IsNullOrWhiteSpace(line.Text));
 
     /// <summary>Whether the first line has the numbers of nodes and links, as some programs write it.</summary>
     private static bool BeginsWithCounts(GraphText file)
@@ -89,21 +128,30 @@ internal sealed partial class EdgeList : GraphFormat
     }
 
     /// <summary>Which columns of a header have the ends of a link; null where a line is no header.</summary>
-    internal static (int From, int To)? Head(GraphText file, string[] cells)
+    internal static (int From, int To)? Head(GraphText file, string[] cells, bool isLegacy = false)
+    {
+        if (Ends(cells) is var (from, to))
+        {
+            // nodes may be called u and v
+            bool areNodes = cells[from].Count(char.IsLetterOrDigit) == 1 && Rows(file).Skip(1).Any(row => LineCells.Of(row.Text).Intersect([cells[from], cells[to]]).Any());
+            return areNodes ? null : (from, to);
+        }
+        return cells.Skip(2).Any(cell => LinkNumbers.Meaning(cell) is not null || !isLegacy && LinkColumn.Of(cell) is not null) ? (0, 1) : null;
+    }
+
+    /// <summary>The columns whose names are those of the two ends of a link; null where there are none.</summary>
+    internal static (int From, int To)? Ends(string[] cells)
     {
         string[] words = [.. cells.Select(cell => string.Concat(cell.Where(char.IsLetterOrDigit)).ToLowerInvariant())];
         (int from, int to) = (Array.FindIndex(words, s_from.Contains), Array.FindIndex(words, s_to.Contains));
-        if (from >= 0 && to >= 0 && Array.IndexOf(s_from, words[from]) == Array.IndexOf(s_to, words[to]))
-        {
-            // nodes may be called u and v
-            bool areNodes = words[from].Length == 1 && Rows(file).Skip(1).Any(row => LineCells.Of(row.Text).Intersect([cells[from], cells[to]]).Any());
-            return areNodes ? null : (from, to);
-        }
-        return cells.Skip(2).Any(cell => LinkNumbers.Meaning(cell) is not null) ? (0, 1) : null;
+        return from >= 0 && to >= 0 && Array.IndexOf(s_from, words[from]) == Array.IndexOf(s_to, words[to]) ? (from, to) : null;
     }
 
     [GeneratedRegex("""['"]([^'"]+)['"]: *(?:np\.\w+\(|['"])?([^,'"})]*)""")]
     private static partial Regex Pair();
+
+    [GeneratedRegex(@"^""\{('[^']+': .*)?\}""$")]
+    private static partial Regex QuotedAttributes();
 
     /// <summary>A # at the begin of a line or behind a blank, outside quotes; names may have others.</summary>
     [GeneratedRegex("""(^|\s)#(?<=^[^"]*("[^"]*"[^"]*)*).*""")]

@@ -9,6 +9,7 @@ namespace Gossip.Topology.Files;
 public sealed class GraphDraft(GraphText file)
 {
     private readonly Dictionary<string, int> _ids = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, LinkColumn?> _columns = [];
 
     /// <summary>The file's name.</summary>
     public string Name => file.Name;
@@ -46,9 +47,13 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The line that is read, where the format has lines.</summary>
     public int Line { get; set; }
 
+    /// <summary>See <see cref="GraphReading.IsLegacy"/>.</summary>
+    internal bool IsLegacy { get; init; }
+
     /// <summary>The node of an id; a new one where it was not there before.</summary>
     public int Node(ReadOnlySpan<char> id)
     {
+        if (!IsLegacy) id = SameText.Normalise(id);
         if (_ids.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(id, out int known)) return known;
         Capacity.Require(Ids.Count, GraphFile.NumbersEach, Name);
         string text = id.ToString();
@@ -74,7 +79,7 @@ public sealed class GraphDraft(GraphText file)
         double number = GraphText.Number(value);
         switch (key.ToLowerInvariant())
         {
-            case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = name; break;
+            case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = IsLegacy ? name : SameText.Normalise(name); break;
             case "longitude" or "lon" or "lng" or "long": Places[node] = new(number, place.IsOnEarth ? place.Y : double.NaN, true); break;
             case "latitude" or "lat": Places[node] = new(place.IsOnEarth ? place.X : double.NaN, number, true); break;
             case "x" when !place.IsOnEarth: Places[node] = place with { X = number }; break;
@@ -95,7 +100,17 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Takes what a file says of the last link, where that is a number that may count.</summary>
     public void OfLink(string key, string value)
     {
-        if (LinkNumbers.Meaning(key) is { } weight && !string.IsNullOrWhiteSpace(value)) OfLink(weight, value);
+        if (ColumnOf(key) is not var (weight, factor) || string.IsNullOrWhiteSpace(value)) return;
+        if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(Links.Count - 1, weight, scaled);
+        else OfLink(weight, value);
+    }
+
+    /// <summary>What the name of a column or an attribute says of its numbers; null where they do not count.</summary>
+    internal LinkColumn? ColumnOf(string key)
+    {
+        if (!_columns.TryGetValue(key, out LinkColumn? column))
+            _columns[key] = column = LinkNumbers.Meaning(key) is { } weight ? new(weight, 1) : IsLegacy ? null : LinkColumn.Of(key);
+        return column;
     }
 
     /// <summary>The same where it is known what the number is.</summary>

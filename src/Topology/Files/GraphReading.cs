@@ -6,8 +6,19 @@ namespace Gossip.Topology;
 public sealed record GraphReading(
     [Key("what becomes of parallel links in a file: one edge (default), or one with the sum of their rates, each 1 if the file has none", Beside = "spec | schedule")] ParallelLinks? Parallel = null,
     [Key("the part of a file's network to use: all of it (default), which must be connected, or its largest connected part", Beside = "spec | schedule")] GraphPart? Part = null,
-    [Key("the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in ms, lengths in km; exchanges cost the inverse of a bandwidth", Beside = "spec | schedule")] LinkWeight? Weight = null)
+    [Key("the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in ms and lengths in km, unless the name has a unit; exchanges cost the inverse of a bandwidth", Beside = "spec | schedule")] LinkWeight? Weight = null)
 {
+    /// <summary>The sheet of a workbook; null takes the first visible one.</summary>
+    [Key("the sheet of a workbook with links, by its name or its number from 1; default: the first visible one", Beside = "spec | schedule")]
+    public string? Sheet { get; init; }
+
+    /// <summary>The encoding of a text file; null takes UTF-8, or else Windows-1252.</summary>
+    [Key("the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252", Beside = "spec | schedule")]
+    public string? Encoding { get; init; }
+
+    /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs.</summary>
+    internal bool IsLegacy { get; init; }
+
     /// <summary>What holds where nobody says anything.</summary>
     public static readonly GraphReading Usual = new();
 }

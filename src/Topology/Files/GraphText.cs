@@ -16,6 +16,7 @@ public sealed class GraphText(string name, byte[] bytes)
 
     // old formats are older than UTF-8
     private readonly Encoding _encoding = Utf8.IsValid(bytes) || bytes is [0xff, 0xfe, ..] or [0xfe, 0xff, ..] ? Encoding.UTF8 : Encoding.Latin1;
+    private IReadOnlyList<(int Line, string Text)>? _lines;
 
     /// <summary>A text that is there already.</summary>
     public GraphText(string name, string text) : this(name, Encoding.UTF8.GetBytes(text))
@@ -35,7 +36,31 @@ public sealed class GraphText(string name, byte[] bytes)
     public string Whole => Open().ReadToEnd();
 
     /// <summary>The lines with their numbers, from 1.</summary>
-    public IEnumerable<(int Line, string Text)> Lines()
+    public IEnumerable<(int Line, string Text)> Lines() => _lines ?? ReadLines();
+
+    /// <summary>What was assumed or skipped before a format reads the text, a sentence each.</summary>
+    internal IReadOnlyList<string> Notes { get; private init; } = [];
+
+    /// <summary>Whether <see cref="LinkTable"/> has made the lines.</summary>
+    internal bool HasPlainLines => _lines is not null;
+
+    /// <summary>Which sheet of a workbook this is, and which others there are; null where there is no choice.</summary>
+    internal string? SheetChoice { get; set; }
+
+    /// <summary>The same file with other lines, which keep their numbers.</summary>
+    internal GraphText WithLines(IReadOnlyList<(int Line, string Text)> lines, IEnumerable<string> notes) => new(name, bytes) { _lines = lines, Notes = [.. Notes, .. notes] };
+
+    /// <summary>The same file in UTF-8, from the encoding of a name, or from the one that is assumed. XML and binary files state their own.</summary>
+    internal GraphText Decoded(string? encoding)
+    {
+        bool isUnicode = _encoding == Encoding.UTF8 && bytes is not ([0xff, 0xfe, ..] or [0xfe, 0xff, ..]);
+        if (encoding is null && (isUnicode || bytes is [0x93, (byte)'N', ..])) return this;
+        TextDecoding decoding = new(encoding, "'encoding'");
+        string text = new StreamReader(new MemoryStream(bytes), decoding.Encoding, detectEncodingFromByteOrderMarks: true).ReadToEnd();
+        return text.TrimStart().StartsWith('<') ? this : new(name, text) { Notes = decoding.Note is { } note ? [note] : [] };
+    }
+
+    private IEnumerable<(int Line, string Text)> ReadLines()
     {
         using StreamReader text = Open();
         for (int line = 1; text.ReadLine() is { } next; line++) yield return (line, next);
@@ -68,5 +93,5 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>A mistake in a line.</summary>
     public InputException Wrong(int line, string found, string expected) => InputException.At(string.Create(CultureInfo.InvariantCulture, $"{name}, line {line}"), found, expected);
 
-    private StreamReader Open() => new(new MemoryStream(bytes), _encoding, detectEncodingFromByteOrderMarks: true);
+    internal StreamReader Open() => new(new MemoryStream(bytes), _encoding, detectEncodingFromByteOrderMarks: true);
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Gossip.Core;
 
 namespace Gossip.Topology;
 
@@ -8,9 +9,14 @@ public static class LineCells
     private const string Separators = "\t;,";
 
     private static readonly SearchValues<char> s_ofNumbers = SearchValues.Create("0123456789+-.eE \t;,");
+    private static readonly SearchValues<char> s_special = SearchValues.Create(",\"\r\n#;\t{|");
 
-    /// <summary>A text as a cell between commas, in quotes where it needs them.</summary>
-    public static string Quoted(string text) => text.AsSpan().IndexOfAny(",\"\r\n#") < 0 ? text : $"\"{text.Replace("\"", "\"\"", StringComparison.Ordinal)}\"";
+    /// <summary>A text as a cell between commas, in quotes where it needs them. An apostrophe in front keeps spreadsheets from taking it for a formula.</summary>
+    public static string Quoted(string text)
+    {
+        string guarded = FormulaGuard.Add(text);
+        return guarded.AsSpan().IndexOfAny(s_special) < 0 && guarded is not ['%' or '\'', ..] ? guarded : CsvLines.Quote(guarded);
+    }
 
     /// <summary>The cells of a line. The first of tab, semicolon, comma and blank that it has outside quotes separates them.</summary>
     public static string[] Of(string line)
@@ -25,11 +31,13 @@ public static class LineCells
             if (k < line.Length && line[k] == '"') isQuoted = !isQuoted;
             if (k < line.Length && (isQuoted || line[k] != separator)) continue;
             string cell = line[begin..k].Trim();
-            if (separator != ' ' || cell != "") cells.Add(cell is ['"', .. var name, '"'] ? name.Replace("\"\"", "\"", StringComparison.Ordinal) : cell);
+            if (separator != ' ' || cell != "") cells.Add(Unguarded(cell is ['"', .. var name, '"'] ? name.Replace("\"\"", "\"", StringComparison.Ordinal) : cell));
             begin = k + 1;
         }
         // numbers have no blanks inside: between them, blanks separate too
         bool isMixed = separator != ' ' && cells.Exists(cell => cell.Contains(' ')) && line.AsSpan().IndexOfAnyExcept(s_ofNumbers) < 0;
         return isMixed ? line.Split((char[])[' ', separator], StringSplitOptions.RemoveEmptyEntries) : [.. cells];
     }
+
+    private static string Unguarded(string cell) => cell is ['\'', ..] ? FormulaGuard.Remove(cell).ToString() : cell;
 }

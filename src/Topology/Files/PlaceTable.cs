@@ -33,6 +33,9 @@ internal sealed class PlaceTable : GraphFormat
         }
     }
 
+    /// <summary>Whether some fields name the two coordinates.</summary>
+    internal static bool IsHeader(string[] fields) => Axes(fields) is [>= 0, >= 0];
+
     private static int[] Axes(string[] head) =>
         Column(head, "latitude", "lat") is >= 0 and var latitude ? [Column(head, "longitude", "lon", "lng", "long"), latitude] : [Column(head, "x"), Column(head, "y")];
 

@@ -1,0 +1,56 @@
+using System.Text.RegularExpressions;
+
+namespace Gossip.Topology.Files;
+
+/// <summary>What the name of a column or an attribute says of the numbers at links: their meaning and their unit.</summary>
+/// <param name="Weight">The meaning.</param>
+/// <param name="Factor">Turns the numbers into milliseconds, kilometres or bits per second.</param>
+internal readonly partial record struct LinkColumn(LinkWeight Weight, double Factor)
+{
+    /// <summary>Reads a name such as <c>latency_ms</c>, <c>RTT (µs)</c> or <c>bandwidthMbps</c>; null where the meaning or the unit is unknown.</summary>
+    public static LinkColumn? Of(string name)
+    {
+        string[] words =
+        [
+            .. Word()
+                .Matches(name)
+                .Select(word => word.Value.ToLowerInvariant())
+                .Where(word => word is not ("avg" or "mean" or "average" or "in")),
+        ];
+        for (int count = words.Length; count > 0; count--)
+        {
+            if (LinkNumbers.Meaning(string.Concat(words[..count])) is not { } weight)
+                continue;
+            string unit = string.Concat(words[count..]);
+            // A rate in bits is a bandwidth, not a rate of exchanges.
+            weight =
+                weight == LinkWeight.Rate && unit != "" && FactorOf(LinkWeight.Bandwidth, unit) is not null ? LinkWeight.Bandwidth : weight;
+            return unit == "" ? new(weight, 1)
+                : FactorOf(weight, unit) is { } factor ? new(weight, factor)
+                : null;
+        }
+        return null;
+    }
+
+    private static double? FactorOf(LinkWeight weight, string unit) =>
+        (weight, unit) switch
+        {
+            (LinkWeight.Time or LinkWeight.Latency, "ns" or "nanoseconds") => 1e-6,
+            (LinkWeight.Time or LinkWeight.Latency, "us" or "µs" or "μs" or "usec" or "microseconds") => 1e-3,
+            (LinkWeight.Time or LinkWeight.Latency, "ms" or "msec" or "millis" or "milliseconds") => 1,
+            (LinkWeight.Time or LinkWeight.Latency, "s" or "sec" or "secs" or "seconds") => 1e3,
+            (LinkWeight.Length, "m" or "meters" or "metres") => 1e-3,
+            (LinkWeight.Length, "km" or "kilometers" or "kilometres") => 1,
+            (LinkWeight.Length, "mi" or "miles") => 1.609344,
+            (LinkWeight.Bandwidth, "bps" or "bits") => 1,
+            (LinkWeight.Bandwidth, "kbps" or "kbit" or "kbits" or "kbs") => 1e3,
+            (LinkWeight.Bandwidth, "mbps" or "mbit" or "mbits" or "mbs") => 1e6,
+            (LinkWeight.Bandwidth, "gbps" or "gbit" or "gbits" or "gbs") => 1e9,
+            (LinkWeight.Cost or LinkWeight.Price, "eur" or "usd" or "gbp" or "chf") => 1,
+            (LinkWeight.Cost, "ms") => 1,
+            _ => null,
+        };
+
+    [GeneratedRegex(@"\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
+    private static partial Regex Word();
+}
