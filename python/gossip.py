@@ -25,6 +25,7 @@ Where the loss is expensive and the model cheap, surrogates need `outputs(x, dra
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`.
 """
 import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
+from typing import Any, Dict, List, Tuple
 import numpy as np
 
 nodes = int(os.environ.get("OBJECTIVE_NODES", 1))       # of the whole run
@@ -546,8 +547,8 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None):
     """Runs an experiment, a file or a dict of its keys, and returns its summary with the table `metrics`. A model of rows is in `model`, by the names of
     their columns; the arrays of a network or of your own program are in `parameters`.
 
-    `set` overrides keys: {"problem.l2": 0.1}. An array, a pair (X, y) or a networkx graph may stand where a file is expected. Ctrl-C ends the run and
-    keeps its state: run(resume=folder) continues it. `processes` divides the nodes among as many processes of this machine; if some die, the others
+    `set` overrides keys: {"problem.l2": 0.1}. An array, a DataFrame, a pair (X, y) or a networkx graph may stand where a file is expected. Ctrl-C ends the
+    run and keeps its state: run(resume=folder) continues it. `processes` divides the nodes among as many processes of this machine; if some die, the others
     continue."""
     said = _said("cluster" if processes else "run", experiment, set, out, resume, processes)
     said["metrics"] = _table(os.path.join(said.folder, "metrics.csv"))
@@ -573,21 +574,22 @@ def plan(graph, **options):
 
 
 def design(places, **options):
-    """Which links to build, for a number of nodes, a file, rows of x and y in a plane, or a networkx graph with the attributes that files have. `rates` has the links."""
-    file = places
-    if hasattr(places, "nodes"):
-        numbers = {node: number for number, node in enumerate(places.nodes)}
-        known = lambda facts: {str(key): float(value) for key, value in {**dict(zip("xy", facts.get("pos", ()))), **facts}.items() if isinstance(value, (int, float, np.number))}
-        file = _keep("json", json.dumps({"nodes": [{**known(facts), "id": numbers[node]} for node, facts in places.nodes(data=True)],
-                                         "links": [{**known(facts), "source": numbers[i], "target": numbers[j]} for i, j, facts in places.edges(data=True)]}).encode())
+    """Which links to build, for a number of nodes, a file, rows of x and y in a plane, a DataFrame or a dict with the columns latitude and longitude
+    (and name), or a networkx graph with the attributes that files have. `rates` has the links."""
+    if _is_network(places):
+        file = _node_link(places)
+    elif isinstance(places, dict) or _is_frame(places):
+        file = _csv(_places(places))
     elif np.ndim(places) == 2:
         file = _keep("csv", ("x,y\n" + "".join(",".join(repr(float(number)) for number in row) + "\n" for row in places)).encode())
+    else:
+        file = places
     return _rated("design", places, str(file), options)
 
 
 def _rated(command, graph, file, options):
     said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
-    names = list(graph.nodes) if hasattr(graph, "nodes") else said.get("names") or range(said.nodes)
+    names = list(graph.nodes) if _is_network(graph) else said.get("names") or range(said.nodes)
     said["rates"] = {(names[edge["i"]], names[edge["j"]]): edge["rate"] for edge in said.edges}
     said.update({key: [(names[i], names[j]) for i, j in said[key]] for key in ("added", "removed") if key in said})
     return said
@@ -605,7 +607,7 @@ def audit(experiment, set={}, out=None):
 
 def worth(run, validation=None, retrain=False):
     """What each node of a finished run, or of its folder, contributes. `validation` is a file of rows with checked labels."""
-    flags = ([f"--validation={validation}"] if validation else []) + (["--retrain"] if retrain else [])
+    flags = ([f"--validation={_plain(validation, 'test')}"] if validation is not None else []) + (["--retrain"] if retrain else [])
     return _call("worth", os.fspath(getattr(run, "folder", run)), *flags, "--json")
 
 
@@ -618,7 +620,7 @@ def _said(command, experiment, set, out=None, resume=None, processes=None):
             with open(experiment, "w") as file:
                 file.write(text)
         words = [os.fspath(experiment)] if experiment else []
-        for key, value in set.items():
+        for key, value in _with_target(set, "problem.").items():
             words += ["--set", f"{key}={json.dumps(_plain(value, key.split('.')[-1]))}"]
         for option, value in (("--out", out), ("--resume", resume), ("--processes", processes)):
             words += [option, str(value)] if value else []
@@ -664,10 +666,22 @@ def _plain(value, key=""):
     if isinstance(value, Result) and "rates" in value:
         return _keep("txt", "".join(f"{edge['i']} {edge['j']} {edge['rate']!r} {edge.get('time', '')}\n" for edge in value.edges).encode())
     if isinstance(value, dict):
-        return {name: _plain(inner, name) for name, inner in value.items()}
+        return {str(name) if isinstance(name, np.generic) else name: _plain(inner, name) for name, inner in _with_target(value).items()}
+    if isinstance(value, os.PathLike):
+        return os.fspath(value)
+    if _is_frame(value) or _is_named_pair(value):
+        return _csv(_samples(value)[0])
+    if _is_series(value):
+        is_named = list(value.index) != list(range(len(value)))
+        return _plain(dict(zip(value.index.tolist(), value.tolist())) if is_named else value.to_numpy(), key)
+    if isinstance(value, np.ndarray) and value.ndim == 1 and key in ("weights", "round-times", "speed"):
+        return value.tolist()
     if isinstance(value, tuple) and any(isinstance(part, np.ndarray) for part in value):
         value = np.column_stack(value)
-    if hasattr(value, "nodes") and hasattr(value, "edges"):
+    if _is_network(value):
+        has_facts = any(_numbers(facts) for _, facts in value.nodes(data=True)) or any(_numbers(facts) for *_, facts in value.edges(data=True))
+        if has_facts or list(value.nodes) != list(range(len(value.nodes))):
+            return _node_link(value)
         numbers = {node: number for number, node in enumerate(value.nodes)}
         return _keep("txt", "".join(f"{numbers[i]} {numbers[j]}\n" for i, j in value.edges()).encode())
     if isinstance(value, np.ndarray) and value.ndim == 2 and key in ("graph", "spec"):
@@ -682,6 +696,95 @@ def _plain(value, key=""):
     return value.item() if isinstance(value, (np.generic, np.ndarray)) else value
 
 
+def _is_frame(value: object) -> bool:
+    return hasattr(value, "columns") and hasattr(value, "dtypes")
+
+
+def _is_series(value: object) -> bool:
+    return hasattr(value, "index") and hasattr(value, "to_numpy") and not _is_frame(value)
+
+
+def _is_network(value: object) -> bool:
+    return not _is_frame(value) and hasattr(value, "nodes") and hasattr(value, "edges")
+
+
+def _is_named_pair(value: object) -> bool:
+    """Whether a pair (X, y) has names or texts, which an array of numbers would lose."""
+    if not isinstance(value, tuple) or len(value) != 2 or not any(hasattr(part, "shape") and np.ndim(part) > 0 for part in value):
+        return False
+    return any(_is_frame(part) or _is_series(part) or np.asarray(part).dtype.kind in "OUS" for part in value)
+
+
+def _columns(part: Any, prefix: str) -> List[Tuple[str, list]]:
+    """The named columns of a DataFrame, a Series or an array. Columns without names are called x1, x2, ... or y."""
+    if _is_frame(part):
+        is_numbered = list(part.columns) == list(range(len(part.columns)))
+        cells = [part.iloc[:, k] for k in range(len(part.columns))] if hasattr(part, "iloc") else [part[name] for name in part.columns]
+        return [(f"{prefix}{k + 1}" if is_numbered else str(name), list(cells[k])) for k, name in enumerate(part.columns)]
+    if np.ndim(part) == 1:
+        name = getattr(part, "name", None)
+        return [(name if isinstance(name, str) and name else prefix, list(part))]
+    return [(f"{prefix}{k + 1}", list(column)) for k, column in enumerate(np.asarray(part).reshape(len(part), -1).T)]
+
+
+def _samples(value: Any) -> Tuple[List[Tuple[str, list]], List[str]]:
+    """The columns of a DataFrame or of a pair (X, y), and the names of those of y."""
+    if not isinstance(value, tuple):
+        return _columns(value, "x"), []
+    features, targets = _columns(value[0], "x"), _columns(value[1], "y")
+    if len(value[0]) != len(value[1]):
+        raise Error(f"(X, y): found {len(value[0])} rows and {len(value[1])} targets, expected a target for each row")
+    taken = {name for name, _ in features}
+    targets = [(f"{name}_target" if name in taken else name, cells) for name, cells in targets]
+    return features + targets, [name for name, _ in targets]
+
+
+def _with_target(keys: dict, section: str = "") -> dict:
+    """Keys in which a pair (X, y) as data also names the target: a feature may be called y or label."""
+    if not _is_named_pair(keys.get(f"{section}data")):
+        return keys
+    return {f"{section}target": _samples(keys[f"{section}data"])[1], **keys}
+
+
+def _places(table: Any) -> List[Tuple[str, list]]:
+    """The columns of a table of places. An index of texts names them."""
+    if isinstance(table, dict):
+        return [(str(name), list(cells)) for name, cells in table.items()]
+    names = list(getattr(table, "index", []))
+    return _columns(table, "x") + ([("name", names)] if names and all(isinstance(name, str) for name in names) else [])
+
+
+def _cell(value: Any) -> Any:
+    """A value as the csv module writes it without loss; None for a missing one."""
+    value = value.item() if isinstance(value, (np.number, np.bool_, np.str_, np.bytes_)) else value
+    if value is None or type(value).__name__ in ("NAType", "NaTType") or isinstance(value, float) and math.isnan(value):
+        return None
+    return value.decode() if isinstance(value, bytes) else value
+
+
+def _csv(columns: List[Tuple[str, list]]) -> str:
+    """Keeps named columns as a CSV file."""
+    text = io.StringIO()
+    writer = csv.writer(text, quoting=csv.QUOTE_NONNUMERIC, lineterminator="\n")
+    writer.writerow(name for name, _ in columns)
+    writer.writerows([_cell(cell) for cell in row] for row in zip(*(cells for _, cells in columns)))
+    return _keep("csv", text.getvalue().encode())
+
+
+def _numbers(facts: dict) -> Dict[str, float]:
+    """The attributes of a node or an edge that are finite numbers; `pos` gives x and y."""
+    merged = {**dict(zip("xy", facts.get("pos", ()))), **facts}
+    return {str(key): float(value) for key, value in merged.items() if isinstance(value, (int, float, np.number)) and math.isfinite(value)}
+
+
+def _node_link(graph: Any) -> str:
+    """Keeps a networkx graph as JSON, with the order and the names of its nodes, and the numbers at its nodes and edges."""
+    ids = {node: number for number, node in enumerate(graph.nodes)}
+    nodes = [{**_numbers(facts), "id": ids[node], "name": str(node)} for node, facts in graph.nodes(data=True)]
+    links = [{**_numbers(facts), "source": ids[i], "target": ids[j]} for i, j, facts in graph.edges(data=True)]
+    return _keep("json", json.dumps({"nodes": nodes, "links": links}).encode())
+
+
 def _keep(ending, content):
     """Keeps an input by its content, so that a run can be resumed and replayed."""
     path = os.path.abspath(os.path.join("runs", "inputs", f"{hashlib.sha256(content).hexdigest()[:16]}.{ending}"))
@@ -694,7 +797,12 @@ def _keep(ending, content):
 def _table(path):
     with open(path, newline="") as file:
         heads, *rows = csv.reader(file)
-    return Table((head, _column([row[k] for row in rows])) for k, head in enumerate(heads))
+    return Table((_unguarded(head), _column([_unguarded(row[k]) for row in rows])) for k, head in enumerate(heads))
+
+
+def _unguarded(cell: str) -> str:
+    """A cell without the apostrophe that keeps spreadsheets from taking it for a formula."""
+    return cell[1:] if cell.startswith("'") and cell.lstrip("'").lstrip().startswith(("=", "+", "-", "@")) else cell
 
 
 def _column(cells):

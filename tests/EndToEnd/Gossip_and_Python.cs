@@ -60,6 +60,32 @@ public sealed class Gossip_and_Python : IDisposable
         finished.Out.ShouldMatch("^3\nnodes are trained one by one: together they end 0.[0-9]+ of the way off\n1\n$");
     }
 
+    [Fact]
+    public void Tables_of_pandas_and_graphs_of_networkx_keep_their_names()
+    {
+        const string Script = """
+            import pathlib, networkx, numpy as np, pandas, gossip
+            frame = pandas.DataFrame({"label": [1.0, 2, 3, 4], "kind": ["p", "q", "q", "p"]})
+            price = pandas.Series([3.0, 4, 6, 9], name="price")
+            graph = networkx.Graph([("north", "south", {"cost": 3})])
+            run = gossip.run({"problem": {"loss": "least-squares", "data": (frame, price)}, "method": "fedavg", "clients": 1, "stop": {"error": 1e-14, "rounds": 9000}})
+            found = run.model["outputs"][0]["coefficients"]
+            assert run.model["targets"] == ["price"] and list(found) == ["label", "kind=p", "kind=q"], run.model
+            assert np.allclose(list(found.values()), [2, 1, 0], atol=1e-4), found
+
+            labelled = pathlib.Path(gossip._plain((np.eye(2), ["cat", "dog"])))
+            assert gossip._plain({"data": labelled}) == {"data": str(labelled)}
+            assert labelled.read_text().split() == ['"x1","x2","y"', '1.0,0.0,"cat"', '0.0,1.0,"dog"']
+
+            plan = gossip.plan(graph)
+            assert plan.names == ["north", "south"] and np.isclose(plan.value, 3 * 0.5 ** 0.5), plan    # one edge needs the rate √½
+            places = pandas.DataFrame({"latitude": [0, 0, 0], "longitude": [179, -179, 170]}, index=["west", "east", "far"])
+            assert {frozenset(link) for link in gossip.design(places, links=2).rates} == {frozenset(("west", "east")), frozenset(("west", "far"))}
+            """;
+        Finished finished = Shell.Wait(Start(Script, "numpy", "pandas", "networkx"));
+        finished.Code.ShouldBe(0, finished.Error);
+    }
+
     [LongFact]
     public void The_benchmark_for_GPUs_finds_the_loss_of_the_CPU()
     {
