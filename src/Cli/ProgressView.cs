@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
@@ -9,7 +10,7 @@ namespace Gossip.Cli;
 /// <summary>Progress on standard error: a live line on a terminal, plain lines now and then anywhere else.</summary>
 internal sealed class ProgressView : IDisposable
 {
-    private readonly IAnsiConsole _console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(Console.Error) });
+    private readonly IAnsiConsole _console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new LiveOutput() });
     private readonly bool _live = !Console.IsErrorRedirected;
 
     /// <summary>Runs work that writes nothing, shows what it tells, and leaves it in the middle when a signal comes.</summary>
@@ -29,20 +30,20 @@ internal sealed class ProgressView : IDisposable
             using Heartbeat lines = new(name, first);
             return work(lines.Say);
         }
-        return _console.Status().Start(Markup.Escape($"{name}: {first}"), status => work(text => status.Status = Markup.Escape($"{name}: {text}")));
+        return _console.Status().Start(Markup.Escape(ControlCharacters.Show($"{name}: {first}")), status => work(text => status.Status = Markup.Escape(ControlCharacters.Show($"{name}: {text}"))));
     }
 
     /// <summary>Says something that stays.</summary>
     public void Note(string text)
     {
-        if (_live) _console.MarkupLineInterpolated($"note: {text}");
+        if (_live) _console.MarkupLineInterpolated($"note: {ControlCharacters.Show(text)}");
         else Console.Error.WriteLine($"note: {text}");
     }
 
     /// <summary>Says a line as it stands.</summary>
     public void Line(string text)
     {
-        if (_live) _console.MarkupLineInterpolated($"{text}");
+        if (_live) _console.MarkupLineInterpolated($"{ControlCharacters.Show(text)}");
         else Console.Error.WriteLine(text);
     }
 

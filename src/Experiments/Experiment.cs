@@ -36,6 +36,10 @@ public sealed record Experiment
     [Key("the base of relative paths in this file, itself relative to this file")]
     public string Folder { get; init; } = ".";
 
+    /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
+    [Key("the rules by which data and graph files are read: 2 | 1, those of earlier releases, which their stored runs keep (docs/how-to/use-your-own-data.md)", Least = ReadingRules.First, Most = ReadingRules.Current)]
+    public int Reading { get; init; } = ReadingRules.Current;
+
     /// <summary>Files with choices of their own.</summary>
     [Key("files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights (docs/how-to/plug-ins.md)")]
     public IReadOnlyList<string>? Plugins { get; init; }
@@ -184,13 +188,15 @@ public sealed record Experiment
         Experiment experiment = read with
         {
             Name = read.Name ?? Path.GetFileNameWithoutExtension(path),
-            Folder = Path.GetFullPath(read.Folder, Path.GetDirectoryName(Path.GetFullPath(path))!),
+            Folder = Path.GetFullPath(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, read.Folder)),
             Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
             Messages = read.Cluster.Float32 && read.Runtime.IsReal ? new SinglePrecision() : read.Messages,
             Stop = read.Stop.Settled(root.Child("stop"), method, read.Clocks is not null, read.Privacy is not null),
             Record = read.Record.Settled(root.Child("record"), method),
             Source = document,
         };
+        experiment = ReadingRules.Apply(experiment, path);
+        RecordLimit.Refuse(experiment);
         if (experiment.Name.AsSpan().IndexOfAny(Path.GetInvalidFileNameChars()) >= 0 || experiment.Name is "" or "." or "..")
             root.Refuse("name", "a valid folder name, without slashes");
         if (method is not GossipOptions && experiment.Graph.Schedule is not null)
@@ -212,6 +218,7 @@ public sealed record Experiment
         Terms.Refuse(experiment);
         if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
         document.Check();
+        experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
         Running.EarlierTasks.Refuse(experiment);
         TrustRules.Refuse(experiment);
         return experiment;
@@ -295,7 +302,7 @@ public sealed record Experiment
     public IReadOnlyDictionary<string, string> Settings()
     {
         SortedDictionary<string, string> values = Source.Values();
-        string[] beside = ["name", "folder", "plugins", "runtime", "actors", "cluster", "checkpoint"];
+        string[] beside = ["name", "folder", ReadingRules.Key, "plugins", "runtime", "actors", "cluster", "checkpoint"];
         foreach (string key in values.Keys.ToList())
             if (beside.Contains(key.Split('.')[0]) || key is "problem.timeout" or "problem.stream.timeout") values.Remove(key);
         // no fingerprint has the files of a schedule
@@ -369,5 +376,5 @@ public sealed record Experiment
     }
 
     /// <summary>A path of the file, made absolute.</summary>
-    public string Locate(string path) => Path.GetFullPath(path, Folder);
+    public string Locate(string path) => Path.GetFullPath(UserPath.Combine(Folder, path));
 }

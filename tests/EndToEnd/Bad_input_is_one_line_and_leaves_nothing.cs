@@ -44,7 +44,7 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     // data
     [InlineData("problem: { data: missing.csv, loss: least-squares }\ngraph: ring:4", "missing.csv: found no such file or folder")]
     [InlineData("problem: { data: ragged.csv, loss: least-squares }\ngraph: ring:4", "ragged.csv, line 3: found 3 fields, expected 2")]
-    [InlineData("problem: { data: nan.csv, loss: least-squares }\ngraph: ring:4", "nan.csv, line 4: found nothing in column a")]
+    [InlineData("problem: { data: nan.csv, loss: least-squares }\ngraph: ring:4", "nan.csv, line 4: found 'nan', a missing value, in column a")]
     [InlineData("problem: { data: oneclass.csv, loss: logistic, l2: 0.1 }\ngraph: ring:4", "oneclass.csv: found ")]
     [InlineData("problem: { data: shards, loss: least-squares, l2: 0.1 }\ngraph: ring:4", "shards: found 3 files, expected 4, one for each node of the graph")]
     [InlineData("problem: { data: data.csv, loss: logistic }\ngraph: ring:4", "data.csv")]

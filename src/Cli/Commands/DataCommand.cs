@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Figures;
 using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Yaml;
 
@@ -20,7 +21,7 @@ internal static class DataCommand
 
     private static readonly Option<bool> Sums = new("--sums") { Description = "For an experiment with a file per node: write counts and means of each column, which other machines need instead of the rows." };
 
-    private static readonly Option<string?> Out = new("--out") { Description = "Draw the rows of each node by class.", HelpName = "FILE.svg" };
+    private static readonly Option<string?> Out = new("--out") { Description = "Draw the rows of each node by class, as .svg, .pdf or .png.", HelpName = "FILE.svg" };
 
     public static Command Create()
     {
@@ -50,7 +51,7 @@ internal static class DataCommand
             ? DataInspection.Of(Experiment.Read(file, changes), new(told, stop))
             : DataInspection.Of(file, changes, new(told, stop)));
         if (drawn is not null && data.Shares is null) throw InputException.At("--out", "no nodes", "--nodes N as well: the picture shows the rows of each node");
-        drawn?.Write(SharePicture.Svg(Path.GetFileName(data.File), data.Shares!, data.Labels));
+        drawn?.Write(path => FigureFile.Write(path, SharePicture.Svg(Path.GetFileName(data.File), data.Shares!, data.Labels)));
         foreach (string note in data.Notes) Console.Error.WriteLine($"note: {note}");
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? JsonSerializer.Serialize(data, s_json) : InspectionText.Of(data));
         return ExitCode.Done;

@@ -100,6 +100,7 @@ internal static class Execution
         }
         if (summary.StopReason is StopReason.Diverged or StopReason.LostQuorum or StopReason.Interrupted) return;
         Console.Out.WriteLine($"{summary.Name}: {summary.Outcome}");
+        if (TargetColumns.Of(experiment, summary.Folder) is { } targets) Console.Out.WriteLine($"  target column   {targets}");
         if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");

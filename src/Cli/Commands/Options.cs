@@ -18,7 +18,7 @@ internal static class Options
     };
 
     /// <summary>How a file's network becomes a graph, as the keys of an experiment's section <c>graph</c> say it too.</summary>
-    public static readonly Option<string?>[] Reading = [.. Catalogue.Section(typeof(GraphReading)).Keys.Select(key => new Option<string?>($"--{key.Name}") { Description = Sentence(key.Facts.Meaning), HelpName = string.Join('|', key.Options!) })];
+    public static readonly Option<string?>[] Reading = [.. Catalogue.Section(typeof(GraphReading)).Keys.Select(key => new Option<string?>($"--{key.Name}") { Description = Sentence(key.Facts.Meaning), HelpName = string.Join('|', key.Options ?? ["NAME"]) })];
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object." };
 
@@ -67,8 +67,11 @@ internal static class Options
     }
 
     /// <summary>The word that an option of <see cref="Reading"/> was given; null where it was not.</summary>
-    private static object? Word(ParseResult parsed, Key key) =>
-        Word(parsed, Reading.First(option => option.Name == $"--{key.Name}")) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true) : null;
+    private static object? Word(ParseResult parsed, Key key)
+    {
+        Option<string?> option = Reading.First(each => each.Name == $"--{key.Name}");
+        return !key.Type.IsEnum ? parsed.GetValue(option) : Word(parsed, option) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true) : null;
+    }
 
     private static string Sentence(string meaning) => $"{char.ToUpperInvariant(meaning[0])}{meaning[1..]}.";
 

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
 
 namespace Gossip.Cli.Commands;
 
@@ -42,8 +43,9 @@ internal static class RunCommand
         if (resume is not null && output is not null && Path.GetFullPath(resume) != Path.GetFullPath(output))
             throw InputException.At("--out", $"'{output}' with --resume {resume}", "one of them: a run resumes in its own folder");
 
+        IEnumerable<string> rules = file is not null && resume is not null ? ReadingRules.ToContinue(resume) : [];
         file ??= Path.Combine(resume!, RunFolder.Experiment);
-        string[] changes = [.. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
+        string[] changes = [.. rules, .. parsed.GetValue(Execution.Set) ?? [], .. ThreadsAsChange(parsed.GetValue(Threads))];
         if (LearnerComparison.Read(file, changes) is { } several)
             return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, parsed.GetValue(Execution.Json));
         Experiment experiment = Experiment.Read(file, changes);

@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Xml;
 using Gossip.Topology;
+using Gossip.Topology.Files;
 
 namespace Gossip.Experiments.Exports;
 
@@ -47,7 +48,7 @@ public static class GraphExport
             {
                 xml.WriteStartElement("node", Namespace);
                 xml.WriteAttributeString("id", Number(node));
-                if (!graph.Names.IsEmpty) Data("label", graph.Names[node]);
+                if (!graph.Names.IsEmpty) Data("label", XmlNames.Escape(graph.Names[node]));
                 if (axes.Length > 0 && graph.Places[node].IsKnown) Data(axes[0], Number(graph.Places[node].X));
                 if (axes.Length > 0 && graph.Places[node].IsKnown) Data(axes[1], Number(graph.Places[node].Y));
                 xml.WriteEndElement();

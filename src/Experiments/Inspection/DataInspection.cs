@@ -21,24 +21,25 @@ public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileCol
     /// </summary>
     public static DataInspection Of(string path, IEnumerable<Change> changes, ReadOptions reading)
     {
-        DataSource source = DataSource.Find(path);
+        _ = DataSource.Find(path);
         Experiment experiment = Around(path, changes);
+        DataSource source = DataSource.Find(path, experiment.Problem.Table);
         FileFacts facts = FileFacts.Of(source, experiment.Problem.Table, reading);
-        return Of(source.Files[0], facts, facts.Over(experiment.Clients.Count, Problems.SplitOf(experiment), experiment.Seed), facts.Notes);
+        return Of(source, facts, facts.Over(experiment.Clients.Count, Problems.SplitOf(experiment), experiment.Seed), facts.Notes);
     }
 
     /// <summary>How a file's columns are read with some keys of <c>problem</c>.</summary>
     public static ColumnOptions OptionsFor(string path, IEnumerable<Change> changes) => Around(path, changes).Problem.Table;
 
     private static Experiment Around(string path, IEnumerable<Change> changes) =>
-        Experiment.Parse($"problem: {{ data: {JsonSerializer.Serialize(Path.GetFullPath(path))}, loss: logistic }}\nmethod: fedavg\n", path, changes);
+        Experiment.Parse($"problem: {{ data: {JsonSerializer.Serialize(Path.GetFullPath(UserPath.Combine("", path)))}, loss: logistic }}\nmethod: fedavg\n", path, changes);
 
     /// <summary>Of an experiment.</summary>
     public static DataInspection Of(Experiment experiment, ReadOptions reading)
     {
         PreparedTables data = Read(experiment, reading);
-        DataSource source = DataSource.Find(experiment.Locate(experiment.Problem.Data));
-        return Of(source.Files[0], FileFacts.Of(source, experiment.Problem.Table, reading), data, data.Notes);
+        DataSource source = DataSource.Find(experiment.Locate(experiment.Problem.Data), experiment.Problem.Table);
+        return Of(source, FileFacts.Of(source, experiment.Problem.Table, reading), data, data.Notes);
     }
 
     /// <summary>The rows of an experiment as its nodes get them.</summary>
@@ -57,9 +58,10 @@ public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileCol
 
     private static int? NodesOf(Experiment experiment) => experiment.Clients.Count ?? (experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : null);
 
-    private static DataInspection Of(string file, FileFacts facts, PreparedTables? data, IReadOnlyList<string> notes)
+    private static DataInspection Of(DataSource source, FileFacts facts, PreparedTables? data, IReadOnlyList<string> notes)
     {
         (IReadOnlyList<NodeShare>? shares, IReadOnlyList<string> labels) = data is null ? (null, []) : NodeShare.Of(data);
-        return new(file, facts.Rows, facts.Columns, notes, shares, labels);
+        if (source.PerNode && data is not null) shares = [.. shares!.Select((share, node) => share with { File = Path.GetRelativePath(source.Folder, data.Nodes[node].Source).Replace('\\', '/') })];
+        return new(source.Files[0], facts.Rows, facts.Columns, notes, shares, labels);
     }
 }

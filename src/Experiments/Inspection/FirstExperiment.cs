@@ -25,7 +25,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     /// <summary>The file, which is read and checked as a run does. Its folder is that of <paramref name="path"/>, where it will be written.</summary>
     public string Text(string path, ReadOptions reading)
     {
-        DataSource source = DataSource.Find(Path.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, Data));
+        DataSource source = DataSource.Find(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, Data));
         ColumnOptions options = new() { Target = Target is null ? null : new(Target), Missing = MissingValues.Mean };
         FileFacts facts = FileFacts.Of(source, options, reading);
         string[] unfit = [.. facts.Columns.Where(column => column is { Role: "feature", IsUsable: false }).Select(column => column.Name)];

@@ -23,8 +23,8 @@ public static class InspectionText
         text.Append("\nrows of each node, by target\n");
         int labels = data.Labels.Count > MostLabels ? MostLabels - 1 : data.Labels.Count;
         bool hasMore = labels < data.Labels.Count;
-        Table(text, ["node", "rows", .. data.Labels.Take(labels), .. hasMore ? ["others"] : (string[])[]], [.. shares.Take(MostNodes).Select(share =>
-            (string[])[share.Name, $"{share.Rows}", .. share.Counts.Take(labels).Select(count => $"{count}"), .. hasMore ? [$"{share.Counts.Skip(labels).Sum()}"] : (string[])[]])]);
+        Table(text, ["node", .. shares[0].File is null ? (string[])[] : ["file"], "rows", .. data.Labels.Take(labels), .. hasMore ? ["others"] : (string[])[]], [.. shares.Take(MostNodes).Select(share =>
+            (string[])[share.Name, .. share.File is { } file ? [file] : (string[])[], $"{share.Rows}", .. share.Counts.Take(labels).Select(count => $"{count}"), .. hasMore ? [$"{share.Counts.Skip(labels).Sum()}"] : (string[])[]])]);
         if (shares.Count > MostNodes) text.Append(CultureInfo.InvariantCulture, $"… and {shares.Count - MostNodes} more\n");
         return text.ToString().TrimEnd();
     }

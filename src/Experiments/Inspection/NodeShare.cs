@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Inspection;
@@ -9,6 +10,10 @@ namespace Gossip.Experiments.Inspection;
 public sealed record NodeShare(string Name, int Rows, IReadOnlyList<int> Counts)
 {
     private const int Groups = 10;
+
+    /// <summary>The node's own file, from the folder of all; null where the nodes share one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? File { get; init; }
 
     /// <summary>The shares of all nodes, and the names of the classes or ranges of targets.</summary>
     public static (IReadOnlyList<NodeShare> Shares, IReadOnlyList<string> Labels) Of(PreparedTables data)

@@ -115,6 +115,7 @@ internal sealed class LearnerRun : Runnable
     public override void Leave(RunFolder folder)
     {
         _setup.WriteModel(folder, _run.Learner.Point);
+        if (_estimator is not null && DefaultDomain.Note(_setup.Experiment, _setup.Method.Domain, _run.Learner.Point) is { } held) _setup.Notice?.Invoke(held);
         if (_setup.Experiment.Record.State != true) return;
         folder.Write(RunFolder.State, text =>
         {

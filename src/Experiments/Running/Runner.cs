@@ -122,7 +122,7 @@ public static class Runner
         RunReport report = Summaries.Report(setup, run, summary);
         folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
         ReportPage.Write(folder[RunFolder.Report], report);
-        folder.Write(RunFolder.Summary, text => text.WriteLine(summary.ToJson()));
+        folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
         return summary;
     }
 

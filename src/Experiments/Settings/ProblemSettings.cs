@@ -8,10 +8,10 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>problem</c>: what the nodes minimise, and how the data reach them.</summary>
 public sealed record ProblemSettings(
-    [Key("a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions))] string Data,
+    [Key("a data file to split over the nodes, or a folder or glob with one file or folder per node: CSV, Excel, Parquet, Arrow, JSON, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions))] string Data,
     [Key("optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md)", Name = "loss", IsFlat = true, Words = "quadratic | dispatch | torch | process", Not = typeof(LearnerOptions))] RowsLoss? OfRows = null,
     [Key("", Name = "loss", Not = typeof(LearnerOptions))] string? Loss = null,
-    [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Targets = null,
+    [Key("the target column, by its name or its number from 1; default: a column called y, label or target, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Targets = null,
     [Key("the column of a single file with the number or name of each row's node or client", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? ClientColumn = null,
     [Key("for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data", Least = 2, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] int? Classes = null,
     [Key("for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order", Without = "loss: quadratic | loss: dispatch | loss: process")] string? Positive = null,
@@ -59,13 +59,28 @@ public sealed record ProblemSettings(
     [Key("then divide features by these numbers, as { age: 15 }", Above = 0, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))]
     public IReadOnlyList<KeyValuePair<string?, double>>? Deviations { get; init; }
 
+    /// <summary>The sheet of a workbook; null takes the first visible one.</summary>
+    [Key("the sheet of a workbook, by its name or its number from 1; default: the first visible one", Without = "loss: process")]
+    public string? Sheet { get; init; }
+
+    /// <summary>The encoding of text files; null takes UTF-8, or else Windows-1252.</summary>
+    [Key("the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252", Without = "loss: process")]
+    public string? Encoding { get; init; }
+
+    /// <summary>Words that are categories in text columns, and no gaps; null leaves None and NA to <see cref="Missing"/>.</summary>
+    [Key("words such as None or NA that are categories in text columns; default: these two, as long as missing is refuse", Without = "loss: quadratic | loss: dispatch | loss: process")]
+    public IReadOnlyList<string>? NotMissing { get; init; }
+
+    /// <summary>Whether files are read by the first edition of the <see cref="ReadingRules"/>.</summary>
+    internal bool IsLegacy { get; init; }
+
     /// <summary>Whether the nodes look for a price.</summary>
     internal bool IsDispatch => Loss == "dispatch";
 
     /// <summary>Whether a line of the data describes a node, and no sample.</summary>
     internal bool IsOfNodes => Loss == "quadratic" || IsDispatch;
 
-    /// <summary>The column to be predicted, or several; null takes the column y, or else the last.</summary>
+    /// <summary>The column to be predicted, or several; null takes a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target => Targets is null ? null : new(Targets);
 
     /// <summary>How the columns of files are understood.</summary>
@@ -81,6 +96,10 @@ public sealed record ProblemSettings(
         Dates = Dates,
         Missing = Missing,
         Positive = Positive,
+        Sheet = Sheet,
+        Encoding = Encoding,
+        NotMissing = NotMissing is null ? null : new(NotMissing),
+        IsLegacy = IsLegacy,
     };
 
     /// <summary>The share of the rows that no node learns from, or null.</summary>
@@ -104,7 +123,8 @@ public sealed record ProblemSettings(
         if (Stream is not { File: null }) yield break;
         foreach ((string key, bool isGiven) in ((string, bool)[])
             [("target", Target is not null), ("columns", Columns is not null), ("drop", Drop is not null), ("categories", Categories != "auto"), ("dates", Dates != DateColumns.Text),
-            ("missing", Missing != MissingValues.Refuse), ("header", Header is not null), ("decimal", Decimal != DecimalMark.Auto), ("positive", Positive is not null), ("split", Split is not null)])
+            ("missing", Missing != MissingValues.Refuse), ("header", Header is not null), ("decimal", Decimal != DecimalMark.Auto), ("positive", Positive is not null), ("split", Split is not null),
+            ("sheet", Sheet is not null), ("encoding", Encoding is not null), ("not-missing", NotMissing is not null)])
             if (isGiven) yield return new(key, $"no {key}: it belongs to streams of a file's rows");
         foreach ((string key, bool isGiven) in ((string, bool)[])[("scale", Scale != 1), ("standardise", Standardise), ("bias", Bias)])
             if (isGiven && Stream.OfRows is null) yield return new(key, $"no {key}: it belongs to streams of rows");

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
@@ -28,9 +29,11 @@ internal sealed record ExperimentSource(string Text, string Path, string? Inside
             // what is swept may be missing here
         }
         YamlMappingNode given = document.Given;
+        if (!document.IsGiven(ReadingRules.Key))
+            given.Children[ReadingRules.Key] = new YamlScalarNode($"{(ReadingRules.IsStoredByEarlierRelease(document, Path) ? ReadingRules.First : ReadingRules.Current)}");
         string home = System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(Path))!;
         string own = given.Children.TryGetValue("folder", out YamlNode? node) && node is YamlScalarNode { Value: { } said } ? said : ".";
-        given.Children["folder"] = new YamlScalarNode(System.IO.Path.GetRelativePath(folder, System.IO.Path.GetFullPath(own, home)).Replace('\\', '/'));
+        given.Children["folder"] = new YamlScalarNode(System.IO.Path.GetRelativePath(folder, System.IO.Path.GetFullPath(UserPath.Combine(home, own))).Replace('\\', '/'));
         return given;
     }
 }

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Gossip.Objectives;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -56,10 +57,12 @@ internal static class SweepInputs
     private static string[] FilesOf(string path)
     {
         if (File.Exists(path)) return [path];
-        if (Directory.Exists(path)) return [.. Directory.EnumerateFiles(path).Order(StringComparer.Ordinal)];
-        string? folder = Path.GetDirectoryName(path);
-        bool isGlob = Path.GetFileName(path).AsSpan().IndexOfAny("*?") >= 0 && Directory.Exists(folder);
-        return isGlob ? [.. Directory.EnumerateFiles(folder!, Path.GetFileName(path)).Order(StringComparer.Ordinal)] : [];
+        if (Directory.Exists(path)) return In(path, "*");
+        return SiteFiles.HasWildcard(path) ? [.. SiteFiles.Expand(Path.GetDirectoryName(path) ?? ".").SelectMany(folder => In(folder, Path.GetFileName(path)))] : [];
+
+        // sites may have a folder each
+        static string[] In(string folder, string pattern) => Directory.GetFiles(folder, pattern) is [_, ..] files && files.Any(file => Path.GetFileName(file)[0] is not ('.' or '_'))
+            ? [.. files.Order(StringComparer.Ordinal)] : [.. SiteFiles.Subfolders(folder, pattern).SelectMany(SiteFiles.Below)];
     }
 
     private static string Hash(string[] files)

@@ -32,7 +32,7 @@ internal static class SweepOutput
         if ((sweep.Penalties is null || sweep.Measure is not null) && BestGroup.Of(groups, new PagePlan(report).Effort) is (var best, var why)) report = report with { Summary = summary = summary with { Best = new(summary.Groups[Array.IndexOf(groups, best)].Values, why) } };
         SweepPage.Write(folder[RunFolder.Report], report);
         SweepFigures.Write(folder, report);
-        folder.Write(RunFolder.Summary, text => text.WriteLine(summary.ToJson()));
+        folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
         return summary;
     }
 

@@ -1,0 +1,58 @@
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
+using Gossip.Experiments.Yaml;
+
+namespace Gossip.Experiments.Settings;
+
+/// <summary>
+/// The key <c>reading</c>: the edition of the rules by which data and graph files are read. A later edition may find other rows, texts or
+/// nodes in the same file, so a stored run keeps the edition that it began with.
+/// </summary>
+public static class ReadingRules
+{
+    /// <summary>The key in experiment files.</summary>
+    internal const string Key = "reading";
+
+    /// <summary>The edition of the releases that did not write the key yet.</summary>
+    internal const int First = 1;
+
+    /// <summary>The edition of new runs.</summary>
+    internal const int Current = 2;
+
+    private static readonly string[] s_results =
+    [
+        RunFolder.Metrics,
+        RunFolder.Summary,
+        RunFolder.Checkpoint,
+        RunFolder.Learners,
+        SweepFolder.Inputs,
+    ];
+
+    /// <summary>The changes, as for <c>--set</c>, with which another file continues the run or the sweep in a folder by its rules of reading.</summary>
+    public static IEnumerable<string> ToContinue(string folder)
+    {
+        string? stored = Array.Find([Path.Combine(folder, RunFolder.Experiment), Path.Combine(folder, RunFolder.Sweep)], File.Exists);
+        return stored is null || File.ReadLines(stored).Any(line => line.Trim() == $"{Key}: {Current}") ? [] : [$"{Key}={First}"];
+    }
+
+    /// <summary>Whether a document is the record that an earlier release left among the results of a run or a sweep.</summary>
+    internal static bool IsStoredByEarlierRelease(Document document, string path) =>
+        !document.IsGiven(Key)
+        && document.IsGiven("folder")
+        && Path.GetFileName(path) is RunFolder.Experiment or RunFolder.Sweep
+        && s_results.Any(result => File.Exists(Path.Combine(Path.GetDirectoryName(path) ?? "", result)));
+
+    /// <summary>The experiment with its edition handed to the sections that read files.</summary>
+    internal static Experiment Apply(Experiment experiment, string path)
+    {
+        if (experiment.Reading != First && !IsStoredByEarlierRelease(experiment.Source, path))
+            return experiment;
+        experiment.Source.Root.Fill(Key, $"{First}");
+        return experiment with
+        {
+            Reading = First,
+            Problem = experiment.Problem with { IsLegacy = true },
+            Graph = experiment.Graph with { Reading = (experiment.Graph.Reading ?? new()) with { IsLegacy = true } },
+        };
+    }
+}

@@ -1,0 +1,127 @@
+using System.Text.Json.Nodes;
+
+namespace Gossip.EndToEnd.Tests;
+
+/// <summary>What the commands make of sites' files, and of the runs that were stored with earlier rules of reading.</summary>
+[Collection(nameof(InsideThisProcess))]
+public sealed class Files_as_people_save_them : IDisposable
+{
+    private const string Server = "method: fedavg\nstop: { error: 1.0e-14, rounds: 500 }\n";
+    private const string Sites = "problem: { data: sites, loss: least-squares }\n";
+    private readonly Shell _shell = new();
+
+    public Files_as_people_save_them()
+    {
+        Directory.CreateDirectory(_shell["sites"]);
+        _shell.Write("sites/site-10.csv", "a,price\n1,10\n");
+        _shell.Write("sites/site-2.csv", "a,price\n1,2\n");
+    }
+
+    public void Dispose() => _shell.Dispose();
+
+    [Fact]
+    public void Weights_name_sites_and_the_run_names_its_target()
+    {
+        Finished run = Run(Sites + Server + "clients: { weights: { site-10: 0.75, site-2: 0.25 } }");
+        Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
+        run.Out.ShouldContain("target column   price");
+        Run(Sites + Server + "clients: { weights: { site-1: 0.75, site-2: 0.25 } }")
+            .Error.ShouldContain("found site 'site-1', expected one of site-2, site-10");
+    }
+
+    [Theory]
+    [InlineData(
+        "method: async-fedavg\nclients: { round-times: { site-10: 3, site-2: 1 } }",
+        "method: async-fedavg\nclients: { round-times: [1, 3] }"
+    )]
+    [InlineData(
+        "method: async-fedavg\nclients: { round-times: named.csv }",
+        "method: async-fedavg\nclients: { round-times: numbered.csv }"
+    )]
+    [InlineData("graph: path:2\nnodes: { speed: { site-10: 0.5 } }", "graph: path:2\nnodes: { speed: [1, 0.5] }")]
+    public void Times_and_speeds_name_sites(string named, string numbered)
+    {
+        _shell.Write("named.csv", "site,time\nsite-10,3\nsite-2,1\n");
+        _shell.Write("numbered.csv", "1,3\n0,1\n");
+        Digest(named).ShouldBe(Digest(numbered));
+
+        string Digest(string keys)
+        {
+            Run($"{Sites}stop: {{ time: 10 }}\n{keys}").Code.ShouldBe(0);
+            return (string)JsonNode.Parse(_shell.Read("o/summary.json"))!["digest"]!;
+        }
+    }
+
+    [Fact]
+    public void The_file_of_each_node_is_shown() =>
+        _shell.Inside("data", "sites").Out.ShouldMatch(@"0 +site-2\.csv +1 .*\n1 +site-10\.csv +1");
+
+    [Fact]
+    public void A_run_that_an_earlier_release_stored_keeps_its_order_of_files()
+    {
+        Run(Sites + Server + "clients: { weights: [0.75, 0.25] }");
+        Coefficient().ShouldBe(0.75 * 2 + 0.25 * 10, 1e-5);
+        _shell.Write("o/experiment.yaml", _shell.Read("o/experiment.yaml").Replace("reading: 2\n", ""));
+        _shell.Inside("run", "o/experiment.yaml", "--out", "o").Code.ShouldBe(0);
+        Coefficient().ShouldBe(0.75 * 10 + 0.25 * 2, 1e-5);
+        _shell.Read("o/experiment.yaml").ShouldContain("reading: 1\n");
+    }
+
+    [Fact]
+    public void Each_user_of_LEAF_is_a_client()
+    {
+        _shell.Write("train.json", """{"users":["u","v"],"user_data":{"u":{"x":[[1],[1]],"y":[2,2]},"v":{"x":[[1]],"y":[6]}}}""");
+        Run("problem: { data: train.json, loss: least-squares }\n" + Server);
+        Coefficient().ShouldBe(4, 1e-5);
+    }
+
+    [Fact]
+    public void A_model_knows_None_as_a_category_in_new_rows()
+    {
+        _shell.Write("t.csv", "pain,y\nMild,1\nNone,5\nMild,1\nNone,5\n");
+        _shell.Write("new.csv", "pain\nNone\n");
+        Run("problem: { data: t.csv, loss: least-squares }\nclients: 1\n" + Server);
+        _shell.Inside("score", "o", "new.csv", "--out", "p.csv").Code.ShouldBe(0);
+        double.Parse(_shell.Read("p.csv").Split('\n')[1], System.Globalization.CultureInfo.InvariantCulture).ShouldBe(5, 1e-5);
+    }
+
+    [Fact]
+    public void A_default_domain_that_holds_the_model_back_is_named()
+    {
+        _shell.Write("t.csv", "a,y\n1,40\n1,40\n1,40\n");
+        const string Stream = "problem: { stream: { file: t.csv, loss: least-squares } }\n";
+        Run(Stream + "method: ogd").Error.ShouldContain("the edge of the default domain, a ball of radius 1");
+        Run(Stream + "method: { name: ogd, domain: { ball: 1 } }").Error.ShouldNotContain("default domain");
+    }
+
+    [Fact]
+    public void Outputs_hold_no_absolute_path()
+    {
+        _shell.Write("net.edges", "0 1 2\n");
+        Run(Sites + "graph: net.edges\nedge-rates: optimal\nstop: { time: 2 }").Code.ShouldBe(0);
+        _shell.Inside("graph", "net.edges", "--svg", "o/graph.svg").Code.ShouldBe(0);
+        Directory.GetFiles(_shell["o"]).Where(file => File.ReadAllText(file).Contains(_shell.Folder)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Rows_that_would_fill_the_disk_are_refused()
+    {
+        Finished run = Run(Sites + "graph: path:2\nrecord: { every: 1e-9 }");
+        run.Code.ShouldBe(2);
+        run.Error.ShouldContain("record.every: found '1e-9', expected at least 1E-05");
+    }
+
+    [Fact]
+    public void Escape_sequences_do_not_reach_the_terminal()
+    {
+        _shell.Write("t.csv", "a\u001b[2J,y\n\u001b[31mred,1\nblue,2\n");
+        Finished shown = _shell.Gossip("data", "t.csv");
+        (shown.Out + shown.Error).ShouldNotContain('\u001b');
+        shown.Out.ShouldContain(@"a\x1b[2J");
+    }
+
+    private Finished Run(string experiment) => _shell.Inside("run", _shell.Write("run.yaml", experiment), "--out", "o");
+
+    private double Coefficient() =>
+        (double)JsonNode.Parse(_shell.Read("o/model.json"))!["outputs"]![0]!["coefficients"]!.AsObject().First().Value!;
+}
