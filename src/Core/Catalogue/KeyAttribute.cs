@@ -26,9 +26,6 @@ public sealed class KeyAttribute(string meaning) : Attribute
     /// <summary>Numbers may be this or less.</summary>
     public double Most { get; init; } = double.PositiveInfinity;
 
-    /// <summary>Whether a list may also be written by the names of sites, as <c>{ north: 0.6 }</c>.</summary>
-    public bool BySite { get; init; }
-
     /// <summary>The word for no value, where there is one.</summary>
     public string? None { get; init; }
 

@@ -101,7 +101,7 @@ internal static class Binder
         }
         if (type == typeof(object)) return section.Node(name);
         if (type == typeof(IReadOnlyList<KeyValuePair<string?, double>>)) return section.ByNode(name, ValueFormat.Of(key, typeof(double)));
-        if (facts.BySite && section.Has(name) && !section.IsWord(name) && !section.IsList(name))
+        if (Sites.AreNamedIn(key) && section.Has(name) && !section.IsWord(name) && !section.IsList(name))
             return section.ByNode(name, ValueFormat.Of(key, typeof(double)))!.Select(site => $"{site.Key}{Sites.Separator}{Key.Text(site.Value)}").ToArray();
         if (!type.IsGenericType) return section.Value(name, key.Usual, ValueFormat.Of(key, type));
         Type item = type.GetGenericArguments()[^1];

@@ -6,7 +6,7 @@ namespace Gossip.Topology;
 public sealed record GraphReading(
     [Key("what becomes of parallel links in a file: one edge (default), or one with the sum of their rates, each 1 if the file has none", Beside = "spec | schedule")] ParallelLinks? Parallel = null,
     [Key("the part of a file's network to use: all of it (default), which must be connected, or its largest connected part", Beside = "spec | schedule")] GraphPart? Part = null,
-    [Key("the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in ms and lengths in km, unless the name has a unit; exchanges cost the inverse of a bandwidth", Beside = "spec | schedule")] LinkWeight? Weight = null)
+    [Key("the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in ms, lengths in km; exchanges cost the inverse of a bandwidth", Beside = "spec | schedule")] LinkWeight? Weight = null)
 {
     /// <summary>The sheet of a workbook; null takes the first visible one.</summary>
     [Key("the sheet of a workbook with links, by its name or its number from 1; default: the first visible one", Beside = "spec | schedule")]
