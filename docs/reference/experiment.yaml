@@ -195,9 +195,9 @@ method:                     # the method: on a graph (docs/methods), with a serv
   rho: null                 # relu-admm: ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01
 
 problem:                    # the objective and its data
-  data: shards              # a data file to split over the nodes, or a folder or glob with one file or folder per node: CSV, Excel, Parquet, Arrow,
-                            #   JSON, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one
-                            #   per node. mu, L and x0 come from a problem.json in the folder, unless set below
+  data: shards              # a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines,
+                            #   ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per
+                            #   node. mu, L and x0 come from a problem.json in the folder, unless set below
   loss: null                # optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours
                             #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md): huber | least-squares
                             #   | logistic | multi-output-least-squares | poisson | rastrigin | relu-network | softmax | squared-hinge | quadratic |
@@ -205,8 +205,8 @@ problem:                    # the objective and its data
   delta: null               # huber: the residual beyond which the loss is linear; default 1
   outputs: null             # multi-output-least-squares: the number of targets y per live line; files define it
   units: null               # relu-network: H: the hidden units; default 16
-  target: null              # the target column, by its name or its number from 1; default: a column called y, label or target, or else the last. A
-                            #   list names several, for multi-output-least-squares
+  target: null              # the target column, by its name or its number from 1; default: y, or else the last. A list names several, for
+                            #   multi-output-least-squares
   client-column: null       # the column of a single file with the number or name of each row's node or client
   classes: null             # for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data
   positive: null            # for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order
@@ -338,8 +338,8 @@ graph:                      # the communication graph. With online learners, eac
   part: null                # (spec | schedule) the part of a file's network to use: all of it (default), which must be connected, or its largest
                             #   connected part: all | largest
   weight: null              # (spec | schedule) the meaning of the numbers at a file's links; default: by the name of their column. Latencies are in
-                            #   ms and lengths in km, unless the name has a unit; exchanges cost the inverse of a bandwidth: rate | cost | latency |
-                            #   bandwidth | length | ignore | time | price
+                            #   ms, lengths in km; exchanges cost the inverse of a bandwidth: rate | cost | latency | bandwidth | length | ignore |
+                            #   time | price
   sheet: null               # (spec | schedule) the sheet of a workbook with links, by its name or its number from 1; default: the first visible one
   encoding: null            # (spec | schedule) the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252
 
@@ -360,13 +360,12 @@ edge-rates:                 # the exchange rates of the edges
 clients:                    # the clients of a server; weights also applies to the nodes of a graph
   count: null               # the number of clients that share one data file (problem.split)
   round-times: null         # the duration of local rounds: F0 to F99 (evenly from 1 down to that many percent less; client 0 is the slowest), a list,
-                            #   times by site as { north: 2, south: 1 }, or a file of measured times, lines `client,time` | on a cluster also
-                            #   measured: the actual duration, with aggregation-weights: estimated; default F0
+                            #   or a file of measured times, lines `client,time` | on a cluster also measured: the actual duration, with
+                            #   aggregation-weights: estimated; default F0
   distribution: null        # the distribution around those means; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   lost-updates: null        # the probability that an update is lost and its client starts again; default 0
-  weights: uniform          # the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1, also
-                            #   by site as { north: 0.6, south: 0.4 }
+  weights: uniform          # the weight of a client's objective, or of a node's on a graph: uniform | samples (by rows) | a list that sums to 1
   reweighting:              # a rule that changes the weights, which are samples or a list (docs/methods/papers.md)
     kind: null              # temperature
     tau: null               # temperature: the temperature: 1 keeps the weights, and a large one makes them equal; default 2
