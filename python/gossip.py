@@ -165,7 +165,7 @@ class _Server:
             try:
                 status, (value, said) = 0, self.operations[operation](node, draw, steps, text)
             except Exception as error:
-                status, value, said = 1, math.nan, _reason(error)
+                status, value, said = 1, math.nan, f"{_reason(error)}\n{_traceback(error)}"
             said = said.encode()
             os.write(answers, _ANSWER.pack(status, len(said), value) + said)
 
@@ -291,6 +291,14 @@ def _reason(error):
     places = [place for place in traceback.extract_tb(error.__traceback__) if place.filename != __file__ and "-packages" not in place.filename]
     where = f" ({os.path.basename(places[-1].filename)}, line {places[-1].lineno})" if places else ""
     return " ".join(f"{type(error).__name__}: {error}{where}".split())
+
+
+def _traceback(error: BaseException) -> str:
+    """The traceback of an exception, from the user's first frame on; nothing where this file alone has found the mistake."""
+    frames = error.__traceback__
+    while frames is not None and frames.tb_frame.f_code.co_filename == __file__:
+        frames = frames.tb_next
+    return "".join(traceback.format_exception(type(error), error, frames)) if frames else ""
 
 
 # ---- ready-made models -------------------------------------------------------------------------------------------------------------------------------
@@ -550,6 +558,7 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None):
     `set` overrides keys: {"problem.l2": 0.1}. An array, a DataFrame, a pair (X, y) or a networkx graph may stand where a file is expected. Ctrl-C ends the
     run and keeps its state: run(resume=folder) continues it. `processes` divides the nodes among as many processes of this machine; if some die, the others
     continue."""
+    processes = None if resume else processes    # the folder of a run says how many it has
     said = _said("cluster" if processes else "run", experiment, set, out, resume, processes)
     said["metrics"] = _table(os.path.join(said.folder, "metrics.csv"))
     model, parameters = (os.path.join(said.folder, file) for file in ("model.json", "model.safetensors"))

@@ -46,6 +46,17 @@ public sealed class Programs_that_fail : IDisposable
     }
 
     [Fact]
+    public void Leave_their_traceback_in_the_log()
+    {
+        List<string> log = [];
+        RunOptions options = new() { Folder = _temp["out"], Cluster = new() { Command = [], Told = log.Add } };
+        Should.Throw<RunFailedException>(() => Runner.Run(Parse(Write("(lambda row: row['label'])({})")), options));
+        log[0].ShouldBe("node 2: Traceback (most recent call last):");
+        log.Where(line => line.Contains("File ", StringComparison.Ordinal)).Select(line => line.Split("model.py\", ")[1]).ShouldBe(["line 13, in gradient", "line 13, in <lambda>"]);
+        log[^1].ShouldBe("node 2: KeyError: 'label'");
+    }
+
+    [Fact]
     public void Print_to_the_log_with_the_nodes_name()
     {
         List<string> log = [];
