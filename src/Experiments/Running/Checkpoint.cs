@@ -73,13 +73,8 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
             : Section.ShortKeys.Select(word => settings.GetValueOrDefault($"{key}.{word}")).FirstOrDefault(found => found is not null);
     }
 
-    /// <summary>The rows of metrics.csv that were written by then.</summary>
-    public List<Row> Recorded(RunFolder folder, Columns columns)
-    {
-        List<Row> points = columns.Read(folder[RunFolder.Metrics], Rows);
-        return points.Count == Rows ? points
-            : throw InputException.At(folder[RunFolder.Metrics], $"{points.Count} rows", $"the {Rows} rows of the checkpoint");
-    }
+    /// <summary>The rows of metrics.csv that were written by then, as far as the file still has them.</summary>
+    public List<Row> Recorded(RunFolder folder, Columns columns) => RecordedRows.Read(folder, columns, Rows);
 
     /// <summary>A whole file may still say what cannot be, where somebody else has made it.</summary>
     private static T Read<T>(RunFolder folder, Func<BinaryReader, T> read)

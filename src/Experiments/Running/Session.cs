@@ -63,7 +63,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     /// <summary>The measurements before a checkpoint. Those that are lost leave a gap, but the start is measured again: all errors refer to it.</summary>
     private List<Row> Recorded(RunFolder folder, RunOptions options, Checkpoint from)
     {
-        List<Row> rows = RecordedRows.Read(folder, setup.Columns, from.Rows);
+        List<Row> rows = from.Recorded(folder, setup.Columns);
         _hasGap = rows.Count < from.Rows;
         if (!_hasGap) return rows;
         options.Notice?.Invoke($"{RunFolder.Metrics} has only {rows.Count} of the {from.Rows} rows before the checkpoint: the curves have a gap, but the model is not affected");

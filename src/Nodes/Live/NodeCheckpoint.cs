@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Objectives;
 
@@ -11,6 +12,9 @@ namespace Gossip.Nodes.Live;
 internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, long Gradients, double[] X)
 {
     private const string Mark = "gossip node 3";
+
+    /// <summary>Numbers that are read or written at once: the bytes of a whole model may not fit into one span.</summary>
+    private const int Part = 1 << 16;
 
     /// <summary>A node as it is, between two gradients where its objective remembers them.</summary>
     public static NodeCheckpoint Of(LiveNode node, IObjective objective, uint incarnation)
@@ -39,7 +43,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         if (id != node || count != numbers)
             throw InputException.At(path, $"node {id} with {count} numbers", $"node {node} with {numbers}, as in this experiment");
         double[] x = new double[count];
-        for (int k = 0; k < count; k++) x[k] = from.ReadDouble();
+        for (int k = 0; k < count; k += Part) from.BaseStream.ReadExactly(BytesOf(x, k));
         return new(id, incarnation, time, gradients, x);
     }
 
@@ -57,9 +61,11 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
             to.Write(Time);
             to.Write(Gradients);
             to.Write(X.Length);
-            foreach (double value in X) to.Write(value);
+            for (int k = 0; k < X.Length; k += Part) to.Write(BytesOf(X, k));
         });
     }
+
+    private static Span<byte> BytesOf(double[] x, int first) => MemoryMarshal.AsBytes(x.AsSpan(first, Math.Min(Part, x.Length - first)));
 
     private bool IsAs(NodeCheckpoint other) => Incarnation == other.Incarnation && Gradients == other.Gradients && X.AsSpan().SequenceEqual(other.X);
 
