@@ -21,6 +21,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     private readonly string _digest;
     private ImmutableHashSet<PeerAddress> _seeds;
     private ActorSystem? _system;
+    private IActorRef? _member;
     private Task _terminated = Task.CompletedTask;
     private bool _wasMember, _isDisposed;
 
@@ -30,6 +31,11 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         (Options, OwnNodes, _digest) = (options, nodes, Convert.ToHexStringLower(digest.Span));
         _seeds = [.. options.Seeds, .. options.Known];
         _wasMember = options.Known.Count > 0;
+        if (options.Handover is { } place)
+        {
+            (Wire, Roles, _digest, _seeds) = (place.Wire, place.Roles, place.Digest, place.Known);
+            return;
+        }
         Wire = TcpTransport.Start(new()
         {
             Host = options.Host,
@@ -45,8 +51,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Float32 = options.Float32,
             MaxVector = Math.Max(numbers, 1),
             MaxQueuedMessages = waiting,
-        });
-        Roles = new([.. nodes], incarnation, Wire.Address.Port) { Layout = options.Layout };
+        }, HandshakeFrame.ThisVersion);
+        Roles = new([.. nodes], incarnation, Wire.Address.Port) { Layout = options.Layout, Name = options.Site is null ? null : options.Name };
         Wire.Refused += refusal =>
         {
             if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Notice(refusal.Line);
@@ -75,7 +81,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Nodes of the experiment.</summary>
     internal abstract int AllNodes { get; }
 
-    private protected ITransport Wire { get; }
+    internal Transport Wire { get; }
+
+    /// <summary>The bytes that it has sent on its lane.</summary>
+    internal long BytesSent => Wire.Peers.Sum(p => p.BytesSent);
 
     /// <summary>What it says of itself to the members.</summary>
     private protected MemberRoles Roles { get; set; }
@@ -140,6 +149,28 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         _turn.Dispose();
         _stopped.Dispose();
         GC.SuppressFinalize(this);
+    }
+
+    /// <summary>What a member says of itself, with the node that the roster gives a site.</summary>
+    internal MemberRoles? RolesOf(Member member) =>
+        MemberRoles.Of(member) is var roles && roles?.Name is { } name && Options.Site?.Roster?.TryGetValue(name, out int node) == true ? roles with { Nodes = [node] } : roles;
+
+    /// <summary>Ends this host, but not the membership of its process: another host takes that over.</summary>
+    /// <exception cref="RunFailedException">The host has lost its place.</exception>
+    internal async Task<Handover> Yield()
+    {
+        await _turn.WaitAsync().ConfigureAwait(false);
+        try
+        {
+            await _stopped.CancelAsync().ConfigureAwait(false);
+            ActorSystem system = Interlocked.Exchange(ref _system, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
+            await _member!.GracefulStop(LeavePatience).ConfigureAwait(false);
+            return new(Wire, system, Roles, _digest, _seeds);
+        }
+        finally
+        {
+            _turn.Release();
+        }
     }
 
     /// <summary>Where it stands, in more or less detail.</summary>
@@ -262,17 +293,32 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     {
         // a process that comes back keeps its port
         HostOptions options = Address.Port == 0 ? Options : Options with { Port = Address.Port };
-        ActorSystem system = await StartSystem(options, Roles).ConfigureAwait(false);
+        ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : await StartSystem(options, Roles).ConfigureAwait(false);
         Cluster cluster = Cluster.Get(system);
         Address = PeerAddress.Of(cluster.SelfAddress);
+        Props member = Populate(system);
+        _system = system;
+        _member = await Watch(system, member).ConfigureAwait(false);
         // also called when the system is terminated on purpose, and then it is not ours any more
         cluster.RegisterOnMemberRemoved(() =>
         {
             if (_system == system) Rejoin("the cluster continued without this process; rejoining");
         });
-        Props member = Populate(system);
-        _system = system;
-        system.ActorOf(member, "member");
+    }
+
+    /// <summary>Starts the actor that other processes address. After a handover, its name is free a moment later than the earlier actor has ended.</summary>
+    private static async Task<IActorRef> Watch(ActorSystem system, Props member)
+    {
+        for (long began = Stopwatch.GetTimestamp(); ; await Task.Delay(Glance).ConfigureAwait(false))
+        {
+            try
+            {
+                return system.ActorOf(member, "member");
+            }
+            catch (InvalidActorNameException) when (Stopwatch.GetElapsedTime(began) < LeavePatience)
+            {
+            }
+        }
     }
 
     /// <summary>Until the others have let this process go, as long as one of them stays and can hear of it.</summary>

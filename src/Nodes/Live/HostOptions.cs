@@ -76,6 +76,12 @@ public sealed record HostOptions
     /// <summary>Makes traces of exchanges; null makes none.</summary>
     public ExchangeTraces? Traces { get; init; }
 
+    /// <summary>The study that the process takes part in; null for a process that takes no sums.</summary>
+    internal SiteState? Site { get; init; }
+
+    /// <summary>The place in the cluster that the host takes over; null for a host that joins by itself.</summary>
+    internal Handover? Handover { get; init; }
+
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using System.Text;
 using Akka.Cluster;
 using Gossip.Nodes.Wire;
 
@@ -14,6 +15,9 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     /// <summary>The layout that its nodes follow from; null where they were given.</summary>
     public NodeAssignment? Layout { get; init; }
 
+    /// <summary>The name of a process that takes part in sums; null for other processes.</summary>
+    public string? Name { get; init; }
+
     /// <summary>The oldest member first.</summary>
     public static Comparer<Member> ByAge { get; } = Comparer<Member>.Create((a, b) => a.Equals(b) ? 0 : a.IsOlderThan(b) ? -1 : 1);
 
@@ -22,6 +26,7 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     [
         string.Create(CultureInfo.InvariantCulture, $"incarnation={Incarnation}"),
         string.Create(CultureInfo.InvariantCulture, $"lane={LanePort}"),
+        .. Name is null ? (string[])[] : [$"name={Convert.ToHexString(Encoding.UTF8.GetBytes(Name))}"],
         .. Layout is null ? (string[])[] :
         [
             string.Create(CultureInfo.InvariantCulture, $"replica={Layout.Replica}"),
@@ -36,10 +41,12 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     {
         uint? incarnation = null, since = null;
         int? lane = null, replica = null, replicas = null;
+        string? name = null;
         List<int> nodes = [];
         foreach (string role in member.Roles)
         {
             string[] parts = role.Split('=');
+            if (parts is ["name", var digits] && digits.Length % 2 == 0 && digits.All(char.IsAsciiHexDigit)) name = Encoding.UTF8.GetString(Convert.FromHexString(digits));
             if (parts.Length != 2 || !uint.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out uint value)) continue;
             if (parts[0] == "incarnation") incarnation = value;
             else if (parts[0] == "lane") lane = (int)value;
@@ -49,16 +56,20 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
             else if (parts[0] == "node") nodes.Add((int)value);
         }
         NodeAssignment? layout = replica is { } r && replicas is { } all && since is { } began ? new(r, all, began) : null;
-        return incarnation is { } i && lane is { } port ? new([.. nodes.Order()], i, port) { Layout = layout } : null;
+        return incarnation is { } i && lane is { } port ? new([.. nodes.Order()], i, port) { Layout = layout, Name = name } : null;
     }
 
+    /// <summary>The members that are up and can be reached, the oldest first.</summary>
+    public static IEnumerable<Member> Present(Cluster cluster) =>
+        cluster.State.Members.Except(cluster.State.Unreachable).Where(member => member.Status == MemberStatus.Up).Order(ByAge);
+
     /// <summary>Whose each of n nodes is; of two members that claim one, all nodes of the younger are nobody's; null where it is nobody's.</summary>
-    public static Member?[] Owners(IEnumerable<Member> members, int nodes)
+    public static Member?[] Owners(IEnumerable<Member> members, int nodes, Func<Member, MemberRoles?>? rolesOf = null)
     {
         Member?[] owners = new Member?[nodes];
         foreach (Member member in members.Where(m => m.Status == MemberStatus.Up).Order(ByAge))
         {
-            int[] claimed = [.. Of(member)?.Nodes.Where(node => node < nodes) ?? []];
+            int[] claimed = [.. (rolesOf ?? Of)(member)?.Nodes.Where(node => node < nodes) ?? []];
             if (claimed.Any(node => owners[node] is not null)) continue;
             foreach (int node in claimed) owners[node] = member;
         }

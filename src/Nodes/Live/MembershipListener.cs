@@ -47,6 +47,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
             case "beat":
                 _entrance.Beat();
                 _orders.Beat();
+                _host.Options.Site?.Watcher?.Invoke(Cluster);
                 Beat();
                 Look();
                 break;
@@ -84,7 +85,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
     }
 
     /// <summary>Whose each node is; of two that claim one, the older member's.</summary>
-    protected Member?[] Owners() => MemberRoles.Owners(Cluster.State.Members, _host.AllNodes);
+    protected Member?[] Owners() => MemberRoles.Owners(Cluster.State.Members, _host.AllNodes, _host.RolesOf);
 
     private void Look()
     {

@@ -31,6 +31,9 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Whether its clocks are to stand still until somebody says otherwise.</summary>
     internal bool IsHeld => _heldBecause is not null;
 
+    /// <summary>Whether its nodes are to begin no work: it is held, or its study keeps it still.</summary>
+    internal bool IsStill => IsHeld || Options.Site?.Pause is not null;
+
     internal TimeSpan Patience { get; } = TimeSpan.FromSeconds(10);
 
     private protected MessageSender Post { get; }
@@ -44,7 +47,7 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Messages to other processes' nodes that were not sent.</summary>
     internal long Dropped => Wire.Peers.Sum(p => p.Dropped);
 
-    private protected MethodClock Clock { get; }
+    internal MethodClock Clock { get; }
 
     internal ClockThread Clocks { get; }
 
@@ -88,7 +91,8 @@ public abstract class ProcessHost : ClusterHost
             if (orders.Rates != before.Rates) Notice(orders.Rates.Length == 0 ? "returned to the experiment's own rates, on request" : $"switched to other rates, on request: {RateOrder.Parse(orders.Rates).Label}");
             foreach (int node in orders.Excluded.Except(before.Excluded).Where(node => node < AllNodes)) Notice($"{Options.NameOf(node)} is excluded");
             if (orders.State == before.State) return;
-            if (orders.IsStopping) _ = Quit();
+            if (orders.IsStopping && Options.Site is { EndsWithResult: true }) Hold("stopping on request");
+            else if (orders.IsStopping) _ = Quit();
             else if (orders.IsPaused) Hold("paused on request");
             else Release();
         }
@@ -120,8 +124,8 @@ public abstract class ProcessHost : ClusterHost
 
     internal void Resume()
     {
-        if (_heldBecause is { } why) Pause(why);
-        if (Clock.IsRunning || !IsReady || IsHeld) return;
+        if ((_heldBecause ?? Options.Site?.Pause) is { } why) Pause(why);
+        if (Clock.IsRunning || !IsReady || IsStill) return;
         Clock.Run();
         Clocks.Wake();
         if (PausedBecause?.Length > 0) Notice("continues");
@@ -156,7 +160,7 @@ public abstract class ProcessHost : ClusterHost
     }
 
     /// <summary>An incarnation that is later than this one, and than whatever began before now.</summary>
-    private protected static uint IncarnationAfter(uint last) => Math.Max((uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds(), last + 1);
+    internal static uint IncarnationAfter(uint last) => Math.Max((uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds(), last + 1);
 
     /// <summary>Has the nodes' checkpoints written, by and by.</summary>
     private protected abstract void SaveNodes();
@@ -192,7 +196,7 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>What processes of all kinds say of themselves.</summary>
     private protected ProcessReport Reported(ulong epoch, int members, IEnumerable<NodeReport> nodes) =>
-        new(Name, Environment.ProcessId, epoch, members, PausedBecause ?? "", Clock.Now, Clock.Unit, Units.Margin, Wire.Peers.Sum(p => p.BytesSent), Others(), [.. nodes])
+        new(Name, Environment.ProcessId, epoch, members, PausedBecause ?? "", Clock.Now, Clock.Unit, Units.Margin, BytesSent, Others(), [.. nodes])
         {
             Lane = Lane,
             Standing = epoch == 0 ? Standing : "",
@@ -203,6 +207,7 @@ public abstract class ProcessHost : ClusterHost
             IsStopping = Orders.IsStopping,
             CheckpointAge = Checkpoints?.Age(CheckpointKeys) ?? double.NaN,
             CheckpointFailures = Checkpoints?.Failures ?? 0,
+            Measured = Options.Site?.Measured,
             Trouble = string.Join("; ", Troubles()),
         };
 

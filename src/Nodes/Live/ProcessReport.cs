@@ -64,6 +64,9 @@ public sealed record ProcessReport(
     /// <summary>The rates it was ordered to take, in a word; empty for the experiment's own.</summary>
     public string Rates { get; init; } = "";
 
+    /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
+    public IReadOnlyDictionary<string, double>? Measured { get; init; }
+
     /// <summary>The mean of the vectors that members report of their nodes; null where there is no node.</summary>
     public static double[]? Mean(IEnumerable<ProcessReport> reports)
     {

@@ -18,6 +18,7 @@ internal sealed class Transport : ITransport
     private readonly RefusalLog _log;
     private readonly ConcurrentDictionary<PeerAddress, Peer> _peers = new();
     private readonly ConcurrentDictionary<Connection, byte> _connections = new();
+    private readonly ConcurrentDictionary<ulong, Action<PeerAddress, byte[]>> _channels = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Timer _timer;
     private readonly Task _accepting;
@@ -78,6 +79,13 @@ internal sealed class Transport : ITransport
         return true;
     }
 
+    /// <summary>As <see cref="TrySendControl"/>, to the receiver of a channel.</summary>
+    public bool TrySend(ControlChannel channel, PeerAddress to, ReadOnlySpan<byte> bytes) =>
+        to != Address && TrySendControl(to, new(EdgeMessageKind.Control, 0, 0, 0, (ulong)channel, 0, 0, 0), bytes);
+
+    /// <summary>Gives the control messages of a channel to a receiver of their own, on the transport's threads.</summary>
+    public void Listen(ControlChannel channel, Action<PeerAddress, byte[]> receiver) => _channels[(ulong)channel] = receiver;
+
     public void Forget(PeerAddress address)
     {
         if (!_peers.TryGetValue(address, out Peer? peer)) return;
@@ -122,7 +130,11 @@ internal sealed class Transport : ITransport
     public void Deliver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) => Volatile.Read(ref _received)?.Invoke(from, header, vector);
 
     /// <summary>Hands a message to the receiver of control messages.</summary>
-    public void DeliverControl(PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Volatile.Read(ref _controlReceived)?.Invoke(from, header, bytes);
+    public void DeliverControl(PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes)
+    {
+        if (_channels.TryGetValue(header.Era, out Action<PeerAddress, byte[]>? receiver)) receiver(from, bytes.ToArray());
+        else Volatile.Read(ref _controlReceived)?.Invoke(from, header, bytes);
+    }
 
     /// <summary>A connection is over: the peer is dialled again if somebody here sends to it.</summary>
     public void Ended(Connection connection)

@@ -25,7 +25,7 @@ internal sealed class FederatedActor : UntypedActor
         host.Compute = (client, round, slot) =>
         {
             // a run without clocks goes on with what its clients compute: while it is held they begin nothing
-            if (host.IsHeld) _held.Add(new(client, round, host.Time, slot));
+            if (host.IsStill) _held.Add(new(client, round, host.Time, slot));
             else Begin(new(client, round, host.Time, slot));
         };
     }
@@ -43,7 +43,7 @@ internal sealed class FederatedActor : UntypedActor
             case CheckTimeouts check:
                 _lag += (check.Take() - _lag) / 16;
                 (_process.Unit, _process.Pace) = (_host.Learn(Need(), _lag), _host.Pace);
-                if (!_host.IsHeld) BeginHeld();
+                if (!_host.IsStill) BeginHeld();
                 _process.Beat(time, now);
                 if (_process.Term > 0) _host.HasServer();
                 break;

@@ -97,7 +97,7 @@ public sealed class FederatedHost : ProcessHost
     {
         PeerAddress?[] lanes = new PeerAddress?[AllNodes];
         foreach (Member member in members)
-            if (MemberRoles.Of(member) is { } roles)
+            if (RolesOf(member) is { } roles)
                 foreach (int client in roles.Nodes) lanes[client] = roles.LaneOf(member);
         Post.Know([.. lanes]);
         _actor.Tell(roll, ActorRefs.NoSender);

@@ -25,9 +25,9 @@ internal sealed class FederatedWatch(FederatedHost host) : MembershipListener(ho
     {
         Member?[] owners = Owners();
         Member[] members = [.. Cluster.State.Members
-            .Where(m => m.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting && MemberRoles.Of(m) is { Nodes.IsEmpty: false } roles && (m.Status != MemberStatus.Up || owners[roles.Nodes[0]] == m))
+            .Where(m => m.Status is MemberStatus.Up or MemberStatus.Leaving or MemberStatus.Exiting && _host.RolesOf(m) is { Nodes.IsEmpty: false } roles && (m.Status != MemberStatus.Up || owners[roles.Nodes[0]] == m))
             .Order(MemberRoles.ByAge)];
-        MemberList roll = new([.. members.Select(m => MemberRoles.Of(m)! is var roles
+        MemberList roll = new([.. members.Select(m => _host.RolesOf(m)! is var roles
             ? new MemberEntry(roles.Nodes[0], roles.Incarnation, roles.Nodes, !Cluster.State.Unreachable.Contains(m), m.Status != MemberStatus.Up)
             : null!)]) { Excluded = _host.Orders.Excluded };
         string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}").Append($"{roll.Excluded.Count}"));

@@ -1,0 +1,113 @@
+using Gossip.Nodes.Sums;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>
+/// Lets a visitor without data send a model's numbers to a process, and get the model's files back. Only peers that the lane has let in
+/// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length.
+/// </summary>
+internal static class ExportDesk
+{
+    private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(0.5);
+
+    /// <summary>How long a process keeps a request and its answer after the visitor's last packet.</summary>
+    private static readonly TimeSpan s_memory = TimeSpan.FromMinutes(1);
+
+    /// <summary>Answers the requests that come to a host.</summary>
+    public static void Open(ClusterHost host, Func<byte[], byte[]> answer)
+    {
+        Dictionary<(PeerAddress, long), Conversation> conversations = [];
+        host.Wire.Listen(ControlChannel.Export, (from, bytes) =>
+        {
+            if (SumPacket.Parse(bytes) is not { } packet)
+                return;
+            lock (conversations)
+            {
+                if (!conversations.TryGetValue((from, packet.Attempt), out Conversation? conversation))
+                    _ = Serve(conversation = conversations[(from, packet.Attempt)] = new(host.Wire, from, packet.Attempt));
+                conversation.Receive(packet);
+            }
+        });
+
+        async Task Serve(Conversation conversation)
+        {
+            if (await conversation.Listen(s_memory, default).ConfigureAwait(false) is { } request)
+                conversation.Say(await Task.Run(() => answer(request)).ConfigureAwait(false));
+            do await Task.Delay(s_memory).ConfigureAwait(false);
+            while (conversation.Silence < s_memory);
+            lock (conversations)
+                conversations.Remove((conversation.Peer, conversation.Id));
+        }
+    }
+
+    /// <summary>The answer of a process to a request; null where the process stays silent for <paramref name="patience"/>.</summary>
+    public static async Task<byte[]?> Ask(
+        TransportOptions visitor,
+        PeerAddress process,
+        byte[] request,
+        TimeSpan patience,
+        CancellationToken stop
+    )
+    {
+        Transport wire = TcpTransport.Start(visitor, HandshakeFrame.ThisVersion);
+        await using (wire.ConfigureAwait(false))
+        {
+            Conversation conversation = new(wire, process, Environment.TickCount64);
+            wire.Listen(ControlChannel.Export, (_, bytes) =>
+            {
+                if (SumPacket.Parse(bytes) is { } packet)
+                    conversation.Receive(packet);
+            });
+            conversation.Say(request);
+            return await conversation.Listen(patience, stop).ConfigureAwait(false);
+        }
+    }
+
+    /// <summary>One message each way, for several threads.</summary>
+    private sealed class Conversation(Transport wire, PeerAddress peer, long id)
+    {
+        private readonly Lock _gate = new();
+        private readonly Courier _courier = new(
+            (_, packet) => wire.TrySend(ControlChannel.Export, peer, (packet with { Attempt = id }).ToBytes())
+        );
+        private long _heardAt = Environment.TickCount64;
+
+        public PeerAddress Peer => peer;
+
+        public long Id => id;
+
+        public TimeSpan Silence => TimeSpan.FromMilliseconds(Environment.TickCount64 - Volatile.Read(ref _heardAt));
+
+        public void Say(byte[] message)
+        {
+            lock (_gate)
+                _courier.Send(0, 0, message);
+        }
+
+        public void Receive(SumPacket packet)
+        {
+            Volatile.Write(ref _heardAt, Environment.TickCount64);
+            lock (_gate)
+                _courier.Receive(0, packet);
+        }
+
+        public async Task<byte[]?> Listen(TimeSpan patience, CancellationToken stop)
+        {
+            Task<byte[]> message;
+            lock (_gate)
+                message = _courier.From(0, 0);
+            while (await Task.WhenAny(message, Task.Delay(s_beat, stop)).ConfigureAwait(false) != message)
+            {
+                stop.ThrowIfCancellationRequested();
+                if (Silence > patience)
+                    return null;
+                lock (_gate)
+                    _courier.Beat();
+            }
+            // The last packet may have completed the message on a thread of the transport.
+            await Task.Yield();
+            return await message.ConfigureAwait(false);
+        }
+    }
+}

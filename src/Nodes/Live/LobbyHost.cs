@@ -1,0 +1,50 @@
+using Akka.Actor;
+using Gossip.Core;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>
+/// A member of a cluster whose nodes do not exist yet, because they depend on sums over the members. It passes its place on to the host of
+/// the nodes by <see cref="ClusterHost.Yield"/>.
+/// </summary>
+internal sealed class LobbyHost : ClusterHost
+{
+    /// <summary>The lane stays when the nodes begin, and their dimension is not known yet.</summary>
+    private const int LongestVector = int.MaxValue / sizeof(double);
+
+    private LobbyHost(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest)
+        : base(options, options.Nodes, digest, LongestVector, ProcessHost.IncarnationAfter(0))
+    {
+        AllNodes = allNodes;
+        _ = new ReportHandler(Wire, Report, Stop, Obey);
+    }
+
+    internal override int AllNodes { get; }
+
+    private protected override bool TakesLeave => true;
+
+    /// <summary>Starts a member of the study with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
+    public static Task<LobbyHost> Start(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest) =>
+        Started(new LobbyHost(options, allNodes, digest));
+
+    internal override Task<ProcessReport> Report(Detail detail) =>
+        Task.FromResult(
+            new ProcessReport(Name, Environment.ProcessId, 0, 0, "", 0, Options.Unit, double.NaN, BytesSent, Others(), [])
+            {
+                Lane = Lane,
+                Standing = Options.Site!.Standing,
+                AllNodes = AllNodes,
+            }
+        );
+
+    private protected override Props Populate(ActorSystem system) => Props.Create(() => new LobbyActor(this));
+
+    private protected override bool ComesBack(string why) => true;
+
+    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
+
+    private protected override void DisposeNodes() { }
+
+    private void Obey(OperatorCommand order) =>
+        throw InputException.At(order.Word, "a run that has not started", "one that trains; Ctrl-C ends a site that waits");
+}

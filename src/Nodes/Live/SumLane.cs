@@ -1,0 +1,97 @@
+using System.Collections.Concurrent;
+using Akka.Cluster;
+using Gossip.Nodes.Sums;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>
+/// <see cref="MemberSums"/> in real time: its members are those of Akka.Cluster, and its packets take the lane of the vectors. Everything
+/// that touches the sums runs on one scheduler, one task after another.
+/// </summary>
+internal sealed class SumLane : IDisposable
+{
+    /// <summary>About what the wire adds to a packet: the frame, the header, padding and the seal.</summary>
+    public const int Overhead = 56;
+
+    /// <summary>So many beats without a connection to an awaited member are worth a notice.</summary>
+    private const int UnconnectedBeats = 20;
+
+    private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(0.5);
+
+    private readonly TaskFactory _turns = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly ConcurrentDictionary<string, PeerAddress> _lanes = [];
+    private readonly Transport _wire;
+    private readonly Action<string> _notice;
+    private readonly Timer _timer;
+    private int _unconnected;
+
+    /// <summary>Sums on the lane of a host that has started.</summary>
+    /// <param name="host">The host.</param>
+    /// <param name="attempt">The highest attempt of the member's earlier lives.</param>
+    public SumLane(ClusterHost host, long attempt)
+    {
+        (_wire, _notice) = (host.Wire, host.Notice);
+        Sums = new(new(host.Name, 0, [.. host.OwnNodes]), attempt, Send);
+        _wire.Listen(ControlChannel.Sums, (_, bytes) => Take(bytes));
+        host.Options.Site!.Watcher = See;
+        _timer = new(_ => _turns.StartNew(Beat), null, s_beat, s_beat);
+    }
+
+    public MemberSums Sums { get; }
+
+    /// <summary>The bytes that this member has sent for sums.</summary>
+    public long BytesSent { get; private set; }
+
+    /// <summary>Runs asynchronous work in turn with the sums. The work must not leave the scheduler by <c>ConfigureAwait(false)</c>.</summary>
+    public Task Run(Func<Task> work) => _turns.StartNew(work).Unwrap();
+
+    /// <inheritdoc cref="Run(Func{Task})"/>
+    public Task<T> Run<T>(Func<Task<T>> work) => _turns.StartNew(work).Unwrap();
+
+    public void Dispose() => _timer.Dispose();
+
+    private void See(Cluster cluster)
+    {
+        if (MemberOf(cluster.SelfMember) is not { } self)
+            return;
+        Member[] present =
+        [
+            .. MemberRoles.Present(cluster).Where(member => MemberOf(member) is not null).DistinctBy(member => MemberOf(member)!.Name),
+        ];
+        bool isAmong = present.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
+        foreach (Member member in present)
+            _lanes[MemberOf(member)!.Name] = MemberRoles.Of(member)!.LaneOf(member);
+        SumMember[] members = isAmong ? [.. present.Select(member => MemberOf(member)!)] : [self];
+        _turns.StartNew(() => Sums.See(self, members));
+    }
+
+    private void Take(byte[] bytes)
+    {
+        if (SumPacket.Parse(bytes) is { } packet)
+            _turns.StartNew(() => Sums.Receive(packet));
+    }
+
+    private void Send(SumMember to, byte[] packet)
+    {
+        if (_wire.TrySend(ControlChannel.Sums, _lanes[to.Name], packet))
+            BytesSent += packet.Length + Overhead;
+    }
+
+    /// <summary>A firewall that passes the control port alone would stall the sums without a word.</summary>
+    private void Beat()
+    {
+        Sums.Beat();
+        SumMember? cutOff = Sums.Awaited.FirstOrDefault(member =>
+            !_wire.Peers.Any(peer => peer.Peer == _lanes[member.Name] && peer.Connected)
+        );
+        _unconnected = cutOff is null ? 0 : _unconnected + 1;
+        if (_unconnected == UnconnectedBeats)
+            _notice(
+                $"no connection to {cutOff!.Name} at its data port {_lanes[cutOff.Name]}; let the firewalls pass it (--data-port fixes its number)"
+            );
+    }
+
+    private static SumMember? MemberOf(Member member) =>
+        MemberRoles.Of(member) is { Name: { } name } roles ? new(name, roles.Incarnation, roles.Nodes) : null;
+}

@@ -1,0 +1,37 @@
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Nodes.Studies;
+
+/// <summary>What a <see cref="Study"/> needs of the process that takes part in it: a clock, a disk, its nodes and a person to tell.</summary>
+internal interface ISite
+{
+    /// <summary>Seconds since some moment.</summary>
+    double Now { get; }
+
+    /// <summary>A hash of what all members must agree on to train together; null until the site's nodes are ready.</summary>
+    string? Terms { get; }
+
+    /// <summary>Lets time pass.</summary>
+    Task Delay(double seconds, CancellationToken stop);
+
+    /// <summary>Stores a notebook, so that it outlives a crash.</summary>
+    void Store(Notebook notebook);
+
+    /// <summary>The study does not train at present.</summary>
+    /// <param name="presence">Who is there.</param>
+    /// <param name="patience">Seconds until the study would go on without the missing members.</param>
+    /// <param name="ends">Whether some member wants a result.</param>
+    void Stand(Presence presence, double patience, bool ends);
+
+    /// <summary>Tells a person something about another member.</summary>
+    void Tell(string line);
+
+    /// <summary>Trains and measures with the members of a round, until all find that the run has ended; returns its result.</summary>
+    /// <param name="round">The members' sums.</param>
+    /// <param name="presence">Who is there.</param>
+    /// <param name="ends">Whether the run is to end at all.</param>
+    Task<byte[]> Train(SumRound round, Presence presence, bool ends);
+
+    /// <summary>Writes the result that the members have agreed on.</summary>
+    Task Write(byte[] result);
+}

@@ -1,0 +1,11 @@
+namespace Gossip.Nodes.Studies;
+
+/// <summary>A topic that a member needs settled before it can build its nodes.</summary>
+/// <param name="Topic">The topic.</param>
+/// <param name="Own">The member's own shares.</param>
+/// <param name="Objections">Why shares do not fit the others, by the names of their members. The same function at all members.</param>
+internal sealed record Question(
+    string Topic,
+    IReadOnlyList<Share> Own,
+    Func<IReadOnlyList<Share>, IReadOnlyDictionary<string, string>> Objections
+);

@@ -1,0 +1,201 @@
+using Gossip.Core;
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Nodes.Studies;
+
+/// <summary>
+/// A member's way through a run without a coordinator: the roll call, the topics of the set-up, the training, the agreed result, and the
+/// farewell. All members run this same program on the same sums, so all take the same turns. When the members change, it starts again
+/// from the minutes (docs/adr/0032-one-sum.md). All calls must come one after another, on the scheduler that runs it.
+/// </summary>
+internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
+{
+    /// <summary>Seconds between two roll calls, while all are present and while some are missing.</summary>
+    private const double Soon = 0.1,
+        Later = 0.5;
+
+    private readonly Scribe _scribe = new(plan, notebook, site.Store);
+    private readonly Patience _patience = new(plan);
+    private readonly HashSet<string> _written = [];
+    private readonly TaskCompletionSource _troubleTold = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private (Question Question, TaskCompletionSource<Decision> Answer)? _asked;
+    private string? _trouble;
+    private bool _hasTrained;
+    private bool _hasWritten;
+
+    public Notebook Notebook => _scribe.Notebook;
+
+    /// <summary>The decision on a topic, when there is one.</summary>
+    /// <exception cref="InputException">This member's share does not fit the others.</exception>
+    public Task<Decision> Ask(Question question)
+    {
+        TaskCompletionSource<Decision> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _asked = (question, answer);
+        Answer();
+        return answer.Task;
+    }
+
+    /// <summary>Tells the others why this member is about to leave. The task ends when one of them has heard it.</summary>
+    public Task Withdraw(string trouble)
+    {
+        _trouble = trouble;
+        return _troubleTold.Task;
+    }
+
+    /// <summary>Takes part until the result is written and no other member needs this one.</summary>
+    /// <exception cref="RunFailedException">Too few members were present for too long.</exception>
+    public async Task Run(MemberSums sums)
+    {
+        while (!Notebook.IsOver)
+        {
+            SumRound round = sums.Round;
+            try
+            {
+                await Attend(round);
+            }
+            catch (OperationCanceledException) when (round.Over.IsCancellationRequested) { }
+        }
+    }
+
+    private async Task Attend(SumRound round)
+    {
+        await _scribe.Recall(round);
+        while (!Notebook.IsOver)
+        {
+            Answer();
+            Presence presence = new(plan, round.Members, _scribe.Minutes);
+            round.Tree = presence.Tree;
+            _patience.See(presence, _hasTrained || _scribe.Minutes.Confirmed > 0, site.Now);
+            Attendance[] all = await round.Union(OwnAttendance(round));
+            bool hasAdvanced = _scribe.Minutes.On(Decision.Result) is { } result
+                ? await Part(result, all)
+                : await Advance(round, presence, all);
+            if (!hasAdvanced)
+                await site.Delay(presence.IsComplete ? Soon : Later, round.Over);
+        }
+    }
+
+    /// <summary>Settles a topic, or trains to the end, where the members are ready for that.</summary>
+    private async Task<bool> Advance(SumRound round, Presence presence, Attendance[] all)
+    {
+        bool ends = all.Any(member => member.WantsResult);
+        bool mayDecide = presence.IsComplete || (presence.IsMajority && all.Any(member => member.IsImpatient));
+        site.Stand(presence, _patience.Left(site.Now), ends);
+        if (HearTrouble(round, all))
+            return false;
+        if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
+            return await Settle(round, _asked!.Value.Question);
+        if ((mayDecide || !ends) && AreReady(all, ends))
+            return await Train(round, presence, ends);
+        if (plan.WantsResult && !presence.IsMajority && _patience.Waited(site.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
+            throw new RunFailedException(
+                $"only {presence.Count} of {presence.All} sites are present after {_patience.Waited(site.Now):0} s, and a run needs more than half; "
+                    + "start the same command again when the others are ready"
+            );
+        return false;
+    }
+
+    private async Task<bool> Settle(SumRound round, Question question)
+    {
+        Share[] shares = [.. (await round.Union(question.Own.ToArray())).OrderBy(share => share.Node)];
+        IReadOnlyDictionary<string, string> objections = question.Objections(shares);
+        foreach ((string member, string why) in objections)
+        {
+            if (member == NameOfSelf(round))
+                Refuse(why);
+            else
+                AwaitMending(member, why);
+        }
+        if (objections.Count > 0)
+            return false;
+        await _scribe.Decide(round, question.Topic, Folds.Lines(shares));
+        _patience.Mended();
+        return true;
+    }
+
+    private async Task<bool> Train(SumRound round, Presence presence, bool ends)
+    {
+        _hasTrained = true;
+        _patience.Mended();
+        byte[] result = await site.Train(round, presence, ends);
+        await _scribe.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
+        return true;
+    }
+
+    /// <summary>Writes the result, and then stays until the others have written theirs: one that crashed may need to be told it.</summary>
+    private async Task<bool> Part(Decision result, Attendance[] all)
+    {
+        _written.UnionWith(all.SelectMany(member => member.Written ?? []));
+        bool hasWaited = _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
+        if (hasWaited && all.All(member => member.Written is not null))
+        {
+            _scribe.Close();
+            return true;
+        }
+        if (_hasWritten || site.Terms is null)
+            return false;
+        await site.Write(result.Value);
+        _hasWritten = true;
+        return true;
+    }
+
+    private Attendance OwnAttendance(SumRound round) =>
+        new(NameOfSelf(round))
+        {
+            Topic = _asked?.Question.Topic,
+            Terms = site.Terms,
+            WantsResult = plan.WantsResult,
+            IsImpatient = _patience.Left(site.Now) <= 0,
+            Trouble = _trouble,
+            Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
+        };
+
+    private bool AreReady(Attendance[] all, bool ends)
+    {
+        if (all.Any(member => member.Terms is null))
+            return false;
+        Attendance usual = all.GroupBy(member => member.Terms).MaxBy(alike => alike.Count())!.First();
+        if (all.FirstOrDefault(member => member.Terms != usual.Terms) is not { } other)
+            return true;
+        string difference = $"{other.Name} has another 'stop', other measures or other columns than {usual.Name}";
+        if (ends && site.Terms != usual.Terms)
+            throw new InputException($"{difference}; start both from the same file");
+        site.Tell(ends ? difference : $"{difference}, so the cluster does not measure its model");
+        return false;
+    }
+
+    private bool HearTrouble(SumRound round, Attendance[] all)
+    {
+        Attendance[] troubled = [.. all.Where(member => member.Trouble is not null)];
+        foreach (Attendance member in troubled)
+        {
+            if (member.Name != NameOfSelf(round))
+                AwaitMending(member.Name, $"{member.Name}: {member.Trouble}");
+            else if (all.Length > 1)
+                _troubleTold.TrySetResult();
+        }
+        return troubled.Length > 0;
+    }
+
+    private void AwaitMending(string member, string why)
+    {
+        _patience.AwaitMending(member);
+        site.Tell(why);
+    }
+
+    private void Answer()
+    {
+        if (_asked is not var (question, answer) || _scribe.Minutes.On(question.Topic) is not { } decision)
+            return;
+        _asked = null;
+        answer.SetResult(decision);
+    }
+
+    private void Refuse(string why)
+    {
+        _asked!.Value.Answer.SetException(new InputException(why));
+        _asked = null;
+    }
+
+    private static string NameOfSelf(SumRound round) => round.Members[round.Self].Name;
+}

@@ -1,0 +1,21 @@
+using Gossip.Topology;
+
+namespace Gossip.Nodes.Studies;
+
+/// <summary>What a member knows of its study before it has met the others.</summary>
+/// <param name="Nodes">The number of nodes or clients.</param>
+/// <param name="Graph">The graph of the nodes; null for clients of a server.</param>
+internal sealed record StudyPlan(int Nodes, Graph? Graph)
+{
+    /// <summary>Whether the member wants a result. A study in which no member does goes on for ever.</summary>
+    public bool WantsResult { get; init; }
+
+    /// <summary>Seconds to wait for members that have not arrived yet.</summary>
+    public double WaitToStart { get; init; } = 3600;
+
+    /// <summary>Seconds to wait for members that have gone.</summary>
+    public double WaitForReturn { get; init; } = 60;
+
+    /// <summary>The names of the graph's nodes; empty where they have none.</summary>
+    public IReadOnlyList<string> NodeNames => Graph?.Names ?? [];
+}

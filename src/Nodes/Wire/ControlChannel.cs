@@ -1,0 +1,11 @@
+namespace Gossip.Nodes.Wire;
+
+/// <summary>Kinds of control messages that have receivers of their own. A header carries the kind as its era.</summary>
+internal enum ControlChannel
+{
+    /// <summary>Sums over the members.</summary>
+    Sums = 2,
+
+    /// <summary>A visitor's request for the files of a model, and its answer.</summary>
+    Export = 3,
+}

@@ -1,0 +1,114 @@
+using Gossip.Nodes.Sums;
+using Gossip.Topology;
+
+namespace Gossip.Nodes.Tests.Studies;
+
+public class One_sum_over_the_members
+{
+    [Fact]
+    public void All_members_get_the_same_bits_whatever_is_delayed_or_lost() => Effort.Seeds(500, seed =>
+        {
+            // Added in another order, these numbers give another sum.
+            double[] numbers = [1e16, 1, -1e16, 0.1, 3e-7, 1e16, -1e16];
+
+            Tally[] totals = Fold(new(seed, loss: 0.2), 7, (round, k) => round.Sum(new() { Sums = [numbers[k]], Maxima = [-k, k] }));
+
+            double left = numbers[1] + numbers[3] + numbers[4];
+            double right = numbers[2] + numbers[5] + numbers[6];
+            totals.ShouldAllBe(total => total.Sums[0] == numbers[0] + left + right);
+            totals.ShouldAllBe(total => total.Maxima[0] == 0 && total.Maxima[1] == 6);
+        });
+
+    [Fact]
+    public void A_union_has_the_same_order_at_all_members()
+    {
+        string[][] unions = Fold(new(1, loss: 0.2), 5, (round, k) => round.Union($"line\n{k}"));
+
+        unions[0].Order().ShouldBe(["line\n0", "line\n1", "line\n2", "line\n3", "line\n4"]);
+        unions.ShouldAllBe(union => union.SequenceEqual(unions[0]));
+    }
+
+    [Fact]
+    public void A_vector_of_several_windows_is_summed_whole()
+    {
+        int length = 2 * Courier.Window / sizeof(double) + 1234;
+
+        Tally[] totals = Fold(new(2, loss: 0), 3, (round, k) =>
+            round.Sum(new() { Vector = [.. Enumerable.Range(k, length).Select(c => (double)c)] })
+        );
+
+        totals.ShouldAllBe(total => total.Vector.SequenceEqual(Enumerable.Range(0, length).Select(c => 3.0 * c + 3)));
+    }
+
+    [Fact]
+    public void Parts_that_are_lost_or_overtaken_are_requested_again()
+    {
+        byte[] message = new byte[5 * Courier.Part + 1];
+        new Random(3).NextBytes(message);
+
+        byte[][] received = Fold(new(3, loss: 0.2), 3, (round, k) => round.Broadcast(k == 2 ? message : null));
+
+        received.ShouldAllBe(each => each.SequenceEqual(message));
+    }
+
+    [Fact]
+    public void Sums_travel_on_the_edges_of_the_graph()
+    {
+        Graph ring = GraphSpec.Parse("ring:8", 1);
+        SimulatedNetwork network = new(4, loss: 0.1);
+
+        Tally[] totals = Fold(network, 8, (round, _) =>
+        {
+            round.Tree = MemberTree.Along([.. round.Members.Select(member => (IReadOnlyList<int>)member.Nodes)], ring);
+            return round.Sum(new() { Sums = [1] });
+        });
+
+        totals.ShouldAllBe(total => total.Sums[0] == 8);
+        network.Links.Count.ShouldBe(2 * 7);
+        network.Links.ShouldAllBe(link => ring.IndexOf(int.Parse(link.From), int.Parse(link.To)) >= 0);
+    }
+
+    [Fact]
+    public void Parts_of_a_cut_graph_hang_from_the_root()
+    {
+        MemberTree tree = MemberTree.Along(
+            [
+                [1],
+                [2],
+                [4],
+                [5],
+            ],
+            GraphSpec.Parse("ring:6", 1)
+        );
+
+        tree.ChildrenOf(0).ShouldBe([1, 2]);
+        tree.ChildrenOf(2).ShouldBe([3]);
+    }
+
+    /// <summary>What each of the members gets of a fold, in the first round that has all of them.</summary>
+    private static T[] Fold<T>(SimulatedNetwork network, int members, Func<SumRound, int, Task<T>> fold)
+        where T : class
+    {
+        T[] results = new T[members];
+        foreach (int k in Enumerable.Range(0, members))
+        {
+            SimulatedNetwork.Life life = network.Start($"{k}", 0, k);
+            life.Run(async () =>
+            {
+                while (true)
+                {
+                    SumRound round = life.Sums.Round;
+                    try
+                    {
+                        if (round.Members.Count == members)
+                            results[k] = await fold(round, k);
+                        await life.Delay(1e6, round.Over);
+                    }
+                    catch (OperationCanceledException) { }
+                }
+            });
+        }
+        network.RunUntil(() => !results.Contains(null), 1000);
+        return results;
+    }
+}
