@@ -424,6 +424,7 @@ cluster:                    # options of a cluster in real time
     longest: null           # longer updates, or differences to a neighbour, are reported and not applied; default: no limit
     jump: null              # a vector is reported if it is so many times as long as all earlier ones of its sender; default 1000
     exclude: null           # exclude whoever is reported, without waiting for an operator; default false
+  stable-after: null        # seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5
 
 nodes:                      # simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)
   speed: null               # slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed

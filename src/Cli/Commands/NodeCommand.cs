@@ -89,6 +89,8 @@ internal static class NodeCommand
             Speeds = NodeSetup.Speeds(experiment),
             Screening = experiment.Cluster.Screening ?? new(),
             Epsilon = ofServer => ledger?.Epsilon(ofServer),
+            Spending = ledger?.Share(experiment),
+            StableAfter = experiment.Cluster.StableAfter,
             CheckpointFolder = checkpoints,
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),

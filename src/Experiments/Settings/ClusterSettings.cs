@@ -18,4 +18,8 @@ public sealed record ClusterSettings(
     /// <summary>Which vectors of others are suspect; null for the usual rules.</summary>
     [Key("rules for suspect vectors (docs/how-to/lying-nodes.md)")]
     public Screening? Screening { get; init; }
+
+    /// <summary>Seconds for which a process must stay unreachable before the others expel it; null follows the number of processes.</summary>
+    [Key("seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5", Least = 1, Most = 3600)]
+    public double? StableAfter { get; init; }
 }

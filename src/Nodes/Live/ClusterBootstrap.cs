@@ -24,7 +24,10 @@ internal sealed class ClusterBootstrap : IMembership
     public ClusterBootstrap(ICandidate host, Cluster cluster, ActorSystem system, IActorRef self)
     {
         (_host, _cluster, _system, _self) = (host, cluster, system, self);
-        _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this);
+        _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
+        {
+            StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
+        };
     }
 
     private Member? Own => _cluster.State.Members.FirstOrDefault(m => m.UniqueAddress == _cluster.SelfUniqueAddress);

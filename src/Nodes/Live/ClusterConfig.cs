@@ -67,7 +67,7 @@ internal static class ClusterConfig
             scheduler.tick-duration = 100ms
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
-            split-brain-resolver { active-strategy = keep-majority, stable-after = 5s, down-all-when-unstable = off }
+            split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }
             failure-detector { heartbeat-interval = 500ms, acceptable-heartbeat-pause = 4s }
             gossip-interval = 300ms
             leader-actions-interval = 300ms

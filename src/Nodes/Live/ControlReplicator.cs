@@ -12,12 +12,14 @@ internal sealed class ControlReplicator(ProcessHost host, Cluster cluster, Actor
 {
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(3);
     private readonly HashSet<UniqueAddress> _told = [];
+    private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, cluster, system, self) : null;
     private ControlState _news = ControlState.None;
     private long _toldAt = Stopwatch.GetTimestamp();
 
     /// <summary>Called several times a second.</summary>
     public void Beat()
     {
+        _spending?.Beat();
         ControlState orders = host.Orders;
         if (orders == ControlState.None) return;
         if (orders != _news) _told.Clear();
@@ -34,10 +36,10 @@ internal sealed class ControlReplicator(ProcessHost host, Cluster cluster, Actor
         }
     }
 
-    /// <summary>Takes a line that is about orders; false if it is about something else.</summary>
+    /// <summary>Takes a line that is about orders or spent privacy; false if it is about something else.</summary>
     public bool Heard(string line)
     {
-        if (ControlState.Parse(line) is not { } orders) return false;
+        if (ControlState.Parse(line) is not { } orders) return _spending?.Heard(line) == true;
         host.Adopt(orders);
         return true;
     }

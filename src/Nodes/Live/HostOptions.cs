@@ -58,6 +58,12 @@ public sealed record HostOptions
     /// <summary>The privacy that the process's worst node has spent, given the releases of a server here; null without privacy.</summary>
     public Func<double, double?> Epsilon { get; init; } = _ => null;
 
+    /// <summary>The privacy that all nodes have spent, which the members keep for each other; null where no rows are protected.</summary>
+    public SharedSpending? Spending { get; init; }
+
+    /// <summary>Seconds for which a member must stay unreachable before the others expel it; null follows the number of processes.</summary>
+    public double? StableAfter { get; init; }
+
     /// <summary>What people call a node.</summary>
     public Func<int, string> NameOf { get; init; } = node => $"node {node}";
 
@@ -84,4 +90,8 @@ public sealed record HostOptions
 
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };
+
+    /// <summary>The same for a process with some of all nodes, whose work needs a unit of so many seconds. The others are taken to have as many nodes.</summary>
+    internal HostOptions For(int allNodes, int ownNodes, double unit) =>
+        this with { Unit = Math.Max(Unit, unit), StableAfter = StableAfter ?? ClusterConfig.StableAfter(Layout?.Replicas ?? (double)allNodes / ownNodes) };
 }

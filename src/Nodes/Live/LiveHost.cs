@@ -78,7 +78,7 @@ public sealed class LiveHost : ProcessHost
     {
         NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
         double seconds = Math.Max(GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count), definition.Dimension / NumbersPerSecond);
-        LiveHost host = new(definition, own, options with { Unit = Math.Max(options.Unit, TimeScaleController.PerGradient * seconds) }, checkpoints);
+        LiveHost host = new(definition, own, options.For(definition.Graph.Nodes, own.Count, TimeScaleController.PerGradient * seconds), checkpoints);
         host.Units.Expect(seconds);
         return Started(host);
     }

@@ -4,6 +4,7 @@ using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Nodes.Live;
 
@@ -126,6 +127,11 @@ public abstract class ProcessHost : ClusterHost
     {
         if ((_heldBecause ?? Options.Site?.Pause) is { } why) Pause(why);
         if (Clock.IsRunning || !IsReady || IsStill) return;
+        if (Options.Spending is { IsEstablished: false, Unknown: var unknown })
+        {
+            if (unknown is [var node, ..]) Pause($"paused: no process here knows how much privacy {Options.NameOf(node)} has spent; waiting for all nodes");
+            return;
+        }
         Clock.Run();
         Clocks.Wake();
         if (PausedBecause?.Length > 0) Notice("continues");
@@ -135,6 +141,8 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static new async Task<THost> Started<THost>(THost host) where THost : ProcessHost
     {
+        host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
+        _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
         await ClusterHost.Started(host).ConfigureAwait(false);
         if (host.Options.CheckpointFolder is not null) _ = host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery));
         return host;
@@ -142,12 +150,13 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>
     /// About how long gradients take when all nodes here want one, after the first, which compiles. A unit that began shorter would lose
-    /// gradients until it has grown. Only gradients that are functions of the point and the draw are tried.
+    /// gradients until it has grown. Only gradients that are functions of the point and the draw are tried; a program has been timed at its start.
     /// </summary>
     private protected static double GradientSeconds(IObjective objective, int nodes)
     {
         if (objective is Objectives.Privacy.PrivateGradient { Plain: var plain }) return 3 * GradientSeconds(plain, nodes);
-        if (objective is not (Minibatch or IFiniteSum)) return 0;
+        double together = Math.Max(1, (double)nodes / Environment.ProcessorCount);
+        if (objective is not (Minibatch or IFiniteSum)) return together * ObjectiveProgram.GradientSecondsOf(objective);
         double[] x = new double[Padding.Of(objective.Dimension)], gradient = new double[x.Length];
         double seconds = 0;
         for (int turn = 0; turn < 2; turn++)
@@ -156,7 +165,7 @@ public abstract class ProcessHost : ClusterHost
             objective.Gradient(x, 0, gradient);
             seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
         }
-        return seconds * Math.Max(1, (double)nodes / Environment.ProcessorCount);
+        return seconds * together;
     }
 
     /// <summary>An incarnation that is later than this one, and than whatever began before now.</summary>
@@ -173,11 +182,14 @@ public abstract class ProcessHost : ClusterHost
     private protected override bool ComesBack(string why)
     {
         Pause(why);
+        // a gradient that waits for the members would keep the old actor system alive
+        Options.Spending?.Host([], AllNodes);
         return true;
     }
 
     private protected override void Return()
     {
+        Options.Spending?.Host(OwnNodes, AllNodes);
         Roles = Roles with { Incarnation = IncarnationAfter(Roles.Incarnation) };
         ReturnNodes();
     }
@@ -233,9 +245,15 @@ public abstract class ProcessHost : ClusterHost
     private async Task SaveEvery(TimeSpan period)
     {
         using PeriodicTimer timer = new(period);
+        long savedAt = 0;
         try
         {
-            while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false)) SaveNodes();
+            while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))
+            {
+                if (Checkpoints!.IsResting(savedAt)) continue;
+                savedAt = Stopwatch.GetTimestamp();
+                SaveNodes();
+            }
         }
         catch (OperationCanceledException)
         {

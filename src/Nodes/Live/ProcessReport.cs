@@ -71,6 +71,11 @@ public sealed record ProcessReport(
     public static double[]? Mean(IEnumerable<ProcessReport> reports)
     {
         double[][] all = [.. reports.Where(report => report.Epoch != 0).SelectMany(report => report.Nodes).Select(node => node.Rows)];
-        return all.Length == 0 ? null : [.. Enumerable.Range(0, all.Min(x => x.Length)).Select(c => all.Average(x => x[c]))];
+        if (all.Length == 0) return null;
+        double[] mean = all[0][..all.Min(x => x.Length)];
+        foreach (double[] x in all.Skip(1))
+            for (int c = 0; c < mean.Length; c++) mean[c] += x[c];
+        for (int c = 0; c < mean.Length; c++) mean[c] /= all.Length;
+        return mean;
     }
 }

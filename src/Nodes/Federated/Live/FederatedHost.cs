@@ -45,7 +45,7 @@ public sealed class FederatedHost : ProcessHost
             if (header.Kind == EdgeMessageKind.Announce) Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
-        Desk = new(Wire, Report, Stop, Obey);
+        Desk = new(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
     }
 
     internal LiveFederation All { get; }
@@ -78,8 +78,8 @@ public sealed class FederatedHost : ProcessHost
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
         Federation f = all.Federation;
         double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
-        FederatedHost host = new(all, clients, options with { Unit = Math.Max(options.Unit, seconds) }, recording);
-        host.Units.Learn(seconds, 0, 0);
+        FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
+        host.Units.Expect(seconds);
         return await Started(host).ConfigureAwait(false);
     }
 
@@ -88,7 +88,7 @@ public sealed class FederatedHost : ProcessHost
     {
         TaskCompletionSource<FederatedLook> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
         _actor.Tell(new LookAtAll(answer, detail), ActorRefs.NoSender);
-        FederatedLook look = await answer.Task.WaitAsync(TimeSpan.FromSeconds(5)).ConfigureAwait(false);
+        FederatedLook look = await answer.Task.WaitAsync(TimeSpan.FromSeconds(5) + ClusterClient.TimeFor(All.Federation.Dimension)).ConfigureAwait(false);
         return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Epsilon = Options.Epsilon(look.Server?.Releases ?? 0), Dimension = All.Federation.Dimension };
     }
 

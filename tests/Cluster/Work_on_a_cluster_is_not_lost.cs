@@ -1,0 +1,131 @@
+using System.Text.Json.Nodes;
+
+namespace Gossip.Cluster.Tests;
+
+public sealed class Work_on_a_cluster_is_not_lost : IDisposable
+{
+    private const string Server = "--set=graph=null --set=clients=8 --set=method=fedavg";
+    private static readonly Dictionary<string, string> s_secret = new() { ["GOSSIP_SECRET"] = "a secret of this test" };
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    /// <summary>Clocks that began again at 0 would have the nodes repeat the first 200 of 300 units.</summary>
+    [FullTheory]
+    [InlineData("")]
+    [InlineData(Server)]
+    public void When_all_processes_are_killed_at_once_and_restarted(string changes)
+    {
+        Running run = Cluster($"--restart --set=stop.error=null --set=stop.time=300 --set=cluster.checkpoint-every=0.2 {changes}");
+        _lab.WaitForTime("out", 200, run);
+        Running.Signal(run.Child("p0"), Running.Kill);
+        Running.Signal(run.Child("p1"), Running.Kill);
+
+        run.Code().ShouldBe(0, run.Said);
+        JsonNode summary = _lab.Summary("out");
+        summary["cluster"]!["restarts"]!.GetValue<int>().ShouldBe(2);
+        summary["gradients"]!.GetValue<double>().ShouldBeLessThan(1.3 * Lab.Nodes * summary["time"]!.GetValue<double>());
+    }
+
+    [FullTheory]
+    [InlineData("")]
+    [InlineData(Server)]
+    public void When_it_is_interrupted_and_its_command_repeated(string changes)
+    {
+        string arguments = $"--set=stop.error=null --set=stop.time=200 {changes}";
+        Running first = Cluster(arguments);
+        _lab.WaitForTime("out", 20, first);
+        first.Signal(Running.Interrupt);
+        first.Code().ShouldBe(130, first.Said);
+        first.Tells("resume with: gossip run --resume out$");
+        string[] measured = File.ReadAllLines(_lab["out/metrics.csv"]);
+
+        Running second = Cluster(arguments);
+        string kept = second.Tells("resume with: gossip run --resume ").Split(' ')[^1];
+        second.Signal(Running.Interrupt);
+        second.Code();
+
+        Running resumed = _lab.Start("run", "--resume", kept);
+        resumed.Code().ShouldBe(0, resumed.Said);
+        resumed.Tells("resumes from its checkpoint|found a checkpoint of the server");
+        File.ReadLines(_lab[$"{kept}/metrics.csv"]).Take(measured.Length).ShouldBe(measured);
+        _lab.Time(kept).ShouldBeGreaterThanOrEqualTo(200);
+        Directory.Exists(_lab[$"{kept}/checkpoints"]).ShouldBeFalse();
+    }
+
+    [FullFact]
+    public void When_gradients_take_far_longer_than_the_first_unit_of_time()
+    {
+        _lab.Write(
+            "slow.py",
+            """
+            import time, numpy as np, gossip
+            class Slow:
+                def __init__(self, node): pass
+                def start(self): return np.ones(2)
+                def measure(self, x): return x @ x / 2
+                def gradient(self, x, draw):
+                    time.sleep(0.5)
+                    return x
+            gossip.serve(Slow)
+            """
+        );
+        string problem = $"problem: {{ loss: process, command: [{Python.With("numpy")}, slow.py] }}";
+        _lab.Write("lab.yaml", $"{problem}\ngraph: complete:2\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nstop: {{ time: 12 }}");
+        Running run = Cluster("");
+        run.Code().ShouldBe(0, run.Said);
+        _lab.Summary("out")["gradients"]!.GetValue<int>().ShouldBeGreaterThanOrEqualTo(6, run.Said);
+    }
+
+    [FullFact]
+    public void And_a_run_without_any_gradient_is_no_success()
+    {
+        Running run = Cluster("--set=stop.time=1e-12 --set=cluster.min-time-scale=1e9 --set=cluster.checkpoint-every=0.2");
+        run.Code().ShouldBe(1, run.Said);
+        run.Tells("^error: lab took no gradient");
+        Directory.Exists(_lab["out/checkpoints"]).ShouldBeTrue();
+    }
+
+    [FullFact]
+    public void And_nodes_that_move_to_an_empty_folder_get_no_new_budget_of_privacy()
+    {
+        Running alone = Node("0-7", "first");
+        alone.Tells("the privacy budget is spent");
+        alone.Signal(Running.Terminate);
+        alone.Code().ShouldBe(0, alone.Said);
+        int spent = Enumerable.Range(0, Lab.Nodes).MaxBy(node => Releases("first", node));
+        int[] moving = [.. Enumerable.Range(spent, 5).Select(node => node % Lab.Nodes).Order()];
+
+        Running moved = Node(string.Join(',', moving), "second");
+        moved.Tells($"no process here knows how much privacy node {moving[0]} has spent");
+        Directory.GetFiles(_lab["second"], "*.privacy").ShouldBeEmpty();
+
+        string seed = JsonNode.Parse(moved.Prints("^{"))!["address"]!.GetValue<string>();
+        Node(string.Join(',', Enumerable.Range(0, Lab.Nodes).Except(moving)), "first", "--seeds", seed);
+        moved.Tells("the privacy budget is spent");
+        Releases("second", spent).ShouldBe(0);
+        moving.ShouldAllBe(node => Releases("second", node) == 0 || Releases("second", node) > Releases("first", node));
+    }
+
+    private long Releases(string folder, int node) =>
+        File.Exists(_lab[$"{folder}/node-{node}.checkpoint.privacy"])
+            ? BitConverter.ToInt64(File.ReadAllBytes(_lab[$"{folder}/node-{node}.checkpoint.privacy"]))
+            : 0;
+
+    private Running Node(string nodes, string folder, params string[] more)
+    {
+        string[] changes = ["--set=method=ad-psgd", "--set=privacy={ noise: 4 }", "--set=stop={ epsilon: 3.4 }"];
+        return _lab.Start(s_secret, ["node", "lab.yaml", "--nodes", nodes, "--checkpoint", folder, .. changes, .. more]);
+    }
+
+    private Running Cluster(string arguments) =>
+        _lab.Start([
+            "cluster",
+            "lab.yaml",
+            "--processes",
+            "2",
+            "--out",
+            "out",
+            .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+        ]);
+}
