@@ -39,7 +39,7 @@ public sealed class A_run_leaves_its_numbers : IDisposable
         JsonObject summary = JsonNode.Parse(finished.Out)!.AsObject();
         foreach (string key in "name, method, runtime, nodes, edges, dimension, seed, stop_reason, time, gradients, communications, bytes_sent, error, mean_squared_distance, suboptimality, consensus_distance, predicted_rate, measured_rate, events_per_second, digest".Split(", "))
             summary.ContainsKey(key).ShouldBeTrue(key);
-        _shell.Read("runs/linear/summary.json").ShouldBe(finished.Out);
+        _shell.Read("runs/linear/summary.json").ShouldBe(System.Text.RegularExpressions.Regex.Replace(finished.Out, "\"folder\": \".*\"", "\"folder\": \"runs/linear\""));
         summary["stop_reason"]!.GetValue<string>().ShouldBe("error");
         summary["error"]!.GetValue<double>().ShouldBeLessThanOrEqualTo(1e-6);
         summary["bytes_sent"]!.GetValue<long>().ShouldBe(summary["communications"]!.GetValue<long>() * 2 * 10 * 8);

@@ -60,7 +60,8 @@ public sealed class GraphText(string name, byte[] bytes)
         return text.TrimStart().StartsWith('<') ? this : new(name, text) { Notes = decoding.Note is { } note ? [note] : [] };
     }
 
-    private IEnumerable<(int Line, string Text)> ReadLines()
+    /// <summary>The lines as they stand in the file, with its comments.</summary>
+    internal IEnumerable<(int Line, string Text)> ReadLines()
     {
         using StreamReader text = Open();
         for (int line = 1; text.ReadLine() is { } next; line++) yield return (line, next);

@@ -18,7 +18,7 @@ internal sealed class PlaceTable : GraphFormat
         string[] head = LineCells.Of(EdgeList.Rows(file).First().Text);
         int[] axes = Axes(head);
         int name = s_names.Select(word => Column(head, word)).FirstOrDefault(column => column >= 0, -1);
-        foreach ((int line, string text) in file.Lines().Where(row => row.Text is ['#' or '%', ..]))
+        foreach ((int line, string text) in file.ReadLines().Where(row => row.Text is ['#' or '%', ..]))
             if (LineCells.Of(text) is var cells && cells.Length == head.Length && axes.All(axis => double.IsFinite(GraphText.Number(cells[axis]))))
                 to.Notes.Add($"line {line} is skipped as a comment; a name that begins with {text[0]} needs quotes");
         foreach ((int line, string text) in EdgeList.Rows(file).Skip(1))
