@@ -108,7 +108,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private string? WithoutResult(StopReason reason, IReadOnlyList<ProcessReport> reports, int[] living)
     {
         if (!meter.HasModel) return "could not fetch the model from its processes";
-        if (reason == StopReason.Time && _counters.Gradients == 0 && _experiment.Method is not Methods.GossipOptions { TakesGradients: false })
+        bool wasTrained = reports.Any(report => report.Nodes.Any(node => node.EarlierGradients > 0));
+        if (reason == StopReason.Time && _counters.Gradients == 0 && !wasTrained && _experiment.Method is not Methods.GossipOptions { TakesGradients: false })
             return "took no gradient (raise stop.time, or cluster.min-time-scale)";
         int[] silent = [.. _reading?.Members.Intersect(living).Except(reports.SelectMany(report => report.Nodes).Select(node => node.Node)) ?? []];
         if (setup is GossipSetup && silent.Length > 0) options.Notice?.Invoke($"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer");
