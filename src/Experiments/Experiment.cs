@@ -194,6 +194,7 @@ public sealed record Experiment
             Stop = read.Stop.Settled(root.Child("stop"), method, read.Clocks is not null, read.Privacy is not null),
             Record = read.Record.Settled(root.Child("record"), method),
             Source = document,
+            Choices = document.Notes,
         };
         experiment = ReadingRules.Apply(experiment, path);
         RecordLimit.Refuse(experiment);
@@ -217,6 +218,7 @@ public sealed record Experiment
             root.Child("links").Refuse("gradient-ms", read.Links.HasDelays ? "latencies: graph or bandwidth as well: other latencies are in gradients" : "latencies: graph, bandwidth or nodes.overlap: false as well");
         Terms.Refuse(experiment);
         if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
+        if (Earlier.IgnoredKeys.Find(experiment) is { } ignored) return Of(document.Without(ignored), path);
         document.Check();
         experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
         Running.EarlierTasks.Refuse(experiment);

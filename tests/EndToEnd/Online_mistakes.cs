@@ -84,7 +84,6 @@ public sealed class Online_mistakes : IDisposable
     [InlineData(Rows + "{ stream: { input: stdin, loss: least-squares } }", "problem.stream.features: found nothing, expected the number of features in x")]
     [InlineData(Rows + "{ stream: { input: stdin, loss: least-squares, features: 2 } }", "method.gradient-bound: found nothing, expected a number: gradients of a live stream have no known bound")]
     [InlineData(Rows + "{ stream: { input: tcp:x, loss: least-squares, features: 2 } }", "problem.stream.input: found 'tcp:x', expected stdin, or tcp:PORT")]
-    [InlineData(Rows + "{ stream: { input: stdin, loss: least-squares, features: 2, classes: 3 } }", "problem.stream.classes: found '3', expected loss: softmax as well")]
     [InlineData(Rows + "{ stream: { file: rows.csv, loss: softmax, classes: 3 } }", "problem.stream.classes does not apply with file")]
     [InlineData(Rows + "{ stream: { input: stdin, loss: least-squares, features: [age, age] } }", "problem.stream.features: found a list, expected each name once: 'age' is there twice")]
     [InlineData("problem: { data: rows.csv, loss: least-squares }\ngraph: ring:2\nstop: { time: 1e300 }", "bad.yaml:3: stop.time: found '1e300', expected at most 1e12, which no run reaches; to run until the optimum is found, set stop.error alone")]

@@ -5,7 +5,7 @@ using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Tests;
 
-/// <summary>Every key of an experiment file, in every kind of run: what is accepted changes what comes out, or else it is refused.</summary>
+/// <summary>Every key of an experiment file, in every kind of run: what is accepted changes what comes out, or else it is refused or ignored with a note.</summary>
 public sealed class Every_key_counts : IDisposable
 {
     /// <summary>Sections that say where and how a run is executed, which changes no bit of it.</summary>
@@ -156,7 +156,7 @@ public sealed class Every_key_counts : IDisposable
     /// <summary>A picture takes longer than all other keys: one kind of each family draws it.</summary>
     private static bool IsTried(string kind, string key) => Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd";
 
-    /// <summary>What comes out of an experiment; null where it is refused. What is accepted is accepted again as it was understood.</summary>
+    /// <summary>What comes out of an experiment; null where it is refused, or ignored with a note. What is accepted is accepted again as it was understood.</summary>
     private string? Of(string kind, Func<Experiment, string> comesOut, params string[] changes)
     {
         Experiment experiment;
@@ -171,7 +171,7 @@ public sealed class Every_key_counts : IDisposable
             return null;
         }
         Experiment.Parse(experiment.ResolvedFor(_temp.Path), _temp["resolved.yaml"]).Settings().ShouldBe(experiment.Settings());
-        return told;
+        return experiment.Source.Notes.Count > 0 ? null : told;
     }
 
     /// <summary>How a run ends, without its files and its times.</summary>

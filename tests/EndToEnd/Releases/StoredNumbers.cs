@@ -1,0 +1,61 @@
+using System.Globalization;
+using System.Text.Json.Nodes;
+
+namespace Gossip.EndToEnd.Tests;
+
+/// <summary>Compares what a release stored with what the present program writes: every file, key and column stays, up to rounding.</summary>
+internal static class StoredNumbers
+{
+    /// <summary>Durations, text for people, forecasts, and whatever follows from the last bits.</summary>
+    private static readonly string[] Free = (
+        "seconds events_per_second rounds_per_second updates_per_second digest folder name version outcome threads expected_rate "
+        + "forecast_rate held_back slowdown_causes optimum_residual measured_rate convergence_rate notes"
+    ).Split(' ');
+
+    public static void FolderShouldStay(string then, string now)
+    {
+        foreach (string name in Directory.GetFiles(then).Select(file => Path.GetFileName(file)))
+        {
+            if (name.Contains("expected", StringComparison.Ordinal))
+                continue;
+            File.Exists(Path.Combine(now, name)).ShouldBeTrue($"{name} is gone");
+            if (name.EndsWith(".csv", StringComparison.Ordinal) || name is "summary.json" or "model.json")
+                FileShouldStay(Path.Combine(then, name), Path.Combine(now, name));
+        }
+    }
+
+    public static void FileShouldStay(string then, string now) => Differences(Path.GetFileName(now), Read(then), Read(now)).ShouldBeEmpty();
+
+    private static JsonNode Read(string path)
+    {
+        if (path.EndsWith(".json", StringComparison.Ordinal))
+            return JsonNode.Parse(File.ReadAllText(path))!;
+        string[][] lines = [.. File.ReadLines(path).Select(line => line.Split(','))];
+        return new JsonArray([.. lines.Skip(1).Select(Row)]);
+
+        JsonObject Row(string[] cells) => new(lines[0].Zip(cells, (head, cell) => KeyValuePair.Create(head, (JsonNode?)cell)));
+    }
+
+    private static IEnumerable<string> Differences(string place, JsonNode? then, JsonNode? now) =>
+        (then, now) switch
+        {
+            (JsonObject keys, JsonObject present) => keys.SelectMany(pair =>
+                !present.ContainsKey(pair.Key) ? [$"{place}.{pair.Key} is gone"]
+                : Free.Contains(pair.Key) ? []
+                : Differences($"{place}.{pair.Key}", pair.Value, present[pair.Key])
+            ),
+            (JsonArray items, JsonArray present) when items.Count == present.Count => items.SelectMany(
+                (item, k) => Differences($"{place}[{k}]", item, present[k])
+            ),
+            _ => Agree(then?.ToString() ?? "", now?.ToString() ?? "") ? [] : [$"{place} was {then}, and is {now}"],
+        };
+
+    private static bool Agree(string then, string now)
+    {
+        if (then == "" || then == now)
+            return true;
+        return double.TryParse(then, CultureInfo.InvariantCulture, out double before)
+            && double.TryParse(now, CultureInfo.InvariantCulture, out double after)
+            && Math.Abs(before - after) <= 1e-6 * Math.Abs(before) + 1e-12;
+    }
+}

@@ -1,0 +1,161 @@
+using System.Diagnostics;
+using System.Text.Json.Nodes;
+
+namespace Gossip.EndToEnd.Tests;
+
+/// <summary>Opens a copy of the runs in tests/data/releases, which the programs of those releases made.</summary>
+[Collection(nameof(InsideThisProcess))]
+public sealed class What_releases_stored : IDisposable
+{
+    private const string First = "ca0e37a";
+    private const string Interrupted = "-interrupted";
+
+    private readonly Shell _shell = new();
+
+    public static TheoryData<string> Releases => [.. AllReleases];
+
+    public static TheoryData<string, string> FinishedRuns =>
+        Runs(name => !name.Contains('-') && name is not ("live" or "cluster" or "sweep") || name is "online-squares" or "private-clients");
+
+    public static TheoryData<string, string> InterruptedRuns =>
+        Runs(name => name.EndsWith(Interrupted, StringComparison.Ordinal) && name != "sweep-interrupted");
+
+    private static IEnumerable<string> AllReleases =>
+        Directory.GetDirectories(Repository.Data("releases")).Select(folder => Path.GetFileName(folder)).Order();
+
+    public void Dispose() => _shell.Dispose();
+
+    [Theory]
+    [MemberData(nameof(FinishedRuns))]
+    public void A_finished_run_gives_its_numbers_again(string release, string run)
+    {
+        Open(release);
+        Succeeds("run", $"stored/{run}/experiment.yaml", "--out", "again");
+        StoredNumbers.FolderShouldStay(_shell[$"stored/{run}"], _shell["again"]);
+        Succeeds("plot", $"stored/{run}", "--out", "plot.svg");
+        if (!File.Exists(_shell[$"stored/{run}/scores.expected.csv"]))
+            return;
+        string table = _shell.Read($"stored/{run}/experiment.yaml").Contains("two.csv", StringComparison.Ordinal) ? "two" : "three";
+        Succeeds("score", $"stored/{run}", $"data/{table}.csv", "--out", "scores.csv");
+        StoredNumbers.FileShouldStay(_shell[$"stored/{run}/scores.expected.csv"], _shell["scores.csv"]);
+    }
+
+    [Theory]
+    [MemberData(nameof(InterruptedRuns))]
+    public void An_interrupted_run_ends_as_its_release_would_have(string release, string run)
+    {
+        Open(release);
+        Succeeds("run", "--resume", $"stored/{run}");
+        StoredNumbers.FileShouldStay(_shell[$"stored/{run}.expected.json"], _shell[$"stored/{run}/summary.json"]);
+    }
+
+    [Theory]
+    [InlineData("gossip")]
+    [InlineData("rounds")]
+    [InlineData("learners")]
+    public void An_interrupted_run_refuses_data_with_one_other_digit(string run)
+    {
+        Open(First);
+        _shell.Write("data/two.csv", _shell.Read("data/two.csv").Replace("0.095,1.250", "0.095,1.251", StringComparison.Ordinal));
+        Finished refused = _shell.Inside("run", "--resume", $"stored/{run}{Interrupted}");
+        refused.Code.ShouldBe(2);
+        refused.Error.ShouldContain("problem.data: found different contents");
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void A_live_learner_goes_on_learning(string release)
+    {
+        Open(release);
+        using Process learner = _shell.StartIn("exec \"$@\" < data/lines.jsonl", "run", "--resume", "stored/live");
+        Finished finished = Shell.Wait(learner);
+        finished.Code.ShouldBe(0, finished.Error);
+        Number("stored/live", "rounds").ShouldBe(80);
+
+        // The resumed run has rewritten its file, which must keep its meaning.
+        using Process later = _shell.StartIn("exec \"$@\" < data/lines.jsonl", "run", "--resume", "stored/live");
+        Shell.Wait(later).Error.Contains("half of the squared error", StringComparison.Ordinal).ShouldBe(release == First);
+        Number("stored/live", "rounds").ShouldBe(120);
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void Plans_events_models_and_summaries_of_clusters_are_read(string release)
+    {
+        Open(release);
+        Succeeds("certify", "stored/plan.json");
+        Succeeds("run", "files/gossip.yaml", "--set", "graph=barbell:8", "--set", "rates=../stored/plan.json", "--out", "planned");
+        Succeeds("run", "files/gossip.yaml", "--set", "clocks=../stored/gossip/events.csv", "--out", "replayed");
+        Succeeds(
+            "run",
+            "files/network.yaml",
+            "--set",
+            "start.from=../stored/network/model.safetensors",
+            "--set",
+            "stop.time=2",
+            "--out",
+            "warm"
+        );
+        Succeeds("plot", "stored/cluster", "--out", "plot.svg");
+        Succeeds("plot", "stored/federated-cluster", "--out", "plot.svg");
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void A_sweep_keeps_its_finished_cells(string release)
+    {
+        Open(release);
+        Dictionary<string, string> cells = Directory
+            .GetFiles(_shell["stored/sweep-interrupted/cells"])
+            .ToDictionary(cell => cell, File.ReadAllText);
+        Succeeds("sweep", "--resume", "stored/sweep-interrupted");
+        cells.ShouldAllBe(cell => File.ReadAllText(cell.Key) == cell.Value);
+        Succeeds("sweep", "--resume", "stored/sweep");
+        StoredNumbers.FolderShouldStay(Repository.Data("releases", release, "stored", "sweep"), _shell["stored/sweep"]);
+    }
+
+    /// <summary>The nodes get no time to compute, and the server had finished: the model can only come from the checkpoints.</summary>
+    [Theory]
+    [InlineData(First, "cluster", "cluster", "stop.time=0.001")]
+    [InlineData(First, "federated-cluster", "federated", "stop.time=40")]
+    [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001")]
+    [InlineData("6176e78f", "federated-cluster", "federated", "stop.time=40")]
+    public void A_cluster_continues_from_its_checkpoints(string release, string run, string file, string end)
+    {
+        Open(release);
+        string[] cluster = ["cluster", $"files/{file}.yaml", "--processes", "2", "--checkpoint", $"stored/{run}-checkpoints"];
+        Finished finished = _shell.Gossip([.. cluster, "--set", end, "--set", "record.every=1", "--out", "again"]);
+        finished.Code.ShouldBe(0, finished.Error);
+        Number("again", "mean_squared_distance").ShouldBeLessThan(3 * Number($"stored/{run}", "mean_squared_distance") + 1e-6);
+    }
+
+    private static TheoryData<string, string> Runs(Func<string, bool> isWanted) =>
+        [
+            .. AllReleases
+                .SelectMany(release =>
+                    Directory.GetDirectories(Repository.Data("releases", release, "stored")).Select(run => (release, Path.GetFileName(run)))
+                )
+                .Where(run => isWanted(run.Item2))
+                .Order()
+                .Some(),
+        ];
+
+    private void Open(string release)
+    {
+        string source = Repository.Data("releases", release);
+        foreach (string file in Directory.GetFiles(source, "*", SearchOption.AllDirectories))
+        {
+            string copy = _shell[Path.GetRelativePath(source, file)];
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+    }
+
+    private void Succeeds(params string[] arguments)
+    {
+        Finished finished = _shell.Inside(arguments);
+        finished.Code.ShouldBe(0, finished.Error);
+    }
+
+    private double Number(string run, string key) => JsonNode.Parse(_shell.Read($"{run}/summary.json"))![key]!.GetValue<double>();
+}
