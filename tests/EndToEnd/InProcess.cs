@@ -10,6 +10,11 @@ public sealed record Finished(int Code, string Out, string Error)
 
     /// <summary>Standard error; of a real process, without the lines of progress at its beginning, which all have one name.</summary>
     public string Messages => IsOfProcess ? Regex.Replace(Error, @"\A(?!error:|note:)([\w-]+): .*\n(\1: .*\n)*", "") : Error;
+
+    /// <summary>Equal when they left the same, in whichever process they ran.</summary>
+    public bool Equals(Finished? other) => other is not null && (Code, Out, Error) == (other.Code, other.Out, other.Error);
+
+    public override int GetHashCode() => HashCode.Combine(Code, Out, Error);
 }
 
 /// <summary>
