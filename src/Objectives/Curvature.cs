@@ -9,6 +9,9 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     private double? _noise;
     private (double Ascent, double L)? _batch;
 
+    /// <summary>The processes of the other nodes, whose minibatches count too; null where all nodes are here.</summary>
+    internal Shares.ISites? Sites { get; init; }
+
     /// <summary>μ.</summary>
     public double Mu => mu;
 
@@ -24,7 +27,7 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// <param name="ascent">κ.</param>
     public double BatchUphill(double ascent)
     {
-        if (_batch?.Ascent != ascent) _batch = (ascent, Greatest(2 * l, (rows, batch, enough) => BatchNoise.Smoothness(rows, batch, enough, ascent)));
+        if (_batch?.Ascent != ascent) _batch = (ascent, Greatest(FormattableString.Invariant($"smoothness of batches, ascent {ascent}"), 2 * l, (rows, batch, enough) => BatchNoise.Smoothness(rows, batch, enough, ascent)));
         return _batch.Value.L;
     }
 
@@ -39,12 +42,15 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// </summary>
     public double ForAcceleration(double tolerance)
     {
-        double noise = _noise ??= Greatest(tolerance * Math.Sqrt(mu * l), BatchNoise.Variance);
+        double noise = _noise ??= Greatest("variance of batches", tolerance * Math.Sqrt(mu * l), BatchNoise.Variance);
         return Math.Max(l, noise * noise / (tolerance * tolerance * mu));
     }
 
     /// <summary>The greatest over the nodes' batches, exact where it is above <paramref name="enough"/>.</summary>
-    private double Greatest(double enough, Func<IRowHessians, int, double, double> bound)
+    private double Greatest(string topic, double enough, Func<IRowHessians, int, double, double> bound) =>
+        Sites?.Max(topic, () => GreatestHere(enough, bound)) ?? GreatestHere(enough, bound);
+
+    private double GreatestHere(double enough, Func<IRowHessians, int, double, double> bound)
     {
         double most = 0;
         foreach (IObjective f in objectives?.Invoke() ?? [])

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Shares;
 
 namespace Gossip.Objectives;
 
@@ -102,6 +103,21 @@ public sealed record ProblemOptions
     /// <summary>Overrides L.</summary>
     public double? L { get; init; }
 
+    /// <summary>The other processes, from which a process gathers what its own files cannot tell; null where there are none to ask.</summary>
+    internal ISites? Sites { get; init; }
+
+    /// <summary>Whether nothing that is counted in the rows may go to other processes.</summary>
+    internal bool IsPrivate { get; init; }
+
+    /// <summary>Whether the method has its step size, so that other processes need not be asked for μ and L.</summary>
+    internal bool HasStepSize { get; init; }
+
+    /// <summary>The loss of a row; null for a network.</summary>
+    internal RowsLoss? LossOfRow => LossOfRows(Loss!);
+
+    /// <summary>What the targets are.</summary>
+    internal Labels Targets => LossOfRow?.Labels ?? OfModel;
+
     private bool IsWeighted => CountsRows || Weights is not null;
 
     /// <summary>The number of nodes that the data fix: files of a folder, rows of a quadratic's file; else null.</summary>
@@ -140,7 +156,7 @@ public sealed record ProblemOptions
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             Test = test,
             Features = FeaturesOf(tables, loss),
-            OfRows = loss == "quadratic" || LossOfRows(loss) is NonlinearLoss ? null : LossOfRows(loss),
+            OfRows = loss == "quadratic" ? null : LinearLoss(loss),
         };
         // equal but for rounding is right: all nodes may be the same parabola
         return problem.Mu <= problem.L * (1 + 1e-12)
@@ -161,11 +177,14 @@ public sealed record ProblemOptions
     public LocalProblem BuildFor(IReadOnlyList<int> own, bool needsConstants = true, ReadOptions? reading = null)
     {
         CheckNumbers();
+        DataSource? ownFiles = SiteProblem.OwnFiles(this);
+        if (Sites is { IsInvited: true }) return SiteProblem.Of(this, ownFiles!, needsConstants && !HasStepSize, reading);
         DataSource source = Find();
         if (source.PerNode && Loss != "quadratic" && Nodes is { } n && source.Files.Count <= n)
         {
-            DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : source.Of(own);
+            DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : ownFiles ?? source.Of(own);
             if ((Known(mine, own, n, source.Files.Count < n, reading) ?? this).Alone(mine, own, needsConstants, reading) is { } local) return local;
+            if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && !HasStepSize, reading);
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }
@@ -189,7 +208,7 @@ public sealed record ProblemOptions
         foreach ((int k, int node) in own.Index())
             if (sums[node].ToJson() != RowSums.Of(this, mine.Files[k], node, reading).ToJson())
                 throw InputException.At(mine.Files[k], "other rows than in the sums of this node", "the same; write them again with 'gossip data --sums'");
-        return this with { Table = Table with { All = new(sums) } };
+        return this with { Table = Table with { All = new(sums) { RowsByNode = sums.Index().ToDictionary(node => node.Index, node => node.Item.Rows) } } };
     }
 
     private LocalProblem? Alone(DataSource mine, IReadOnlyList<int> own, bool needsConstants, ReadOptions? reading)
@@ -204,15 +223,25 @@ public sealed record ProblemOptions
 
         List<string> notes = [];
         if (PreparedTables.Of(this, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
-        (IObjective[] objectives, _, double[]? model) = FromTables(tables, loss, l2, notes, own);
+        (IObjective[] objectives, IObjective? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
         if (loss == Network) (mu, l) = (mu ?? objectives[0].Mu, l ?? objectives[0].L);
         double[][]? start = Bias || Gates is not null || HasClasses(loss) ? null : facts?.Start;
         if (start is not null && start.Length != Nodes)
             throw InputException.At(Path.Combine(mine.Folder, ProblemFacts.FileName) + ", x0", $"{start.Length} points", $"{Nodes}, one per node");
         double[][]? points = model is not null ? [.. own.Select(_ => model)] : start is null ? null : CheckStart([.. own.Select(node => start[node])], mine, objectives);
-        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = FeaturesOf(tables, loss) };
+        LocalProblem local = new(objectives, mu ?? double.NaN, l ?? double.NaN, points, notes) { Features = FeaturesOf(tables, loss), OfRows = LinearLoss(loss), Test = test, RowsByNode = Table.All?.RowsByNode };
         return Batch is null || L is not null ? local : local with { Curvature = new(local.Mu, local.L, () => throw InputException.At("problem.l", "nothing", "a number, or method.step-size: the default for minibatches requires the rows of all nodes")) };
     }
+
+    /// <summary>The objectives of some nodes' tables, without μ and L of the whole, unless a network fixes these.</summary>
+    internal LocalProblem Part(PreparedTables tables, double l2, List<string> notes, IReadOnlyList<int> own)
+    {
+        (IObjective[] objectives, IObjective? test, double[]? model) = FromTables(tables, Loss!, l2, notes, own);
+        (double mu, double l) = Loss == Network ? (objectives[0].Mu, objectives[0].L) : (double.NaN, double.NaN);
+        return new(objectives, mu, l, model is null ? null : [.. own.Select(_ => model)], notes) { Features = FeaturesOf(tables, Loss!), OfRows = LinearLoss(Loss!), Test = test };
+    }
+
+    private RowsLoss? LinearLoss(string loss) => LossOfRows(loss) is var rows and not NonlinearLoss ? rows : null;
 
     private bool HasClasses(string? loss) => loss == "softmax" || loss == Network && OfModel == Labels.Classes;
 
@@ -226,7 +255,7 @@ public sealed record ProblemOptions
         : TableSet.Read(mine, null, Table, null).NeedsAll ? $"all of them: text columns and gaps need the rows of all nodes{OrSums}"
         : $"problem.mu and problem.l as well, or a {ProblemFacts.FileName}: nodes do not know each other's";
 
-    private DataSource Find() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
+    internal DataSource Find() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
 
     /// <summary>
     /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.

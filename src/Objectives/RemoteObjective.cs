@@ -6,6 +6,9 @@ public sealed class RemoteObjective(int dimension) : IObjective
     /// <inheritdoc/>
     public int Dimension => dimension;
 
+    /// <summary>The number of its rows, where the other process has told it.</summary>
+    internal long? Rows { get; init; }
+
     /// <summary>Not known.</summary>
     public double Mu => double.NaN;
 

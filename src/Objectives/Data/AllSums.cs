@@ -35,6 +35,12 @@ public sealed class AllSums
     /// <summary>The labels that occur, in ordinal order.</summary>
     public IReadOnlyList<string> Labels { get; }
 
+    /// <summary>Columns with a gap in a row that is not counted here, such as a test row.</summary>
+    internal HashSet<string> Gapped { get; init; } = [];
+
+    /// <summary>The rows of each node that has told them; null where the nodes are not known by number.</summary>
+    internal IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
+
     /// <summary>Whether some column has texts.</summary>
     public bool HasTexts => _columns.Values.Any(column => column.Texts is not null) || Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _));
 
@@ -42,7 +48,7 @@ public sealed class AllSums
     public IEnumerable<string> TextsOf(string column) => _columns.GetValueOrDefault(column)?.Texts?.Keys ?? [];
 
     /// <summary>Whether some row has no value in a column.</summary>
-    public bool HasGaps(string column) => _columns.TryGetValue(column, out ColumnSums? sums) && sums.Count < Rows;
+    public bool HasGaps(string column) => _columns.TryGetValue(column, out ColumnSums? sums) && (sums.Count < Rows || Gapped.Contains(column));
 
     /// <summary>The mean of a column of numbers.</summary>
     public double MeanOf(string column) => _columns[column].Mean;

@@ -54,7 +54,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
-            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(tables, sums.Standard(features, options.Scale));
+            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(all, sums.Standard(features, options.Scale));
         notes.AddRange(standard?.Notes ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
         if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));
@@ -68,7 +68,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (!options.Bias && loss is not (null or NonlinearLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
         if (!options.Standardise && options.Gates is null && advises) notes.AddRange(Sizes.Note(tables));
         if (isOneFile) tables = options.Split.Over(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
-        return new(tables, test, classes, features, isAll ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };
+        return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };
     }
 
     /// <summary>The clients' tables in the order of the nodes that have their names; in their own where no node has one.</summary>

@@ -35,4 +35,7 @@ public sealed record ProgramOptions
 
     /// <summary>Where the command was given, for messages.</summary>
     public string Place { get; init; } = "problem.command";
+
+    /// <summary>The data that a site has named for its program, which finds the path in OBJECTIVE_DATA; null for none.</summary>
+    internal string? Data { get; init; }
 }

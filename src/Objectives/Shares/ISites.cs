@@ -1,0 +1,37 @@
+namespace Gossip.Objectives.Shares;
+
+/// <summary>The other processes of a run, as a process sees them that builds its own nodes from its own data.</summary>
+internal interface ISites
+{
+    /// <summary>The nodes of this process.</summary>
+    IReadOnlyList<int> Own { get; }
+
+    /// <summary>The file that a site gave on its command line; null where the experiment names the data.</summary>
+    string? OwnData { get; }
+
+    /// <summary>Whether the process came by an invitation: then its one data file is its own, and is not split.</summary>
+    bool IsInvited { get; }
+
+    /// <summary>What all nodes that take part say on a topic, by node. Waits for the other processes, which must ask the same.</summary>
+    /// <param name="topic">The topic; a run settles each once.</param>
+    /// <param name="own">What one of this process's nodes says.</param>
+    /// <param name="misfits">
+    /// The nodes that do not fit the others, each with the reason. A topic with this check describes rows, so a restarted process must
+    /// say the same again.
+    /// </param>
+    IReadOnlyList<NodeShare<T>> Gather<T>(
+        string topic,
+        Func<int, T> own,
+        Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null
+    );
+
+    /// <summary>The maximum over all processes.</summary>
+    double Max(string topic, Func<double> own)
+    {
+        Lazy<double> once = new(own);
+        return Gather(topic, _ => once.Value).Max(share => share.Value);
+    }
+
+    /// <summary>The minimum over all processes.</summary>
+    double Min(string topic, Func<double> own) => -Max(topic, () => -own());
+}

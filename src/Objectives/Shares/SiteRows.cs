@@ -1,0 +1,69 @@
+using Gossip.Core;
+
+namespace Gossip.Objectives.Shares;
+
+/// <summary>What a site tells the others of its rows, so that all prepare their tables alike. A private run tells none of it.</summary>
+/// <param name="Rows">The number of training rows.</param>
+/// <param name="Columns">Counts, means and squares of the feature columns, or the counts of their categories.</param>
+/// <param name="Labels">The classes that occur; empty for a regression.</param>
+/// <param name="Gaps">The feature columns with a missing value in some row, also in a test row.</param>
+internal sealed record SiteRows(
+    long Rows,
+    IReadOnlyDictionary<string, ColumnSums> Columns,
+    IReadOnlyList<string> Labels,
+    IReadOnlyList<string> Gaps
+)
+{
+    /// <summary>Above so many categories, a column in which almost every row has its own text holds names of rows.</summary>
+    private const int FewTexts = 10;
+
+    /// <summary>Describes a site's file. A column of names or identifiers is refused here, before its texts could leave the site.</summary>
+    public static SiteRows Of(ProblemOptions options, RawData file, int node, ReadOptions? reading)
+    {
+        RowSums sums = RowSums.Of(options, file.Source, node, reading);
+        foreach ((string column, ColumnSums each) in sums.Columns)
+            if (each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
+                throw InputException.At(
+                    file.Source,
+                    $"{texts} different texts in column {column}",
+                    $"a few categories, since these leave the site; problem.drop: {column} removes the column"
+                );
+        IEnumerable<int> gapped = file.HasGaps
+            ? Enumerable.Range(0, file.Width).Where(column => file.CellsOf(column).Any(double.IsNaN))
+            : [];
+        return new(
+            sums.Rows,
+            sums.Columns,
+            options.Targets is Objectives.Labels.Classes or Objectives.Labels.Signs ? sums.Labels : [],
+            [.. gapped.Select(file.FeatureOf).Intersect(sums.Columns.Keys)]
+        );
+    }
+
+    /// <summary>The sites that have text in a column where most sites have numbers, or the reverse.</summary>
+    public static IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>
+        from column in shares.SelectMany(share => share.Value.Columns.Keys).Distinct()
+        let kinds = shares.Where(share => share.Value.KindOf(column) is not null).GroupBy(share => share.Value.KindOf(column))
+        let usual = kinds.MaxBy(alike => alike.Count())
+        from share in kinds.Where(alike => alike.Key != usual.Key).SelectMany(alike => alike)
+        select (
+            share.Site,
+            $"the table of {share.Site}: found {share.Value.KindOf(column)} in column '{column}', "
+                + $"expected {usual.Key} as at {usual.First().Site}; mend the column at {share.Site}, and start it again"
+        );
+
+    /// <summary>What is known of the rows of all these sites.</summary>
+    public static AllSums Together(IReadOnlyList<NodeShare<SiteRows>> shares) =>
+        new([.. shares.Select(share => new RowSums("", share.Value.Rows, share.Value.Columns, share.Value.Labels))])
+        {
+            Gapped = shares.SelectMany(share => share.Value.Gaps).ToHashSet(),
+            RowsByNode = shares.ToDictionary(share => share.Node, share => share.Value.Rows),
+        };
+
+    private static bool AreNames(int texts, long rows, int? limit) =>
+        limit is { } most ? texts > most : texts > ColumnOptions.MostTexts || (texts > FewTexts && texts >= 0.9 * rows);
+
+    private string? KindOf(string column) =>
+        Columns.GetValueOrDefault(column) is not { Count: > 0 } sums ? null
+        : sums.Texts is null ? "numbers"
+        : "text";
+}
