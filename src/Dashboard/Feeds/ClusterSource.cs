@@ -1,6 +1,7 @@
 using Gossip.Dashboard.Views;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Studies;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Topology;
@@ -50,7 +51,7 @@ public sealed class ClusterSource : IAsyncDisposable
             TimeSpan fresh = _watch.Every + Late;
             _watch.Every = feed.IsWatched ? Every : EveryUnwatched;
             IReadOnlyList<ProcessReport> reports = _watch.Latest(fresh);
-            feed.Take(new(reports) { Graph = graph, Tell = _watch.Tell, Point = meter?.Measure(reports) });
+            feed.Take(new(reports) { Graph = graph, Tell = _watch.Tell, Point = meter is null ? SiteRecord.RowOf(SiteRecord.Latest(reports)) : meter.Measure(reports) });
             await Task.Delay(Every, _stop.Token).ContinueWith(_ => { }, TaskScheduler.Default).ConfigureAwait(false);
         }
     }

@@ -16,9 +16,8 @@ internal static class Clients
         ClientSettings settings = experiment.Clients;
         if (settings.Given is { } given) return Fitting(experiment, "clients.weights", given, problem.Nodes);
         if (!settings.CountsRows) return null;
-        double[] rows = [.. problem.Objectives.Select(f => Minibatch.WholeOf(f) is IFiniteSum sum
-            ? (double)sum.Rows
-            : throw InputException.At(experiment.Place("clients", "weights"), $"'{ClientSettings.Samples}'", "uniform or a list: these clients have no rows"))];
+        double[] rows = [.. problem.Objectives.Select(f => (double?)((Minibatch.WholeOf(f) as IFiniteSum)?.Rows ?? (f as RemoteObjective)?.Rows)
+            ?? throw InputException.At(experiment.Place("clients", "weights"), $"'{ClientSettings.Samples}'", experiment.Privacy is not null && f is RemoteObjective ? "uniform or a list: with privacy, sites do not tell how many rows they have" : "uniform or a list: these clients have no rows"))];
         return [.. rows.Select(each => each / rows.Sum())];
     }
 

@@ -123,7 +123,7 @@ public sealed class FederatedSetup : Setup
             ? federation with { AverageFrom = Math.Max(1, (long)(left * rounds + 1e-9)) }
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
-        federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point), Distrust = experiment.Distrust } };
+        federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
         federation = federation with { Method = Protocols.In(experiment, federation) };
         PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
@@ -254,13 +254,17 @@ public sealed class FederatedSetup : Setup
     /// <summary>The problem as it is known to a process with some of the clients; null where that takes the data of all.</summary>
     private static Problem? Part(Experiment experiment, Func<int, IReadOnlyList<int>> own, SetupOptions options)
     {
-        if (experiment.Clients.Count is not { } n || experiment.Clients.CountsRows || ((ServerOptions)experiment.Method).Local.NeedsAll) return null;
+        if (experiment.Clients.Count is not { } n) return null;
         IReadOnlyList<int> mine = own(n);
-        LocalProblem part = Problems.BuildFor(experiment, n, mine, needsConstants: ((ServerOptions)experiment.Method).Local.Rate is null, options);
-        IObjective[] all = new IObjective[n];
-        Array.Fill(all, new RemoteObjective(part.Dimension));
+        LocalOptions local = ((ServerOptions)experiment.Method).Local;
+        LocalProblem part;
+        if (!experiment.Clients.CountsRows && !local.NeedsAll) part = Problems.BuildFor(experiment, n, mine, needsConstants: local.Rate is null, options);
+        else if (Problems.Gathered(experiment, n, needsConstants: local.Rate is null, options) is { } gathered) part = gathered;
+        else return null;
+        // a client that the set-up went on without never sends an update, so any number of rows will do for it
+        IObjective[] all = [.. Enumerable.Range(0, n).Select(client => new RemoteObjective(part.Dimension) { Rows = part.RowsByNode?.GetValueOrDefault(client, part.RowsByNode.Values.Min()) })];
         foreach ((int k, int client) in mine.Index()) all[client] = part.Objectives[k];
-        return new(all, part.Mu, part.L, curvature: part.Curvature) { Start = StartingPoints.Common(part.Start) is { } start ? [.. all.Select(_ => start)] : null, Notes = part.Notes };
+        return new(all, part.Mu, part.L, curvature: part.Curvature) { Start = StartingPoints.Common(part.Start) is { } start ? [.. all.Select(_ => start)] : null, Notes = part.Notes, Features = part.Features, OfRows = part.OfRows, Test = part.Test };
     }
 
     private static Problem Read(Experiment experiment, Graph? graph, SetupOptions options)

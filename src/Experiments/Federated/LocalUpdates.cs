@@ -17,7 +17,8 @@ internal static class LocalUpdates
     /// <param name="problem">What the clients minimise.</param>
     /// <param name="federation">Who is heard how often, and what it counts.</param>
     /// <param name="start">The server's first model; null for the origin.</param>
-    public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start)
+    /// <param name="sites">The processes of the clients that are not here.</param>
+    public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start, Objectives.Shares.ISites? sites = null)
     {
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
         double overlap = federation.ExpectedOverlap() * federation.Method.Server.Lasting;
@@ -52,7 +53,7 @@ internal static class LocalUpdates
         if (local.Rate is not null) return update;
         if (!double.IsFinite(problem.Curvature.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
         double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
-        if (local.NeedsAll) rate *= experiment.HasSecretNoise ? Trust.PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start);
+        if (local.NeedsAll) rate *= experiment.HasSecretNoise ? Trust.PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start, sites);
         return update with { Rate = rate };
     }
 
@@ -61,6 +62,8 @@ internal static class LocalUpdates
     {
         Minibatch { Full.Rows: var rows, Batch: var batch } => (rows + batch - 1) / batch,
         IFiniteSum => 1,
+        RemoteObjective { Rows: { } rows } => (((ServerOptions)experiment.Method).Local.Batch ?? experiment.Problem.Batch) is { } batch ? (int)((rows + batch - 1) / batch) : 1,
+        RemoteObjective when experiment.Privacy is not null => throw InputException.At(experiment.Place("method", "local.epochs"), "epochs", "steps: with privacy, sites do not tell how many rows they have"),
         _ => throw InputException.At(experiment.Place("method", "local.epochs"), "epochs", "steps: these clients have no rows"),
     };
 
@@ -77,11 +80,19 @@ internal static class LocalUpdates
     private static double Steepest(LocalCorrection c, double l) => l > 0 ? Math.Max(l * (1 + c.Mix * c.Ascent * l), c.Proximal) : 0;
 
     /// <summary>|∇F(x₀)|/√d: a step of so much in every coordinate is as long as a gradient step of length 1.</summary>
-    private static double Slope(Problem problem, double[]? start)
+    private static double Slope(Problem problem, double[]? start, Objectives.Shares.ISites? sites)
     {
         double[] x = new double[Padding.Of(problem.Dimension)], gradient = new double[x.Length];
         start?.CopyTo(x, 0);
-        problem.Gradient(x, gradient);
+        if (!problem.Objectives.Any(f => f is RemoteObjective)) problem.Gradient(x, gradient);
+        else foreach ((_, int client, double[] own) in sites!.Gather("first gradient", FirstGradient)) Vectors.Add(problem.Weight(client), own, gradient);
         return Vectors.Norm(gradient) is > 0 and var norm ? norm / Math.Sqrt(problem.Dimension) : 1;
+
+        double[] FirstGradient(int client)
+        {
+            double[] own = new double[x.Length];
+            Minibatch.WholeOf(problem.Objectives[client]).Gradient(x, 0, own);
+            return own;
+        }
     }
 }

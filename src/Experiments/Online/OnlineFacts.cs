@@ -46,6 +46,9 @@ internal sealed class OnlineFacts : ILearnerFacts
     /// <summary>The usual length of a clipped gradient with its noise; null without privacy.</summary>
     public double? PrivateGradientBound { get; init; }
 
+    /// <summary>The processes that have the other nodes' rows; null where all rows are here.</summary>
+    public Objectives.Shares.ISites? Sites { get; init; }
+
     /// <summary>The first key that was left to the rows; null while none was.</summary>
     public string? FromRows { get; private set; }
 
@@ -93,7 +96,8 @@ internal sealed class OnlineFacts : ILearnerFacts
     {
         if (_experiment.HasSecretNoise) throw Missing(key, "a number: a private run does not derive its step sizes from private rows");
         FromRows ??= $"method.{key}";
-        return Finite(value, key);
+        // α is a lower bound, the other constants are upper bounds
+        return Finite((key == "exp-concavity" ? Sites?.Min(key, () => value) : Sites?.Max(key, () => value)) ?? value, key);
     }
 
     private double Finite(double value, string key) => double.IsFinite(value) ? value : throw Missing(key, "a number > 0, as the domain is unbounded");

@@ -33,18 +33,20 @@ internal sealed class OnlineSetup : Setup
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
 
-    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account) : base(experiment, graph is null ? OfOne : OfMany)
+    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account, Objectives.Shares.ISites? sites) : base(experiment, graph is null ? OfOne : OfMany)
     {
         (Stream, Graph, _table, _program) = (stream, graph, table, program);
         Rounds = stream.Length ?? experiment.Stop.Rounds;
         Account = account;
-        double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * Enumerable.Range(0, Nodes).Max(node => account?[node].Sigma) / experiment.Problem.Stream!.Batches.Min());
-        Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy };
+        double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * (account is null ? null : sites?.Max("noise", Sigma) ?? Sigma()) / experiment.Problem.Stream!.Batches.Min());
+        Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
         Warnings = [.. experiment.Choices, .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];
         Fingerprint = FingerprintOf();
+
+        double Sigma() => account.Opened.Max(node => account[node].Sigma);
     }
 
     /// <summary>What the file says of the method.</summary>
@@ -101,6 +103,12 @@ internal sealed class OnlineSetup : Setup
     /// <inheritdoc/>
     internal override ReadOnlyMemory<byte> Digest => ClusterDigest.OfLearners(this);
 
+    /// <summary>The rows that are here; null for other losses.</summary>
+    public TableReader? Table => _table;
+
+    /// <summary>The tables of the nodes, where each has its own file; else null.</summary>
+    public NodeTables? Tables { get; private init; }
+
     /// <summary>Whether predictions.csv is written.</summary>
     public bool WritesPredictions => Stream is RowStream && (Experiment.Record.Predictions ?? Stream is LiveStream);
 
@@ -122,14 +130,16 @@ internal sealed class OnlineSetup : Setup
         if (s.IsSynthetic && experiment.Record.Comparators is { } many) throw InputException.At(experiment.Place("record", "comparators"), $"{many}", "a file, or none: the best points of synthetic losses are known");
         options ??= new();
         LearnerGraph? graph = LearnerGraph.Of(experiment, options);
-        TableReader? table = s.File is null ? null : Read(experiment, s, options.Reading);
+        NodeTables? own = NodeTables.Read(experiment, graph?.Schedule.Graphs[0].Graph, options);
+        TableReader? table = own?.Together ?? (s.File is null ? null : Read(experiment, s, options.Reading));
         ObjectiveProgram? program = s.Program is null ? null : ProgramProblems.ForLearners(experiment, graph?.Schedule.Nodes ?? 1, options);
-        LossStream stream = StreamOf(experiment, s, table, program, graph, options);
+        LossStream stream = own is null ? StreamOf(experiment, s, table, program, graph, options) : StreamOf(experiment, s, own);
         try
         {
             PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1, options);
-            for (int node = 0; node < account?.Nodes; node++) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, (table?.Table.Rows ?? 0) / account.Nodes);
-            return new(experiment, stream, table, program, graph, compares ? options : null, account);
+            for (int node = 0; node < account?.Nodes; node++)
+                if (own?.IsPart != true || own.ByNode[node] is not null) new Protection(experiment, account, options).Online(RowsOf(stream, node), node, own?.ByNode[node]!.Rows ?? (table?.Table.Rows ?? 0) / account.Nodes);
+            return new(experiment, stream, table, program, graph, compares ? options : null, account, own is { IsPart: true } ? options.Sites : null) { Tables = own };
         }
         catch
         {
@@ -234,6 +244,14 @@ internal sealed class OnlineSetup : Setup
         return new JointStream([.. parts.Select((part, i) => Rows(experiment, s, table, part, i, n))]);
     }
 
+    /// <summary>The streams of nodes that each have their own table. Nobody measures regret against rows that are at another process.</summary>
+    private static JointStream StreamOf(Experiment experiment, StreamSettings s, NodeTables tables)
+    {
+        TableStream?[] here = [.. tables.ByNode.Select((part, node) => part is null ? null : Rows(experiment, s, tables.Together, part, node, tables.ByNode.Count, tables.Rows))];
+        TableStream any = here.OfType<TableStream>().First();
+        return new([.. here.Select(stream => stream ?? (LossStream)new RemoteStream(any.Dimension, any.Length))]) { IsMeasured = !tables.IsPart };
+    }
+
     private static TableReader Read(Experiment experiment, StreamSettings s, ReadOptions reading)
     {
         string path = experiment.Locate(s.File!);
@@ -244,9 +262,9 @@ internal sealed class OnlineSetup : Setup
     }
 
     /// <summary>The rows of one learner. All nodes of a graph have as many rounds; who has fewer rows goes through them more often.</summary>
-    private static TableStream Rows(Experiment experiment, StreamSettings s, TableReader table, Table part, int node = 0, int nodes = 1) => new(part, table.Loss, new()
+    private static TableStream Rows(Experiment experiment, StreamSettings s, TableReader table, Table part, int node = 0, int nodes = 1, long? allRows = null) => new(part, table.Loss, new()
     {
-        Rounds = experiment.Stop.Rounds ?? Math.Max(1, (long)table.Table.Rows * s.Passes * s.Batches.Count / s.Batches.Sum(m => (long)m) / nodes),
+        Rounds = experiment.Stop.Rounds ?? Math.Max(1, (allRows ?? table.Table.Rows) * s.Passes * s.Batches.Count / s.Batches.Sum(m => (long)m) / nodes),
         Passes = s.Passes,
         IsShuffled = s.Order == "random",
         Batches = s.Batches,

@@ -7,30 +7,39 @@ namespace Gossip.Experiments.Outside;
 public static class ClusterExport
 {
     /// <summary>
-    /// Writes all rows of all nodes, or a server's model, to state.csv and where the cluster stands to summary.json; where there is a
-    /// meter, also what it measures to metrics.csv, and a network's parameters to model.safetensors.
+    /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, and where the cluster stands to summary.json.
+    /// Without a meter, a process of the cluster names the model's numbers, and the measurement is the members' own.
     /// </summary>
     public static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, CancellationToken stop = default)
     {
         IReadOnlyList<ProcessReport> rows = [.. (await visit.Ask(allRows: true, stop).ConfigureAwait(false)).Where(r => r.Epoch != 0)];
         folder.Write(RunFolder.State, text => WriteState(text, rows));
-        if (meter is not null)
+        IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
+        // nodes have spent more since the status was taken
+        status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
+        if ((meter is null ? Studies.SiteRecord.RowOf(Studies.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
         {
-            IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
-            // nodes have spent more since the status was taken
-            status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
-            if (meter.Measure(estimates) is { } point)
+            status = status with { Error = point["relative_squared_distance"] };
+            folder.Write(RunFolder.Metrics, text =>
             {
-                status = status with { Error = point["relative_squared_distance"] };
-                folder.Write(RunFolder.Metrics, text =>
-                {
-                    foreach (string line in point.Columns.Lines([status.Epsilon is { } ε ? point.With("epsilon", ε) : point])) text.WriteLine(line);
-                });
-            }
-            if (Model(estimates) is { } model) meter.WriteModel(folder, model, status.Epsilon);
+                foreach (string line in point.Columns.Lines([status.Epsilon is { } ε && point.Columns.IndexOf("epsilon") >= 0 ? point.With("epsilon", ε) : point])) text.WriteLine(line);
+            });
         }
+        if (Model(estimates) is { } model)
+        {
+            if (meter is not null) meter.WriteModel(folder, model, status.Epsilon);
+            else await Fetch(visit, estimates.First(r => r.Epoch != 0), model, status.Epsilon, folder, stop).ConfigureAwait(false);
+        }
+        else if (meter is null) throw new Core.RunFailedException("the run has not started, so it has no model yet; 'gossip status' says what it waits for");
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;
+    }
+
+    private static async Task Fetch(ClusterInspector visit, ProcessReport process, double[] model, double? epsilon, RunFolder folder, CancellationToken stop)
+    {
+        byte[] archive = await visit.FilesOf(model, epsilon, process.Lane!.Value, stop).ConfigureAwait(false)
+            ?? throw new Core.RunFailedException($"{process.Name} has not sent the model's files; for a process of an earlier version, run 'gossip export FILE' beside all data");
+        await System.Formats.Tar.TarFile.ExtractToDirectoryAsync(new MemoryStream(archive), folder.Path, overwriteFiles: true, stop).ConfigureAwait(false);
     }
 
     private static void WriteState(TextWriter text, IReadOnlyList<ProcessReport> reports)

@@ -16,8 +16,11 @@ public sealed class ClusterInspector : IAsyncDisposable
     private readonly HashSet<PeerAddress> _lanes;
     private readonly Dictionary<PeerAddress, string> _names = [];
 
-    private ClusterInspector(ClusterClient client, string digest, IEnumerable<PeerAddress> lanes)
+    private readonly TransportOptions _visitor;
+
+    private ClusterInspector(ClusterClient client, string digest, IEnumerable<PeerAddress> lanes, HostOptions options)
     {
+        _visitor = new() { Identity = $"{options.Name}, for the model", Secret = options.Secret, Certificate = options.Certificate };
         (_client, Digest, _lanes) = (client, digest, [.. lanes]);
         client.Waits += process => Waits?.Invoke($"waiting for the process at {process}");
     }
@@ -32,7 +35,7 @@ public sealed class ClusterInspector : IAsyncDisposable
     public static async Task<ClusterInspector?> Begin(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, TimeSpan patience, CancellationToken stop = default)
     {
         HostOptions options = new() { Name = who, Nodes = [], Seeds = seeds, Secret = security.Secret, Certificate = security.Certificate };
-        return await ClusterDiscovery.Find(options, patience, stop).ConfigureAwait(false) is { } found ? new(found.Client, found.Digest, found.Lanes) : null;
+        return await ClusterDiscovery.Find(options, patience, stop).ConfigureAwait(false) is { } found ? new(found.Client, found.Digest, found.Lanes, options) : null;
     }
 
     /// <summary>What all processes say that answer.</summary>
@@ -44,6 +47,10 @@ public sealed class ClusterInspector : IAsyncDisposable
             if (report.Lane is { } lane) _names[lane] = report.Name;
         return [.. reports.OrderBy(r => r.Name, StringComparer.Ordinal)];
     }
+
+    /// <summary>The files of a model, which a process writes by its names, as a tar archive; null where the process does not answer.</summary>
+    internal Task<byte[]?> FilesOf(double[] model, double? epsilon, PeerAddress process, CancellationToken stop) =>
+        ExportDesk.Ask(_visitor, process, Studies.SiteOutput.Request(model, epsilon), OrderPatience + ClusterClient.TimeFor(model.Length), stop);
 
     /// <summary>Looks twice, so much apart that it shows how fast things go.</summary>
     public async Task<ClusterStatus> Look(TimeSpan apart, CancellationToken stop = default)

@@ -83,6 +83,9 @@ public sealed record ClusterStatus
     /// <summary>The most privacy that a node of these processes has spent; null without privacy.</summary>
     public double? Epsilon { get; init; }
 
+    /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
+    public IReadOnlyDictionary<string, double>? Measured { get; init; }
+
     /// <summary>The processes.</summary>
     public required ImmutableArray<ProcessStatus> Processes { get; init; }
 
@@ -117,6 +120,7 @@ public sealed record ClusterStatus
             BusiestNodeId = links?.Busiest.Node,
             Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
             Epsilon = second.Max(r => r.Epsilon),
+            Measured = Studies.SiteRecord.Latest(second),
             Problems = [],
             Notes = [],
             Epoch = epoch.ToString("x16", CultureInfo.InvariantCulture),

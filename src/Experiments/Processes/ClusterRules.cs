@@ -18,6 +18,7 @@ internal static class ClusterRules
     {
         Yaml.Section root = experiment.Source.Root;
         Trust.TrustRules.RefuseInRealTime(experiment);
+        if (experiment.Method is GossipOptions method && !method.Is(Traits.RunsLive)) throw experiment.Refusal("method.name", $"dadao, a2cid2 or ad-psgd: {method.Name} does not run on a cluster in real time");
         if (experiment.Messages is { } messages && !(messages is SinglePrecision && experiment.Method is GossipOptions))
             throw InputException.At(root.Has("messages") ? root.Place("messages") : experiment.Place("cluster", "float32"), $"'{Catalogue.NameOf(messages)}'", experiment.Method is GossipOptions
                 ? $"float32, or runtime.time: {RuntimeSettings.Virtual}: in real time, there is no other compression"

@@ -3,6 +3,8 @@ using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Studies;
+using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -50,6 +52,9 @@ public sealed class NodeSetup
     /// <summary>What the user should know, a sentence each.</summary>
     public IReadOnlyList<string> Warnings { get; }
 
+    /// <summary>What the process measures and writes the common model by; null in virtual time.</summary>
+    internal SiteModel? Model { get; private init; }
+
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
     {
@@ -69,7 +74,7 @@ public sealed class NodeSetup
     /// <param name="place">Where <paramref name="nodes"/> was given.</param>
     /// <param name="options">Who is told what takes long, and what ends it.</param>
     public static NodeSetup Of(Experiment experiment, string nodes, string place, SetupOptions? options = null) =>
-        Of(experiment, (all, said) => NodeList.Parse(nodes, all, place, said), options);
+        Of(experiment, NodesOf(nodes, place), options);
 
     /// <summary>The same for a process that is one of several equal ones, and has its share of the nodes.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -77,42 +82,60 @@ public sealed class NodeSetup
     /// <param name="place">Where the number of processes was given.</param>
     /// <param name="options">Who is told what takes long, and what ends it.</param>
     public static NodeSetup Of(Experiment experiment, NodeAssignment layout, string place, SetupOptions? options = null) =>
-        Of(experiment, (all, said) => layout.Replicas <= all ? layout.Share(all)
-            : throw InputException.At(place, $"{layout.Replicas} processes", $"at most {all}, one node for each: {said ?? $"the graph has {all} nodes"}"), options);
+        Of(experiment, NodesOf(layout, place), options);
+
+    /// <summary>The nodes of a text such as <c>0-3,7</c>.</summary>
+    internal static OwnOf NodesOf(string nodes, string place) => (all, said) => NodeList.Parse(nodes, all, place, said);
+
+    /// <summary>The share of one of several equal processes.</summary>
+    internal static OwnOf NodesOf(NodeAssignment layout, string place) => (all, said) => layout.Replicas <= all ? layout.Share(all)
+        : throw InputException.At(place, $"{layout.Replicas} processes", $"at most {all}, one node for each: {said ?? $"the graph has {all} nodes"}");
 
     /// <summary>The nodes of a process, of how many there are, with words for that or none.</summary>
-    private delegate IReadOnlyList<int> OwnOf(int all, string? said);
+    internal delegate IReadOnlyList<int> OwnOf(int all, string? said);
 
-    private static NodeSetup Of(Experiment experiment, OwnOf ownOf, SetupOptions? options)
+    /// <summary>The same for the nodes that a function chooses. A process runs in real time unless its file asks for a cluster in virtual time.</summary>
+    internal static NodeSetup Of(Experiment experiment, OwnOf ownOf, SetupOptions? options)
     {
+        options ??= new();
         // what the defaults take from the data of all nodes has to be the same in every process
-        if (experiment.Defaults.Count > 0) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
-        if (experiment is { Privacy: not null, Runtime.IsVirtualCluster: false })
+        if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
+        if (!experiment.Runtime.IsVirtualCluster) experiment = experiment with { Runtime = experiment.Runtime with { Kind = RuntimeSettings.Cluster, Time = RuntimeSettings.Real } };
+        Refuse(experiment, options.Ledger);
+        if (experiment.Problem.Network is not null && options.Sites is not null && SiteCount.Of(experiment) is { } nodes) experiment = SiteTuning.Complete(experiment, nodes, options);
+        return experiment.Method switch
         {
-            // a process runs in real time whatever its file says, so its noise must be secret
-            experiment = experiment with { Runtime = new(RuntimeSettings.Cluster) };
-            TrustRules.Refuse(experiment);
-            if (options?.Ledger is null) throw InputException.At("--checkpoint", "nothing", "a folder: a restart must know how much privacy is spent");
+            ServerOptions => OfFederated(experiment, ownOf, options),
+            LearnerOptions => OfLearners(experiment, ownOf, options),
+            _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
+        };
+    }
+
+    /// <summary>Refuses what a process of a cluster cannot run, before any data are read.</summary>
+    internal static void Refuse(Experiment experiment, Ledger? ledger)
+    {
+        if (experiment.Runtime.IsVirtualCluster)
+        {
+            ClusterRules.CheckVirtual(experiment);
+            return;
         }
-        if (experiment.Method is ServerOptions) return OfFederated(experiment, ownOf, options);
-        if (experiment.Method is LearnerOptions) return OfLearners(experiment, ownOf, options);
-        GraphFile[] graphs = Networks.Graphs(experiment);
-        bool isVirtual = experiment.Runtime.IsVirtualCluster;
-        if (isVirtual) ClusterRules.CheckVirtual(experiment);
-        else ClusterRules.Check(experiment);
-        int n = graphs[0].Graph.Nodes;
-        IReadOnlyList<int> own = ownOf(n, null);
-        LocalProblem problem = Problems.BuildFor(experiment, n, own, setup: options);
-        if (PrivacyAccount.Of(experiment, n, options) is { } account) problem = problem with { Objectives = [.. problem.Objectives.Zip(own, new Protection(experiment, account, options ?? new()).OnGraph)] };
-        problem = problem with { Objectives = [.. problem.Objectives.Zip(Constraints.Terms.Of(experiment, graphs[0].Graph, own, problem.Features, problem.Dimension), Composite.Of)] };
-        double product = experiment.LargestChiProduct;
-        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options ?? new(), problem.Dimension);
-        TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
-        if (experiment.Method is RoundOptions) return InRounds(experiment, problem, schedule, own, optimal);
-        LinearMethod method = GossipSetup.Method(experiment, problem.Curvature, GossipSetup.Chi1Of(experiment, schedule), () => schedule.Chi2);
-        HostedNode[] nodesHere = Nodes(experiment, problem, method, own, n);
-        string[] notes = [.. graphs[0].Notes, .. problem.Notes, .. optimal?.Notes ?? []];
-        if (isVirtual)
+        if (experiment.Privacy is not null)
+        {
+            TrustRules.Refuse(experiment);
+            if (ledger is null) throw InputException.At("--checkpoint", "nothing", "a folder: a restart must know how much privacy is spent");
+            if (ledger.IsNew) ExactStatistics.Refuse(experiment);
+        }
+        ClusterRules.Check(experiment);
+    }
+
+    private static NodeSetup OnGraph(Experiment experiment, GraphParts parts)
+    {
+        if (experiment.Method is RoundOptions) return InRounds(experiment, parts);
+        (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
+        LinearMethod method = parts.Method();
+        using NodeStates start = NodeStates.Start(method, parts.Objectives, parts.Points, experiment.Start.Kind == StartSettings.Gradient);
+        string[] notes = [.. parts.Notes([], [], [])];
+        if (experiment.Runtime.IsVirtualCluster)
         {
             VirtualEventRun all = new()
             {
@@ -124,10 +147,11 @@ public sealed class NodeSetup
                 Recorded = experiment.Clocks is { } clocks ? EventFile.ReadClocks(experiment.Locate(clocks), schedule) : null,
                 Digest = ClusterDigest.OfVirtual(experiment, schedule, problem.Mu, problem.L, problem.Dimension),
             };
-            return new(null, all, nodesHere, notes);
+            return new(null, all, Hosted(parts, start), notes);
         }
         RatedGraph rated = schedule.Graphs[0];
-        EpochRates rates = new(experiment, rated, double.IsFinite(product) ? product : RateValidator.Kappa, product, optimal?.Plans[0].Program.Costs ?? default);
+        double product = experiment.LargestChiProduct;
+        EpochRates rates = new(experiment, rated, double.IsFinite(product) ? product : RateValidator.Kappa, product, parts.Optimal?.Plans[0].Program.Costs ?? default);
         LiveRun definition = new()
         {
             Graph = rated.Graph,
@@ -140,31 +164,29 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = ClusterDigest.Of(experiment, rated, problem.Mu, problem.L, problem.Dimension),
         };
-        return new(definition, null, nodesHere, [.. notes, .. ClusterRules.Warnings(experiment), .. Disclosure.Notes(experiment)]);
+        return new(definition, null, Hosted(parts, start), [.. notes, .. ClusterRules.Warnings(experiment)]) { Model = SiteModel.Of(experiment, parts) };
     }
 
-    private static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions? options)
+    private static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {
-        ClusterRules.Check(experiment);
         FederatedSetup setup = FederatedSetup.Of(experiment, options, Own);
-        return new(setup.Live(), Own(setup.Federation.Clients), setup.Warnings);
+        IReadOnlyList<int> own = Own(setup.Federation.Clients);
+        return new(setup.Live(), own, setup.Warnings) { Model = SiteModel.Of(setup, own) };
 
         IReadOnlyList<int> Own(int all) => ownOf(all, $"there are {all} clients");
     }
 
-    private static NodeSetup InRounds(Experiment experiment, LocalProblem whole, TimeVaryingGraph schedule, IReadOnlyList<int> own, OptimalRates? optimal)
+    private static NodeSetup InRounds(Experiment experiment, GraphParts parts)
     {
-        (LocalProblem problem, IReadOnlyList<IObjective> objectives, double[][]? points) = BaselineProblems.For(experiment, whole, schedule.Nodes, own);
-        RoundRunDefinition part = RoundMethods.Of(experiment, problem.Curvature, objectives, schedule);
-        using RoundState start = RoundState.Start(part, points);
+        (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
+        RoundRunDefinition part = RoundMethods.Of(experiment, problem.Curvature, parts.Objectives, schedule);
+        using RoundState start = RoundState.Start(part, parts.Points);
         byte[] digest = ClusterDigest.OfVirtual(experiment, schedule, problem.Mu, problem.L, problem.Dimension);
-        return new(null, VirtualRounds.Of(part, digest), [.. own.Select((node, k) => new HostedNode(node, objectives[k], Rows(start, k)))], [.. part.Notes, .. problem.Notes, .. optimal?.Notes ?? []]);
+        return new(null, VirtualRounds.Of(part, digest), Hosted(parts, start), [.. parts.Notes(part.Notes, [], [])]);
     }
 
-    private static NodeSetup OfLearners(Experiment experiment, OwnOf ownOf, SetupOptions? options)
+    private static NodeSetup OfLearners(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {
-        if (experiment.Runtime.IsVirtualCluster) ClusterRules.CheckVirtual(experiment);
-        else ClusterRules.Check(experiment);
         // whoever measures knows the comparators
         OnlineSetup setup = OnlineSetup.Of(experiment, options, compares: false);
         if (setup.Graph is not { } graph) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph: processes host its nodes");
@@ -186,15 +208,10 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = digest,
         };
-        return new(definition, null, share.Nodes, [.. setup.Warnings, .. ClusterRules.Warnings(experiment)]);
+        return new(definition, null, share.Nodes, [.. setup.Warnings, .. ClusterRules.Warnings(experiment)]) { Model = SiteModel.Of(setup, [.. share.Nodes.Select(node => node.Node)]) };
     }
 
-    private static HostedNode[] Nodes(Experiment experiment, LocalProblem problem, LinearMethod method, IReadOnlyList<int> own, int nodes)
-    {
-        double[][]? points = StartingPoints.Of(experiment, problem, nodes, own);
-        using NodeStates start = NodeStates.Start(method, problem.Objectives, points, experiment.Start.Kind == StartSettings.Gradient);
-        return [.. own.Select((node, k) => new HostedNode(node, problem.Objectives[k], Rows(start, k)))];
-    }
+    private static HostedNode[] Hosted(GraphParts parts, StateVectors start) => [.. parts.Own.Select((node, k) => new HostedNode(node, parts.Objectives[k], Rows(start, k)))];
 
     private static double[] Rows(StateVectors start, int k)
     {

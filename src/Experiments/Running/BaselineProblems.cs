@@ -9,11 +9,11 @@ namespace Gossip.Experiments.Running;
 /// <summary>What baselines start from and compute with, where that is not the problem's own.</summary>
 internal static class BaselineProblems
 {
-    /// <summary>x₀ of every node; the optima of the nodes' own objectives for dual methods, and for averaging where no file says otherwise.</summary>
-    public static double[][]? Points(Experiment experiment, Problem problem)
+    /// <summary>x₀ of the problem's nodes, which are <paramref name="own"/> of so many; the optima of the nodes' own objectives for dual methods, and for averaging where no file says otherwise.</summary>
+    public static double[][]? Points(Experiment experiment, Problem problem, int nodes, IReadOnlyList<int> own)
     {
         if (Is(experiment, Traits.Dual)) RequireQuadratics(experiment, problem);
-        if (!BeginsAtOptima(experiment)) return StartingPoints.Of(experiment, problem);
+        if (!BeginsAtOptima(experiment)) return StartingPoints.Of(experiment, problem, nodes, own);
         if (!problem.IsSmooth)
             throw InputException.At(experiment.Source.Root.Place("start"), "nothing", $"a file with one row per node: {experiment.Method.Name} averages these, and the optima of this loss are unknown");
         return [.. problem.Objectives.Select(f => new Problem([f]).Optimum.Point[..problem.Dimension])];
@@ -28,17 +28,6 @@ internal static class BaselineProblems
     public static IReadOnlyList<IObjective> Objectives(Experiment experiment, Problem problem) => Is(experiment, Traits.Dual)
         ? [.. problem.Objectives.Select(f => new Conjugate((ITwiceDifferentiable)f))]
         : problem.Objectives;
-
-    /// <summary>The same three for some of <paramref name="nodes"/> nodes: what they compute with, and where each begins.</summary>
-    public static (LocalProblem Problem, IReadOnlyList<IObjective> Objectives, double[][]? Points) For(Experiment experiment, LocalProblem problem, int nodes, IReadOnlyList<int> own)
-    {
-        // alone they are a problem of their own, as far as each is looked at by itself
-        Problem part = new(problem.Objectives, problem.Mu, problem.L) { Start = problem.Start };
-        if (Is(experiment, Traits.Dual)) RequireQuadratics(experiment, part);
-        double[][]? points = BeginsAtOptima(experiment) ? Points(experiment, part) : StartingPoints.Of(experiment, problem, nodes, own);
-        if (Is(experiment, Traits.Averages)) problem = new([.. points!.Select(point => new Quadratic(1, point))], 1, 1, points, problem.Notes);
-        return (problem, Objectives(experiment, part), points);
-    }
 
     private static bool Is(Experiment experiment, Traits traits) => ((GossipOptions)experiment.Method).Is(traits);
 

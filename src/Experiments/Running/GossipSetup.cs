@@ -30,16 +30,17 @@ public sealed class GossipSetup : Setup
     private readonly RunDefinition? _definition;
     private readonly Lazy<Forecast?> _forecast;
 
-    private GossipSetup(Experiment experiment, Problem problem, TimeVaryingGraph schedule, RunDefinition? definition, RoundRunDefinition? rounds, double[][]? points, double chi1, OptimalRates? optimal, GraphFile[] graphs) : base(experiment, Measured, problem.Measures)
+    private GossipSetup(Experiment experiment, GraphParts parts, RunDefinition? definition, RoundRunDefinition? rounds) : base(experiment, Measured, parts.Problem.Measures)
     {
+        (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, points, chi1, optimal?.Plans ?? []);
-        Machines = SimulatedMachines.Of(experiment, graphs, schedule, problem.Dimension);
+        (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, parts.Points, parts.Chi1, parts.Optimal?.Plans ?? []);
+        Machines = SimulatedMachines.Of(experiment, parts.Graphs, schedule, problem.Dimension);
         (_definition, Rounds) = (definition is not null && Machines.ChangesEvents ? definition with { Machines = Machines } : definition, rounds);
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. experiment.Choices, .. graphs.SelectMany(graph => graph.Notes).Distinct(), .. rounds?.Notes ?? [], .. problem.Notes, .. optimal?.Notes ?? [], .. Terms.Notes(experiment), .. Theories.Warnings(this), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, schedule.Union)];
+        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem))];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
@@ -122,51 +123,35 @@ public sealed class GossipSetup : Setup
     public static new GossipSetup Of(Experiment experiment, SetupOptions? options = null)
     {
         options ??= new();
-        options.Begin("building the graph");
-        GraphFile[] graphs = Networks.Graphs(experiment);
-        options.Begin("reading the data");
-        Problem problem = Problems.Build(experiment, graphs[0].Graph.Nodes, options);
+        GraphParts parts = GraphParts.Of(experiment, options);
         try
         {
-            return Of(experiment, options, graphs, problem);
+            return Of(experiment, options, parts);
         }
         catch
         {
-            problem.Release();
+            parts.Problem.Release();
             throw;
         }
     }
 
-    private static GossipSetup Of(Experiment experiment, SetupOptions options, GraphFile[] graphs, Problem problem)
+    private static GossipSetup Of(Experiment experiment, SetupOptions options, GraphParts parts)
     {
-        Problems.RequireEnd(experiment, problem);
-        options.Begin("setting the starting points");
-        double[][]? points = BaselineProblems.Points(experiment, problem);
-        problem = BaselineProblems.Of(experiment, problem, points);
-        IProximal?[] terms = Terms.Of(experiment, graphs[0].Graph, Enumerable.Range(0, problem.Nodes), problem.Features, problem.Dimension);
-        problem = Liars.Without(experiment, problem.With(Intersection.Of(terms)));
-        PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
-        IObjective[] objectives = [.. (account is null ? BaselineProblems.Objectives(experiment, problem) : problem.Objectives.Select(new Protection(experiment, account, options).OnGraph)).Zip(terms, Composite.Of)];
-        options.Begin("checking the rates");
-        double product = experiment.LargestChiProduct;
-        OptimalRates? optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension);
-        TimeVaryingGraph schedule = Networks.Rate(experiment, graphs, product, optimal);
-        double chi1 = Chi1Of(experiment, schedule);
-        bool predicts = options.Predicts;
-        if (options.OnlyPredicts && account is null) Forecasts.Require(experiment, problem, schedule);
+        (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
+        if (options.OnlyPredicts && parts.Account is null) Forecasts.Require(experiment, problem, schedule);
         if (Problems.KnowsOptimum(experiment, problem)) options.Begin("computing the optimum");
         if (experiment.Method is RoundOptions)
-            return new(experiment, problem, schedule, null, RoundMethods.Of(experiment, problem.Curvature, objectives, schedule), points, chi1, optimal, graphs) { Predicts = predicts, Account = account };
+            return new(experiment, parts, null, RoundMethods.Of(experiment, problem.Curvature, parts.Objectives, schedule)) { Predicts = options.Predicts, Account = parts.Account };
         RunDefinition definition = new()
         {
-            Method = Method(experiment, problem.Curvature, chi1, () => schedule.Chi2),
-            Objectives = objectives,
+            Method = parts.Method(),
+            Objectives = parts.Objectives,
             Schedule = schedule,
             Seed = experiment.Seed,
             Outbox = experiment.Outbox,
             Recorded = experiment.Clocks is { } file ? EventFile.ReadClocks(experiment.Locate(file), schedule) : null,
         };
-        return new(experiment, problem, schedule, definition, null, points, chi1, optimal, graphs) { Predicts = predicts, Account = account };
+        return new(experiment, parts, definition, null) { Predicts = options.Predicts, Account = parts.Account };
     }
 
     /// <summary>The state at time 0.</summary>
@@ -297,9 +282,6 @@ public sealed class GossipSetup : Setup
 
     /// <summary>The state of a run at time 0.</summary>
     internal NodeStates StartStates() => NodeStates.Start(Definition.Method, Definition.Objectives, Points, Experiment.Start.Kind == StartSettings.Gradient);
-
-    /// <summary>χ₁ as DADAO was given it, or that of the rates.</summary>
-    internal static double Chi1Of(Experiment experiment, TimeVaryingGraph schedule) => (experiment.Method as Dadao)?.Chi1 ?? schedule.Chi1;
 
     /// <summary>The experiment's method, for objectives of the given constants and a graph of the given χ₁ and χ₂.</summary>
     internal static LinearMethod Method(Experiment experiment, Curvature curvature, double chi1, Func<double> chi2)

@@ -44,8 +44,21 @@ internal static class Problems
     private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
         : experiment.Problem.Network?.After is not null ? throw EarlierTasks.OnCluster(experiment)
-        : experiment.Problem.Program is null ? Options(experiment, nodes).BuildFor(own, needsConstants, setup?.Reading)
+        : experiment.Problem.Program is null ? Options(experiment, nodes, setup?.Sites).BuildFor(own, needsConstants, setup?.Reading)
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
+
+    /// <summary>The own nodes' part with the numbers of all nodes' rows, where the other nodes' data are at other processes; else null.</summary>
+    public static LocalProblem? Gathered(Experiment experiment, int nodes, bool needsConstants, SetupOptions setup)
+    {
+        if (setup.Sites is not { } sites || experiment.Problem.IsOfNodes) return null;
+        if (experiment.Problem.Program is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);
+        ProblemOptions options = Options(experiment, nodes, sites);
+        return Objectives.Shares.SiteProblem.OwnFiles(options) is not { } mine ? null
+            : PublicCurvature.For(experiment, Objectives.Shares.SiteProblem.Of(options, mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
+    }
+
+    /// <summary>Whether a method on a graph needs neither μ nor L.</summary>
+    public static bool HasStepSize(Experiment experiment) => experiment.Method is Methods.Linear.GossipSgd { StepSize: not null } or Methods.Linear.A2cid2 { StepSize: not null };
 
     /// <summary>How the rows of one file are split over the nodes.</summary>
     public static Split SplitOf(Experiment experiment) => experiment.Problem.Split is { } split ? new(split.Kind, split.Alpha, split.Classes) { Sizes = split.Shares } : Split.Iid;
@@ -71,7 +84,7 @@ internal static class Problems
     }
 
     /// <summary>All that makes the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
-    public static ProblemOptions Options(Experiment experiment, int? nodes)
+    public static ProblemOptions Options(Experiment experiment, int? nodes, Objectives.Shares.ISites? sites = null)
     {
         ProblemSettings settings = experiment.Problem;
         DataSource data = DataSource.Find(experiment.Locate(settings.Data));
@@ -109,6 +122,9 @@ internal static class Problems
             Mu = settings.Mu,
             L = settings.L,
             OfRows = settings.OfRows,
+            Sites = sites,
+            IsPrivate = experiment.Privacy is not null,
+            HasStepSize = HasStepSize(experiment),
         };
     }
 }

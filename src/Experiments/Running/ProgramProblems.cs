@@ -29,20 +29,23 @@ internal static partial class ProgramProblems
         };
     }
 
-    /// <summary>The part that some nodes need. What all must know is asked of the program for all nodes, unless the file says it.</summary>
+    /// <summary>The part that some nodes need. μ and L of all nodes come from the file, or from the other processes; without these, the program is asked for all nodes.</summary>
     public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions setup)
     {
         bool isKnown = !needsConstants || experiment.Problem is { Mu: not null, L: not null };
         int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
-        IReadOnlyList<int> asked = isKnown ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
+        IReadOnlyList<int> asked = isKnown || setup.Sites is not null ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
         ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup);
         (double mu, double l) = Constants(experiment, program.Objectives);
+        // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
+        bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
+        if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
         return new([.. program.Objectives.Take(own.Count)], mu, l, [.. own.Select(_ => program.Start)], [.. Notes(experiment, program)]);
     }
 
     /// <summary>The program whose losses so many learners meet.</summary>
     public static ObjectiveProgram ForLearners(Experiment experiment, int nodes, SetupOptions setup) =>
-        Start(experiment, nodes, [0], experiment.Runtime.Kind == RuntimeSettings.Sequential ? 1 : experiment.Runtime.Threads ?? Environment.ProcessorCount, setup);
+        Start(experiment, nodes, [setup.Sites?.Own[0] ?? 0], experiment.Runtime.Kind == RuntimeSettings.Sequential ? 1 : experiment.Runtime.Threads ?? Environment.ProcessorCount, setup);
 
     private static ObjectiveProgram Start(Experiment experiment, int nodes, IReadOnlyList<int> asked, int threads, SetupOptions setup)
     {
@@ -58,7 +61,8 @@ internal static partial class ProgramProblems
         ObjectiveProgram program = new(new()
         {
             Command = settings.Command is [] ? throw InputException.At(place, "nothing", "a program, followed by its arguments") : settings.Command,
-            Folder = experiment.Folder,
+            Folder = setup.Sites is { IsInvited: true } ? Directory.GetCurrentDirectory() : experiment.Folder,
+            Data = setup.Sites?.OwnData,
             Nodes = nodes,
             Seed = experiment.Seed,
             IsOnline = isOnline,

@@ -17,6 +17,9 @@ public sealed record SetupOptions
     /// <summary>The problem, where it has been read before.</summary>
     internal Problem? Problem { get; init; }
 
+    /// <summary>The other processes, of a process that builds its own nodes from its own data; null where there are none to ask.</summary>
+    internal Objectives.Shares.ISites? Sites { get; init; }
+
     /// <summary>The tasks that wait for this one, by their paths.</summary>
     internal IReadOnlyList<string> Later { get; init; } = [];
 

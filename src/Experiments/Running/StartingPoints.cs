@@ -8,16 +8,6 @@ namespace Gossip.Experiments.Running;
 /// <summary>x₀ of every node: from the problem, from a file, or the origin.</summary>
 internal static class StartingPoints
 {
-    /// <summary>One point per node, or null for the origin.</summary>
-    public static double[][]? Of(Experiment experiment, Problem problem) => experiment.Start.From switch
-    {
-        StartSettings.Auto => problem.Start,
-        StartSettings.Origin => null,
-        string file => Model(file, experiment, problem.Objectives[0]) is { } model
-            ? [.. problem.Objectives.Select(_ => model)]
-            : Read(file, experiment, problem.Nodes, problem.Dimension),
-    };
-
     /// <summary>A server's first model: from a file, or the point that all clients would start from; null for the origin.</summary>
     public static double[]? OfServer(Experiment experiment, Problem problem) => experiment.Start.From switch
     {
@@ -32,8 +22,8 @@ internal static class StartingPoints
     /// <summary>One point of so many numbers.</summary>
     public static double[] Of(Experiment experiment, int dimension) => Read(experiment.Start.From, experiment, 1, dimension)[0];
 
-    /// <summary>The points of some of <paramref name="nodes"/> nodes.</summary>
-    public static double[][]? Of(Experiment experiment, LocalProblem problem, int nodes, IReadOnlyList<int> own) => experiment.Start.From switch
+    /// <summary>The points of the problem's nodes, which are <paramref name="own"/> of so many; null for the origin.</summary>
+    public static double[][]? Of(Experiment experiment, Problem problem, int nodes, IReadOnlyList<int> own) => experiment.Start.From switch
     {
         StartSettings.Auto => problem.Start,
         StartSettings.Origin => null,

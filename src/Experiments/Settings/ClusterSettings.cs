@@ -22,4 +22,12 @@ public sealed record ClusterSettings(
     /// <summary>Seconds for which a process must stay unreachable before the others expel it; null follows the number of processes.</summary>
     [Key("seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5", Least = 1, Most = 3600)]
     public double? StableAfter { get; init; }
+
+    /// <summary>Seconds to wait for sites that have not arrived; null for an hour.</summary>
+    [Key("seconds that sites wait for one that has not arrived, before more than half of them start without it; default 3600", Least = 0)]
+    public double? WaitToStart { get; init; }
+
+    /// <summary>Seconds to wait for a site that has gone; null for a minute.</summary>
+    [Key("seconds that sites wait for one that has gone, before more than half of them finish without it; default 60", Least = 0)]
+    public double? WaitForReturn { get; init; }
 }

@@ -65,6 +65,8 @@ internal static class Sites
     {
         if (experiment.Problem is not { Data: { } data, IsOfNodes: false, Table: var options })
             return [];
+        if (data == Studies.Invitation.OwnTable)
+            return [];
         DataSource source = DataSource.Find(experiment.Locate(data), options);
         if (source.PerNode)
             return nodes.Count == 0 ? source.Sites

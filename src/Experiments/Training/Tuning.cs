@@ -14,16 +14,29 @@ internal static class Tuning
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
         if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData() is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
-        experiment = experiment with { Choices = [.. experiment.Source.Notes, .. Notes(experiment)] };
-        if (experiment.Defaults.Count > 0 && IsUnscaled(experiment)) experiment = Scaled(experiment, options);
+        experiment = WithNotes(experiment);
+        if (LeavesScaleOpen(experiment)) experiment = Scaled(experiment, RangeOfImages(Tables(experiment, options)));
         if (OpenKey(experiment) is not { } key) return make(experiment, options);
-        using Setup any = make(experiment.With(key, 1), options);
+        (double γ, int trials, Problem? problem) = Search(experiment, key, options, make);
+        string told = $"{key}: {Key.Text(γ)}, found by {trials} trials; set it to skip them";
+        return make(experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, options with { Problem = problem });
+    }
+
+    /// <summary>The experiment with notes on its defaults.</summary>
+    public static Experiment WithNotes(Experiment experiment) => experiment with { Choices = [.. experiment.Source.Notes, .. Notes(experiment)] };
+
+    /// <summary>Whether the data are to decide how features are scaled.</summary>
+    public static bool LeavesScaleOpen(Experiment experiment) => experiment.Defaults.Count > 0 && IsUnscaled(experiment);
+
+    /// <summary>The step size for an open key, the number of trials that found it, and the problem that was read for them.</summary>
+    public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
+    {
+        using Setup any = make(experiment.With(key, 1).InOneProcess(), options);
         double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, TimeOfTrial(any));
         StepSearch search = new(any);
         double γ = search.Find(Trial, time, end, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true })
             ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
-        string told = $"{key}: {Key.Text(γ)}, found by {search.Trials} trials; set it to skip them";
-        return make(experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, options with { Problem = any.Data });
+        return (γ, search.Trials, any.Data);
 
         IEnumerable<double[]> Trial(double step, double length, double until)
         {
@@ -44,7 +57,8 @@ internal static class Tuning
         ? Math.Max(4, StepSearch.Gradients / f.Method.Local.Steps) * Math.Max(f.Times.Nominal.Max(), (f.Method.Trigger as TimerTrigger)?.Interval ?? 0)
         : StepSearch.Gradients;
 
-    private static string? OpenKey(Experiment experiment) => experiment.Problem.L is not null ? null : experiment.Method switch
+    /// <summary>The key of the step size, where it has to be searched; else null.</summary>
+    public static string? OpenKey(Experiment experiment) => experiment.Problem.L is not null ? null : experiment.Method switch
     {
         ServerOptions { Local: { Rate: null, Optimizer: not ProgramOptimizer } } => "method.local.step-size",
         GossipOptions { StepSize: null } method when Catalogue.Of<GossipOptions>().First(entry => entry.Name == method.Name).Keys.Any(key => key.Name == "step-size") && !experiment.Source.Root.Child("method").Has("step-size") => "method.step-size",
@@ -54,11 +68,15 @@ internal static class Tuning
     /// <summary>A module of the user's may expect features as they are.</summary>
     private static bool IsUnscaled(Experiment experiment) => experiment.Problem.Network!.Model is not null && !((string[])["scale", "standardise", "means", "deviations"]).Any(key => experiment.Source.IsGiven($"problem.{key}"));
 
-    /// <summary>Images are divided by their largest value, and other tables standardised.</summary>
-    private static Experiment Scaled(Experiment experiment, SetupOptions options)
+    private static IReadOnlyList<Table> Tables(Experiment experiment, SetupOptions options)
     {
         options.Begin("reading the data");
-        IReadOnlyList<Table> tables = Problems.Options(experiment, experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count).ReadTables(options.Reading).Nodes;
+        return Problems.Options(experiment, experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0].Graph.Nodes : experiment.Clients.Count).ReadTables(options.Reading).Nodes;
+    }
+
+    /// <summary>The largest value of tables of images; null for other tables.</summary>
+    public static double? RangeOfImages(IReadOnlyList<Table> tables)
+    {
         (float Least, float Most)[] ranges = [.. Enumerable.Repeat((float.MaxValue, float.MinValue), tables[0].Width)];
         foreach (Table table in tables)
         {
@@ -70,7 +88,13 @@ internal static class Tuning
         // most pixels are dark in some image, and lit in another
         double most = ranges.Max(range => range.Most);
         bool areImages = 2 * ranges.Count(range => Math.Abs(range.Least) < 0.1 * most && range.Most > 0.9 * most) > ranges.Length;
-        (string key, object value, string why) = areImages ? ("problem.scale", most, "share one range") : ("problem.standardise", (object)true, "have no common range from 0");
+        return areImages ? most : null;
+    }
+
+    /// <summary>Images are divided by their largest value, and other tables standardised.</summary>
+    public static Experiment Scaled(Experiment experiment, double? rangeOfImages)
+    {
+        (string key, object value, string why) = rangeOfImages is { } most ? ("problem.scale", most, "share one range") : ("problem.standardise", (object)true, "have no common range from 0");
         return experiment.With(key, value) with { Choices = [.. experiment.Choices, $"{key}: {Key.Text(value)}, since the features {why}"] };
     }
 

@@ -173,7 +173,7 @@ public sealed partial class Document
         _ => "a section with keys",
     };
 
-    private static YamlNode Load(string text, string name)
+    internal static YamlNode Load(string text, string name)
     {
         YamlStream stream = [];
         try

@@ -12,7 +12,7 @@ internal sealed class ControlReplicator(ProcessHost host, Cluster cluster, Actor
 {
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(3);
     private readonly HashSet<UniqueAddress> _told = [];
-    private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, cluster, system, self) : null;
+    private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, host, cluster, system, self) : null;
     private ControlState _news = ControlState.None;
     private long _toldAt = Stopwatch.GetTimestamp();
 

@@ -4,7 +4,7 @@ using Akka.Cluster;
 namespace Gossip.Nodes.Live;
 
 /// <summary>Connects a process's <see cref="SharedSpending"/> to Akka's membership.</summary>
-internal sealed class SpendingReplicator(SharedSpending spending, Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class SpendingReplicator(SharedSpending spending, ProcessHost host, Cluster cluster, ActorSystem system, IActorRef self)
 {
     /// <summary>Called several times a second. Joining members count too: they may be about to take a node over.</summary>
     public void Beat()
@@ -19,7 +19,7 @@ internal sealed class SpendingReplicator(SharedSpending spending, Cluster cluste
             .Members.Except(state.Unreachable)
             .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress)
             .Where(member => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up)
-            .ToDictionary(member => LifeOf(member.UniqueAddress), IReadOnlyList<int> (member) => MemberRoles.Of(member)?.Nodes ?? []);
+            .ToDictionary(member => LifeOf(member.UniqueAddress), IReadOnlyList<int> (member) => host.RolesOf(member)?.Nodes ?? []);
         spending.See(new(LifeOf(cluster.SelfUniqueAddress), others, state.Unreachable.IsEmpty, Send));
     }
 

@@ -1,0 +1,106 @@
+using Gossip.Core;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Trust;
+using Gossip.Methods.Linear;
+using Gossip.Objectives;
+using Gossip.Topology;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>
+/// The builder of all runs on a graph: problem, starting points, terms, privacy, rates and notes. One process builds all nodes; a process
+/// of a cluster builds its own.
+/// </summary>
+internal sealed class GraphParts
+{
+    private readonly Experiment _experiment;
+
+    private GraphParts(Experiment experiment, SetupOptions options, GraphFile[] graphs, Problem problem, IReadOnlyList<int>? own)
+    {
+        (_experiment, Graphs) = (experiment, graphs);
+        Graph graph = graphs[0].Graph;
+        Own = own ?? [.. Enumerable.Range(0, problem.Nodes)];
+        if (own is null)
+            Problems.RequireEnd(experiment, problem);
+        options.Begin("setting the starting points");
+        Points = BaselineProblems.Points(experiment, problem, graph.Nodes, Own);
+        problem = BaselineProblems.Of(experiment, problem, Points);
+        IProximal?[] terms = Terms.Of(experiment, graph, Own, problem.Features, problem.Dimension);
+        problem = problem.With(Intersection.Of(terms));
+        Problem = own is null ? Liars.Without(experiment, problem) : problem;
+        Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
+        IEnumerable<IObjective> smooth = Account is null
+            ? BaselineProblems.Objectives(experiment, Problem)
+            : Problem.Objectives.Zip(Own, new Protection(experiment, Account, options).OnGraph);
+        Objectives = [.. smooth.Zip(terms, Composite.Of)];
+        options.Begin("checking the rates");
+        Optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension);
+        Schedule = Networks.Rate(experiment, graphs, experiment.LargestChiProduct, Optimal);
+    }
+
+    public GraphFile[] Graphs { get; }
+
+    /// <summary>The nodes that were built, in the order of <see cref="Objectives"/>.</summary>
+    public IReadOnlyList<int> Own { get; }
+
+    /// <summary>What the built nodes minimise, with the curvature of all nodes.</summary>
+    public Problem Problem { get; }
+
+    /// <summary>What the built nodes take gradients of, with noise and terms.</summary>
+    public IObjective[] Objectives { get; }
+
+    /// <summary>x₀ of each built node; null for the origin.</summary>
+    public double[][]? Points { get; }
+
+    public PrivacyAccount? Account { get; }
+
+    public OptimalRates? Optimal { get; }
+
+    public TimeVaryingGraph Schedule { get; }
+
+    /// <summary>χ₁ as DADAO was given it, or that of the rates.</summary>
+    public double Chi1 => (_experiment.Method as Dadao)?.Chi1 ?? Schedule.Chi1;
+
+    /// <summary>Reads the data, and builds the nodes.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="options">Who is told what takes long, and who the other processes are.</param>
+    /// <param name="own">The nodes of a process, given how many there are; null builds all.</param>
+    public static GraphParts Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? own = null)
+    {
+        options.Begin("building the graph");
+        GraphFile[] graphs = Networks.Graphs(experiment);
+        int nodes = graphs[0].Graph.Nodes;
+        IReadOnlyList<int>? mine = own?.Invoke(nodes);
+        options.Begin("reading the data");
+        Problem problem = mine is null
+            ? Problems.Build(experiment, nodes, options)
+            : Problems.BuildFor(experiment, nodes, mine, setup: options).ToProblem();
+        try
+        {
+            return new(experiment, options, graphs, problem, mine);
+        }
+        catch
+        {
+            problem.Release();
+            throw;
+        }
+    }
+
+    /// <summary>The method for the rates of <see cref="Schedule"/>.</summary>
+    public LinearMethod Method() => GossipSetup.Method(_experiment, Problem.Curvature, Chi1, () => Schedule.Chi2);
+
+    /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>
+    public IEnumerable<string> Notes(IEnumerable<string> ofMethod, IEnumerable<string> ofTheory, IEnumerable<string> ofClip) =>
+        [
+            .. _experiment.Choices,
+            .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
+            .. ofMethod,
+            .. Problem.Notes,
+            .. Optimal?.Notes ?? [],
+            .. Terms.Notes(_experiment),
+            .. ofTheory,
+            .. Disclosure.Notes(_experiment),
+            .. ofClip,
+            .. Liars.Notes(_experiment, Schedule.Union),
+        ];
+}

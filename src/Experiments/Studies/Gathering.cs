@@ -1,0 +1,91 @@
+using System.Text.Json;
+using Gossip.Core;
+using Gossip.Nodes.Studies;
+using Gossip.Nodes.Sums;
+using Gossip.Objectives.Shares;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>Lets the builders of all families ask a study their questions, from the thread that builds.</summary>
+/// <param name="request">The site.</param>
+/// <param name="plan">What the site knows of the study.</param>
+/// <param name="given">The nodes that the process was given; null for a site that the roster seats.</param>
+/// <param name="decided">The decision on a topic, if the site knows it already.</param>
+/// <param name="ask">Waits for the decision on a question.</param>
+internal sealed class Gathering(
+    SiteRequest request,
+    StudyPlan plan,
+    Func<IReadOnlyList<int>>? given,
+    Func<string, Decision?> decided,
+    Func<Question, Decision> ask
+) : ISites
+{
+    public IReadOnlyList<int> Own => field ??= given?.Invoke() ?? [Seat()];
+
+    public string? OwnData => request.Data;
+
+    public bool IsInvited => request.Invitation is not null;
+
+    /// <summary>The node of each site; null before the roll call, and where processes were given their nodes.</summary>
+    public IReadOnlyDictionary<string, int>? Seats { get; private set; }
+
+    public IReadOnlyList<NodeShare<T>> Gather<T>(
+        string topic,
+        Func<int, T> own,
+        Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null
+    )
+    {
+        bool mustTell = misfits is not null || decided(topic) is null;
+        Share[] mine = mustTell
+            ? [.. Own.Select(node => new Share(request.Name, node, JsonSerializer.SerializeToElement(own(node), Folds.Json)))]
+            : [];
+        Share[] shares = Folds.Items<Share>(ask(new(topic, mine, Objections)).Value);
+        if (Own.Except(shares.Select(share => share.Node)).Any())
+            throw Late();
+        if (
+            misfits is not null
+            && mine.Any(share => !JsonElement.DeepEquals(share.Json, shares.First(told => told.Node == share.Node).Json))
+        )
+            throw InputException.At(
+                request.Data ?? "problem.data",
+                $"other {topic} than this site had when the run began",
+                "the same table; a run on changed data needs a new invitation, or new folders for results and checkpoints at all sites"
+            );
+        return Typed(shares);
+
+        NodeShare<T>[] Typed(IEnumerable<Share> all) =>
+            [.. all.Select(share => new NodeShare<T>(share.Member, share.Node, share.Json.Deserialize<T>(Folds.Json)!))];
+
+        Dictionary<string, string> Objections(IReadOnlyList<Share> all) =>
+            (misfits?.Invoke(Typed(all)) ?? []).DistinctBy(misfit => misfit.Site).ToDictionary();
+    }
+
+    private int Seat()
+    {
+        Share arrival = new(request.Name, -1, JsonSerializer.SerializeToElement(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
+        Decision sites = ask(new(Decision.Sites, [arrival], Surplus));
+        Seats = Roster.Of(sites.Members, plan.NodeNames, plan.Nodes);
+        if (!Seats.TryGetValue(request.Name, out int node))
+            throw sites.Members.Count < plan.Nodes
+                ? Late()
+                : InputException.At("--name", $"'{request.Name}'", $"one of this run's sites: {string.Join(", ", sites.Members)}");
+        if (plan.NodeNames.Count > 0 && plan.NodeNames[node] != request.Name)
+            request.Notice($"note: the graph has no node '{request.Name}', so this site takes the node '{plan.NodeNames[node]}'");
+        return node;
+    }
+
+    /// <summary>The sites that came after the study was full.</summary>
+    private Dictionary<string, string> Surplus(IReadOnlyList<Share> arrivals) =>
+        arrivals
+            .OrderBy(arrival => arrival.Json.GetInt64())
+            .Skip(plan.Nodes)
+            .ToDictionary(
+                arrival => arrival.Member,
+                arrival => $"{arrival.Member}: found {arrivals.Count} sites, expected {plan.Nodes}, as in the invitation"
+            );
+
+    private RunFailedException Late() =>
+        new(
+            $"the other sites have set the run up without {request.Name}; to take part, all must start again, with a longer cluster.wait-to-start"
+        );
+}

@@ -1,0 +1,124 @@
+using Gossip.Core;
+using Gossip.Experiments.Yaml;
+using YamlDotNet.RepresentationModel;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>Where an experiment names files: those that an invitation carries, and those that it must not name at all.</summary>
+internal static class InvitationFiles
+{
+    /// <summary>Keys whose files run with the rights of whoever joins.</summary>
+    private static readonly string[] s_programs = ["plugins", "problem.command", "problem.stream.command", "problem.module"];
+
+    /// <summary>Other keys whose values may be files that all sites need.</summary>
+    private static readonly string[] s_shared =
+    [
+        .. "graph edge-rates rates start local clients.round-times clients.times problem.domain problem.features".Split(' '),
+        .. "method.shape method.local.shape method.domain record.comparators".Split(' '),
+    ];
+
+    /// <summary>Keys that name something of one machine.</summary>
+    private static readonly string[] s_local =
+    [
+        .. "folder problem.after replay-events clocks".Split(' '),
+        .. "checkpoint secret-file certificate certificate-key authority".Split(' ').Select(key => $"cluster.{key}"),
+    ];
+
+    public static bool IsPlainName(string name) =>
+        name is not ("" or "." or "..") && name[0] != '~' && !name.Any(c => c is '/' or '\\' or ':' || char.IsControl(c));
+
+    /// <summary>Takes the files that an experiment names out of a folder. In the tree, each is then called by its name alone.</summary>
+    public static Dictionary<string, byte[]> Collect(YamlMappingNode tree, string folder)
+    {
+        Dictionary<string, byte[]> files = [];
+        foreach ((string key, YamlScalarNode word) in Words(tree).Where(each => StudyDigest.IsIn(each.Key, [.. s_programs, .. s_shared])))
+        {
+            string path = Path.GetFullPath(UserPath.Combine(folder, word.Value!));
+            // A command's absolute paths are installed programs, such as the interpreter.
+            if (!File.Exists(path) || (IsCommand(key) && Path.IsPathRooted(word.Value)))
+                continue;
+            byte[] content = InputFile.Bytes(path, "a file");
+            string name = Path.GetFileName(path);
+            if (!IsPlainName(name) || (files.TryGetValue(name, out byte[]? other) && !other.AsSpan().SequenceEqual(content)))
+                throw InputException.At(key, $"'{word.Value}'", "files with different, plain names");
+            (files[name], word.Value) = (content, name);
+        }
+        return files;
+    }
+
+    /// <summary>Removes the keys that name something of one machine, but need not stop an invitation.</summary>
+    public static void RemoveLocal(YamlMappingNode tree)
+    {
+        tree.Children.Remove("folder");
+        if (tree.Children.TryGetValue("cluster", out YamlNode? section) && section is YamlMappingNode cluster)
+            foreach (string key in s_local.Where(key => key.StartsWith("cluster.", StringComparison.Ordinal)))
+                cluster.Children.Remove(key["cluster.".Length..]);
+    }
+
+    /// <summary>The commands, plug-ins and modules of an experiment, each as its key and its words.</summary>
+    public static IEnumerable<string> Programs(YamlMappingNode tree) =>
+        Words(tree)
+            .Where(each => StudyDigest.IsIn(each.Key, s_programs))
+            .GroupBy(each => each.Key, each => each.Word.Value)
+            .Select(program => $"{program.Key}: {string.Join(' ', program)}");
+
+    /// <summary>Refuses an experiment that would make a site read a file which neither the invitation nor the command line brings.</summary>
+    public static void RefuseLocal(YamlMappingNode tree, string place)
+    {
+        foreach ((string key, YamlScalarNode word) in Words(tree))
+        {
+            string value = word.Value!;
+            bool leaves =
+                value.Contains('/', StringComparison.Ordinal)
+                || value.Contains('\\', StringComparison.Ordinal)
+                || value[0] == '~'
+                || value == "..";
+            bool isFraction = double.TryParse(value, System.Globalization.CultureInfo.InvariantCulture, out _);
+            if (key is "problem.test" && !isFraction)
+                throw InputException.At(
+                    $"{place}: {key}",
+                    $"'{value}'",
+                    "a share of each site's rows, such as 0.2; 'gossip score' tests the model on a file"
+                );
+            bool isData = key is "problem.data" or "problem.stream.file";
+            bool isFile =
+                StudyDigest.IsIn(key, [.. s_shared, "plugins", "problem.module"]) || (Path.IsPathRooted(value) && File.Exists(value));
+            if (StudyDigest.IsIn(key, s_local) || (isData ? value != Invitation.OwnTable : leaves && isFile && !IsCommand(key)))
+                throw InputException.At(
+                    $"{place}: {key}",
+                    $"'{value}'",
+                    "nothing of one machine: an invitation carries all files but the sites' tables"
+                );
+        }
+    }
+
+    /// <summary>Writes an invitation's files into a folder, and lets its commands call them by their paths.</summary>
+    /// <remarks>A program that the site has in its own folder with the same content runs from there, and finds what lies beside it.</remarks>
+    public static void Unpack(Invitation invitation, YamlMappingNode tree, string folder)
+    {
+        foreach ((string name, byte[] content) in invitation.Files)
+            AtomicFile.WriteBytes(Path.Combine(folder, name), to => to.Write(content));
+        foreach ((_, YamlScalarNode word) in Words(tree).Where(each => IsCommand(each.Key)))
+        {
+            if (!invitation.Files.TryGetValue(word.Value!, out byte[]? content))
+                continue;
+            string carried = Path.Combine(folder, word.Value!);
+            if (!OperatingSystem.IsWindows())
+                File.SetUnixFileMode(carried, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            bool isHere = File.Exists(word.Value) && InputFile.Bytes(word.Value!, "a program").AsSpan().SequenceEqual(content);
+            word.Value = $"./{Path.GetRelativePath(".", isHere ? word.Value! : carried)}";
+        }
+    }
+
+    private static bool IsCommand(string key) => key.EndsWith(".command", StringComparison.Ordinal);
+
+    /// <summary>All values of a tree, each with its key; the items of a list share their key.</summary>
+    private static IEnumerable<(string Key, YamlScalarNode Word)> Words(YamlNode node, string key = "") =>
+        node switch
+        {
+            YamlMappingNode section => section.Children.SelectMany(child => Words(child.Value, $"{key}.{child.Key}".Trim('.'))),
+            YamlSequenceNode list => list.Children.SelectMany(item => Words(item, key)),
+            YamlScalarNode { Value.Length: > 0 } word when !Section.IsNull(word) => [(key, word)],
+            _ => [],
+        };
+}

@@ -1,0 +1,144 @@
+using Gossip.Core;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Wire;
+using YamlDotNet.RepresentationModel;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>From an experiment file to an invitation, and from an invitation to the experiment of a site.</summary>
+internal static class Invitations
+{
+    /// <summary>The change by which a command says that its process is one of a cluster, whatever the file says.</summary>
+    public static Change OnCluster(string command) => new("runtime.kind", RuntimeSettings.Cluster, command);
+
+    /// <summary>Makes an invitation without reading any data, and refuses what its sites could not run.</summary>
+    /// <param name="path">The experiment file.</param>
+    /// <param name="changes">Changes to the file.</param>
+    /// <param name="seeds">The sites that the others contact first.</param>
+    /// <param name="authority">The file of the authority's certificate; null makes a secret.</param>
+    public static (Invitation Invitation, Experiment Experiment) Make(
+        string path,
+        IEnumerable<Change> changes,
+        IReadOnlyList<PeerAddress> seeds,
+        string? authority
+    )
+    {
+        string text = Experiment.TextOf(path, "an experiment file");
+        Change[] all = [.. changes, OnCluster("gossip invite"), new("runtime.time", RuntimeSettings.Real, "gossip invite")];
+        Change[] own = [.. all, .. DataChanges(Document.Parse(text, path, all).Given, Invitation.OwnTable, "gossip invite")];
+        Experiment experiment = Experiment.Parse(text, path, own);
+        Refuse(experiment);
+        YamlMappingNode tree = Copy(Document.Parse(text, path, own).Given);
+        tree.Children["name"] = experiment.Name;
+        tree.Children.Remove("runtime");
+        InvitationFiles.RemoveLocal(tree);
+        Dictionary<string, byte[]> files = InvitationFiles.Collect(tree, experiment.Folder);
+        InvitationFiles.RefuseLocal(tree, path);
+        authority ??= experiment.Cluster.Authority is { } named ? experiment.Locate(named) : null;
+        Invitation invitation = new(seeds, tree, files)
+        {
+            Secret = authority is null ? SecretKey.Make() : null,
+            Authority = authority is null ? null : CertificateText(authority),
+        };
+        return invitation.ToText().Length <= Invitation.MostBytes
+            ? (invitation, experiment)
+            : throw InputException.At(
+                path,
+                "files that are too large for an invitation",
+                $"at most {Invitation.MostBytes / 1_000_000} MB in all"
+            );
+    }
+
+    /// <summary>Unpacks an invitation into a folder, and reads its experiment for a site. This loads its plug-ins.</summary>
+    /// <param name="invitation">The invitation.</param>
+    /// <param name="folder">A folder that holds nothing else.</param>
+    /// <param name="data">The site's table; null for none.</param>
+    /// <param name="changes">The site's changes.</param>
+    /// <param name="place">The invitation's file, for messages.</param>
+    public static Experiment Open(Invitation invitation, string folder, string? data, IEnumerable<Change> changes, string place)
+    {
+        InvitationFiles.RefuseLocal(invitation.Experiment, place);
+        YamlMappingNode tree = Copy(invitation.Experiment);
+        InvitationFiles.Unpack(invitation, tree, folder);
+        tree.Children["folder"] = Path.GetFullPath(folder);
+        Change[] table = [.. DataChanges(tree, data ?? "", "--data")];
+        if (table.Length > 0 && data is null)
+            throw InputException.At("--data", "nothing", "this site's table, such as --data patients.csv");
+        Experiment experiment = Experiment.Parse(YamlText.Of(tree), place, [OnCluster("gossip join"), .. changes, .. table]);
+        Refuse(experiment);
+        return experiment;
+    }
+
+    /// <summary>The name of an invitation's run, which names its folder.</summary>
+    public static string NameOf(Invitation invitation, string place) =>
+        invitation.Experiment.Children.TryGetValue("name", out YamlNode? name) && InvitationFiles.IsPlainName($"{name}")
+            ? $"{name}"
+            : throw InputException.At($"{place}: name", $"'{name}'", "a valid folder name, without slashes");
+
+    /// <summary>Each site's own table takes the place of the data, and of the keys that would divide them.</summary>
+    private static IEnumerable<Change> DataChanges(YamlMappingNode tree, string data, string place)
+    {
+        if (!tree.Children.TryGetValue("problem", out YamlNode? node) || node is not YamlMappingNode problem)
+            yield break;
+        if (problem.Children.ContainsKey("command"))
+            yield break;
+        YamlNode? stream = problem.Children.TryGetValue("stream", out YamlNode? given) ? given : null;
+        if (stream is not null && (stream as YamlMappingNode)?.Children.ContainsKey("file") != true)
+            yield break;
+        yield return new(
+            stream is null ? "problem.data" : "problem.stream.file",
+            YamlText.Flow(new YamlScalarNode(data)),
+            $"the table of {place}"
+        );
+        if (problem.Children.ContainsKey("split"))
+            yield return new("problem.split", "null", place);
+    }
+
+    private static void Refuse(Experiment experiment)
+    {
+        ClusterRules.Check(experiment);
+        Trust.ExactStatistics.Refuse(experiment);
+        if (experiment.Problem.IsOfNodes)
+            throw experiment.Refusal("problem.loss", "a loss of rows, a network or a program: each site brings its own rows");
+        if (experiment.Problem.ClientColumn is { } column)
+            throw experiment.Refusal(
+                "problem.client-column",
+                $"none: each site has its own table; problem.drop: {column} ignores the column"
+            );
+        if (experiment.Problem is { Loss: null, Stream: null })
+            throw experiment.Refusal("problem.loss", $"one of {string.Join(", ", Objectives.ProblemOptions.Losses)}");
+        if (experiment.Defaults.Any(usual => usual.Path == "graph") || SiteCount.Of(experiment) is null)
+            throw InputException.At(
+                experiment.Source.Name,
+                "no number of sites",
+                "a graph, such as complete:3, or clients.count for a method with a server"
+            );
+        if (experiment.Stop.Asks("suboptimality"))
+            throw experiment.Refusal("stop.suboptimality", "stop.error or stop.gradient-norm: no site knows the optimum");
+        if (experiment.Method is Methods.GossipOptions && experiment.Rates.Plan is null)
+            _ = Networks.Rate(experiment, Networks.Graphs(experiment), experiment.LargestChiProduct, null);
+    }
+
+    private static string CertificateText(string path)
+    {
+        try
+        {
+            using var certificate = System.Security.Cryptography.X509Certificates.X509CertificateLoader.LoadCertificateFromFile(path);
+            return certificate.ExportCertificatePem() + "\n";
+        }
+        catch (Exception error) when (error is System.Security.Cryptography.CryptographicException or IOException)
+        {
+            throw InputException.At(
+                path,
+                File.Exists(path) ? "no certificate" : "no such file",
+                "the authority's certificate, as PEM or DER"
+            );
+        }
+    }
+
+    /// <summary>A copy of a tree, which shares no node with it.</summary>
+    private static YamlMappingNode Copy(YamlMappingNode tree) => (YamlMappingNode)Document.Load(YamlText.Of(tree), "the experiment");
+}

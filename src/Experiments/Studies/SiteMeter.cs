@@ -1,0 +1,184 @@
+using Gossip.Core;
+using Gossip.Experiments.Constraints;
+using Gossip.Methods;
+using Gossip.Methods.Federated;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>
+/// Measures a run by sums over its members: one gives the common model, and the next scores it on all rows. A private run sums nothing
+/// that comes from rows without noise.
+/// </summary>
+internal sealed class SiteMeter
+{
+    /// <summary>The column of the bound that stands for the error where nobody knows the optimum.</summary>
+    public const string ErrorBound = "error_bound";
+
+    private readonly SiteModel _model;
+    private readonly Experiment _experiment;
+    private readonly SiteScore? _score;
+    private readonly bool _isNetwork;
+    private bool? _hasExactGradients;
+
+    public SiteMeter(SiteModel model)
+    {
+        (_model, _experiment) = (model, model.Experiment);
+        _score = model.Problem is { } problem && _experiment.Privacy is null ? new(model, problem) : null;
+        _isNetwork = _experiment.Problem.Network is not null;
+    }
+
+    /// <summary>The measures that a program adds.</summary>
+    public IEnumerable<string> ProgramMeasures => _score?.ProgramMeasures ?? [];
+
+    /// <summary>About the bytes that one measurement sends along one edge of the tree.</summary>
+    public long Bytes => (_isNetwork ? 2L * sizeof(float) : (_model.Term is null ? 3L : 5L) * sizeof(double)) * _model.Dimension + 700;
+
+    private bool IsServer => _experiment.Method is ServerOptions;
+
+    /// <summary>The mean of the starting points, to which errors are relative; null where the run has no error to bound.</summary>
+    public async Task<double[]?> Origin(SumRound round)
+    {
+        bool hasKnownSets = Terms.KeyOf(_experiment) != "local.domain" && Terms.AreConvex(_experiment);
+        if (_score is null || _isNetwork || _model.Learner is not null || !hasKnownSets)
+            return null;
+        return await Mean(round, [.. _model.Starts?.Select(start => Padding.Copy(start)) ?? _model.Own.Select(_ => Zeros())]);
+    }
+
+    /// <summary>Measures the common model; null while there is none.</summary>
+    /// <param name="round">The members' sums.</param>
+    /// <param name="report">The state of the own nodes.</param>
+    /// <param name="term">The term of the server; 0 without one.</param>
+    /// <param name="origin">What <see cref="Origin"/> gave.</param>
+    /// <param name="isLast">Whether this model is the result.</param>
+    public async Task<SiteMeasurement?> Measure(SumRound round, ProcessReport report, double term, double[]? origin, bool isLast)
+    {
+        double[][] estimates = [.. Estimates(report, term).Select(estimate => Padding.Copy(estimate))];
+        if (await Mean(round, estimates) is not { } mean)
+            return null;
+        double[] x = await Proximal(round, mean);
+        bool withGradient = _score is not null && (!_isNetwork || isLast || _experiment.Records("gradient-norm"));
+        (NamedSums own, double[] gradient, double mu) = await Task.Run(() => Own(report, mean, x, estimates, withGradient, isLast));
+        Tally total = await round.Sum(
+            new()
+            {
+                Sums = own.ToArray(),
+                Maxima = [-mu],
+                Vector = gradient,
+                IsSingle = _isNetwork,
+            },
+            all => all with { Vector = [], Maxima = [.. all.Maxima, Length(x, all.Vector, own.With(all.Sums)["weight"])] }
+        );
+        NamedSums sums = own.With(total.Sums);
+        double length = sums["inexact"] > 0 ? double.NaN : total.Maxima[1];
+        List<(string, double)> measures = [.. _score?.Measures(sums, x) ?? []];
+        measures.Add(("consensus_distance", IsServer ? double.NaN : sums["spread"] / sums["models"]));
+        measures.Add(("gradient_norm", length));
+        measures.Add((ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, -total.Maxima[0])));
+        if (_model.Learner is not null)
+            measures.Add(("loss", sums["paid"] / sums["played"]));
+        return new(x[.._model.Dimension], measures, SiteScore.Confusion(sums));
+    }
+
+    private (NamedSums Sums, double[] Gradient, double Mu) Own(
+        ProcessReport report,
+        double[] mean,
+        double[] x,
+        double[][] estimates,
+        bool withGradient,
+        bool isLast
+    )
+    {
+        NamedSums sums = new();
+        sums.Add("weight", _model.Weights.Sum());
+        sums.Add("models", estimates.Length);
+        sums.Add("spread", estimates.Sum(estimate => Vectors.SquaredDistance(estimate, mean)));
+        if (_model.Learner is { } learner && _experiment.Privacy is null)
+        {
+            sums.Add("paid", report.Nodes.Sum(node => learner(node).Loss));
+            sums.Add("played", report.Nodes.Sum(node => learner(node).Rounds));
+        }
+        if (_score is null)
+            return (sums, [], double.NaN);
+        _score.Add(sums, x, IsServer ? [] : estimates, isLast);
+        bool isExact = _hasExactGradients ??= _score.HasExactGradients(x);
+        sums.Add("inexact", isExact ? 0 : 1);
+        double mu = _isNetwork || _model.Learner is not null ? 0 : _experiment.Problem.Mu ?? _model.Problem!.Objectives.Min(f => f.Mu);
+        return (sums, withGradient && isExact ? _score.Gradient(x) : [], mu);
+    }
+
+    /// <summary>The models that count: those of the nodes that take part, or that of the server in its latest term.</summary>
+    private IEnumerable<double[]> Estimates(ProcessReport report, double term)
+    {
+        if (IsServer)
+            return report.Server?.Term == term ? [report.Nodes[^1].Rows[.._model.Dimension]] : [];
+        return report
+            .Nodes.Where(node => _experiment.Nodes.Attack?.Has(node.Node) != true)
+            .Select(node => _model.Learner?.Invoke(node).Point ?? node.Rows[.._model.Dimension]);
+    }
+
+    private async Task<double[]?> Mean(SumRound round, double[][] vectors)
+    {
+        double[] own = vectors.Length == 0 ? [] : Zeros();
+        foreach (double[] vector in vectors)
+            Vectors.Add(1, vector, own);
+        Tally total = await round.Sum(
+            new()
+            {
+                Sums = [vectors.Length],
+                Vector = own,
+                IsSingle = _isNetwork,
+            }
+        );
+        return total.Sums[0] == 0 ? null : Array.ConvertAll(total.Vector, sum => sum / total.Sums[0]);
+    }
+
+    /// <summary>A mean of models misses the zeros and bounds of a term slightly. One proximal gradient step from it has them exactly.</summary>
+    private async Task<double[]> Proximal(SumRound round, double[] mean)
+    {
+        if (_model.Term is not { } term)
+            return mean;
+        double[] x = [.. mean];
+        term.Prox(x, 0);
+        if (_score is null || !Terms.AreConvex(_experiment))
+            return x;
+        Tally own = new() { Sums = [_model.Weights.Sum()], Vector = await Task.Run(() => _score.Gradient(x)) };
+        return (await round.Sum(own, all => all with { Vector = Step(x, all.Vector, all.Sums[0]) })).Vector;
+    }
+
+    /// <summary>prox(x − t∇F(x)), from the summed gradient and the summed weights.</summary>
+    private double[] Step(double[] x, double[] gradient, double weight)
+    {
+        double[] next = [.. x];
+        Vectors.Add(-StepSize / weight, gradient, next);
+        _model.Term!.Prox(next, StepSize);
+        return next;
+    }
+
+    private double StepSize =>
+        double.IsFinite(_model.Problem!.L) ? 1 / _model.Problem.L : (_experiment.Method as Methods.GossipOptions)?.StepSize ?? 0;
+
+    /// <summary>|∇F(x)|; with a term, the length of the gradient mapping, which is zero at the optimum.</summary>
+    private double Length(double[] x, double[] gradient, double weight) =>
+        gradient.Length == 0 ? double.NaN
+        : _model.Term is null ? Vectors.Norm(gradient) / weight
+        : Math.Sqrt(Vectors.SquaredDistance(x, Step(x, gradient, weight))) / StepSize;
+
+    /// <summary>
+    /// A bound on |x − x*|²/|x₀ − x*|². Strong convexity gives |x − x*| ≤ r = |∇F(x)|/μ, and twice that for a gradient mapping with a
+    /// step of 1/L. So |x₀ − x*| ≥ |x − x₀| − r. The bound is infinite where that says nothing, and NaN without μ.
+    /// </summary>
+    private double BoundOf(double[] x, double[] origin, double length, double mu)
+    {
+        if (!(mu > 0) || double.IsNaN(length) || (_model.Term is not null && !double.IsFinite(_model.Problem!.L)))
+            return double.NaN;
+        double r = (_model.Term is null ? 1 : 2) * length / mu;
+        double start = Math.Sqrt(Vectors.SquaredDistance(x, origin)) - r;
+        return r == 0 ? 0
+            : start > 0 ? Math.Pow(r / start, 2)
+            : double.PositiveInfinity;
+    }
+
+    private double[] Zeros() => new double[Padding.Of(_model.Dimension)];
+}

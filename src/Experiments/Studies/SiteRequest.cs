@@ -1,0 +1,20 @@
+namespace Gossip.Experiments.Studies;
+
+/// <summary>What a command asks of its process as a site.</summary>
+/// <param name="Name">The name of the process.</param>
+/// <param name="Notice">Told what a person should know, one line each.</param>
+/// <param name="Progress">Told again and again what the site is doing.</param>
+internal sealed record SiteRequest(string Name, Action<string> Notice, Action<string> Progress)
+{
+    /// <summary>The folder for the results; null for a process that runs beyond <c>stop</c>.</summary>
+    public string? Out { get; init; }
+
+    /// <summary>The folder of checkpoints; null keeps none.</summary>
+    public string? Checkpoints { get; init; }
+
+    /// <summary>What tells its invitation from others; null for a process that was given its nodes.</summary>
+    public string? Invitation { get; init; }
+
+    /// <summary>The full path of the site's own data; null where it has named none.</summary>
+    public string? Data { get; init; }
+}

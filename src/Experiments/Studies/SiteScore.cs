@@ -1,0 +1,135 @@
+using Gossip.Methods;
+using Gossip.Objectives;
+using Gossip.Objectives.Measures;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>Scores a model on a process's own rows as sums, and turns the total of all processes into the usual measures.</summary>
+internal sealed class SiteScore(SiteModel model, Problem problem)
+{
+    /// <summary>The largest confusion matrix that a report shows.</summary>
+    private const int MostClasses = 100;
+
+    private static readonly string[] s_usual = ["accuracy", "test_loss", "test_accuracy"];
+
+    private IObjective First => Plain(0).Rows;
+
+    /// <summary>The measures that a program adds.</summary>
+    public IEnumerable<string> ProgramMeasures => ((First as IMeasured)?.MeasureNames ?? []).Except(s_usual);
+
+    /// <summary>Whether a gradient takes all rows. A program may draw minibatches, which would make its length mean nothing.</summary>
+    public bool HasExactGradients(double[] x)
+    {
+        if (First is IFiniteSum or Quadratic)
+            return true;
+        (double[] one, double[] other) = (new double[x.Length], new double[x.Length]);
+        First.Gradient(x, 0, one);
+        First.Gradient(x, 1, other);
+        return one.AsSpan().SequenceEqual(other);
+    }
+
+    /// <summary>Σ pᵢ∇fᵢ(x) over the own nodes, padded like x.</summary>
+    public double[] Gradient(double[] x)
+    {
+        (double[] sum, double[] one) = (new double[x.Length], new double[x.Length]);
+        foreach ((int k, IObjective f) in problem.Objectives.Index())
+        {
+            Minibatch.WholeOf(f).Gradient(x, 0, one);
+            Vectors.Add(model.Weights[k], one, sum);
+        }
+        return sum;
+    }
+
+    /// <summary>Adds the own nodes' part of all measures of x.</summary>
+    /// <param name="sums">The sums.</param>
+    /// <param name="x">The common model, padded.</param>
+    /// <param name="estimates">The own nodes' models, padded; empty where only a server has one.</param>
+    /// <param name="isLast">Whether x is the result, whose report has more.</param>
+    public void Add(NamedSums sums, double[] x, IReadOnlyList<double[]> estimates, bool isLast)
+    {
+        (double testRows, ModelMetrics test) = problem.Test is IFiniteSum held ? (held.Rows, Metrics(held, x)) : (0, default);
+        sums.Add("test", testRows, testRows * test.Loss, testRows * test.Accuracy);
+        for (int k = 0; k < problem.Nodes; k++)
+        {
+            (IObjective rows, double weight) = Plain(k);
+            ModelMetrics own = Metrics(rows, x);
+            sums.Add("training", weight, weight * own.Loss, weight * own.Accuracy);
+            if (double.IsFinite(own.TestLoss) || double.IsFinite(own.TestAccuracy))
+                sums.Add("test", weight, weight * own.TestLoss, weight * own.TestAccuracy);
+            foreach (string name in ProgramMeasures)
+                sums.Add($"program {name}", weight * own.Named![name]);
+            if (rows is IRegression regression && (isLast || model.Experiment.Records("r2")))
+                sums.Add("squares", [.. Squares(regression, x).Select(mean => weight * mean)]);
+            if (model.Experiment.Records("accuracy-least") || model.Experiment.Records("accuracy-median"))
+                sums.Add("accuracies", AtNode(model.Own[k], 1 + Metrics(rows, estimates.ElementAtOrDefault(k) ?? x).Accuracy));
+        }
+        if (isLast && First is IClassifier { Classes: <= MostClasses and var classes })
+            sums.Add("confusion", Confusion(x, classes));
+    }
+
+    /// <summary>The measures that follow from the total of all processes, by the names of their columns.</summary>
+    public IEnumerable<(string Column, double Value)> Measures(NamedSums total, double[] x)
+    {
+        (double[] training, double[] test) = (total.Group("training"), total.Group("test"));
+        yield return (model.Learner is null ? "loss" : "model_loss", training[1] / training[0] + (model.Term?.Value(x) ?? 0));
+        yield return ("accuracy", training[2] / training[0]);
+        yield return ("test_loss", test[1] / test[0]);
+        yield return ("test_accuracy", test[2] / test[0]);
+        foreach (string name in ProgramMeasures)
+            yield return (name, total[$"program {name}"] / training[0]);
+        if (total.Group("squares") is [_, ..] squares)
+            yield return ("r2", R2([.. squares.Select(sum => sum / training[0])]));
+        // An absent node has 0 in its place, and a present one its accuracy plus 1.
+        double[] accuracies = [.. total.Group("accuracies").Where(each => each != 0).Select(each => each - 1).Order()];
+        if (accuracies.Length == 0)
+            yield break;
+        yield return ("accuracy_least", accuracies[0]);
+        yield return ("accuracy_median", (accuracies[(accuracies.Length - 1) / 2] + accuracies[accuracies.Length / 2]) / 2);
+    }
+
+    /// <summary>The confusion matrix in a total; null where it has none.</summary>
+    public static long[][]? Confusion(NamedSums total) =>
+        total.Group("confusion") is [_, ..] counts && counts.Sum() > 0
+            ? [.. counts.Select(count => (long)count).Chunk((int)Math.Round(Math.Sqrt(counts.Length)))]
+            : null;
+
+    private static ModelMetrics Metrics(IObjective f, double[] x) =>
+        new ModelEvaluator(new([f], double.NaN, double.NaN)).Of(x, onTraining: true);
+
+    /// <summary>For each target: the mean of y, of y², and of the squared error.</summary>
+    private static IEnumerable<double> Squares(IRegression rows, double[] x)
+    {
+        IEnumerable<int> all = Enumerable.Range(0, rows.Rows);
+        for (int output = 0; output < rows.Outputs; output++)
+        {
+            yield return all.Average(row => rows.Target(row, output));
+            yield return all.Average(row => Math.Pow(rows.Target(row, output), 2));
+            yield return all.Average(row => Math.Pow(rows.Target(row, output) - rows.Predict(row, output, x), 2));
+        }
+    }
+
+    private static double R2(double[] means) =>
+        means
+            .Chunk(3)
+            .Select(target => (Error: target[2], Variance: target[1] - target[0] * target[0], Size: target[1]))
+            .Where(target => target.Variance > 1e-13 * target.Size)
+            .Select(target => 1 - target.Error / target.Variance)
+            .DefaultIfEmpty(double.NaN)
+            .Average();
+
+    private double[] Confusion(double[] x, int classes)
+    {
+        bool countsElsewhere = model.Experiment.Problem.HeldOut is not null && problem.Test is null;
+        return countsElsewhere
+            ? new double[classes * classes]
+            : [.. new ModelEvaluator(problem).Confusion(x)!.SelectMany(row => row).Select(count => (double)count)];
+    }
+
+    private double[] AtNode(int node, double value) => [.. Enumerable.Range(0, model.Nodes).Select(each => each == node ? value : 0)];
+
+    private (IObjective Rows, double Weight) Plain(int k)
+    {
+        (IObjective rows, double weight) = WeightedRows.Split(Minibatch.WholeOf(problem.Objectives[k]));
+        return (rows, weight * model.Weights[k]);
+    }
+}

@@ -1,0 +1,35 @@
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Studies;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>What a site tells the person who watches it.</summary>
+internal static class SiteWords
+{
+    public const string Starting = "paused: the sites are setting up";
+
+    /// <summary>Who is there, and who is missing.</summary>
+    public static string Waiting(Presence presence)
+    {
+        if (presence.IsComplete)
+            return $"all {presence.All} sites are here";
+        string missing = presence.Missing is [_, ..] names ? Core.WordList.Of(names, 8) : $"{presence.All - presence.Count} more";
+        return $"waiting for {missing}; {presence.Count} of {presence.All} sites are here: {Core.WordList.Of([.. presence.Names], 8)}";
+    }
+
+    /// <summary>When the present sites would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>
+    public static string Patience(Presence presence, double seconds) =>
+        presence.IsComplete || !presence.IsMajority || seconds <= 0 ? ""
+        : seconds < 100 ? $"; these go on alone in {seconds:0} s (cluster.wait-for-return)"
+        : $"; these go on alone in {seconds / 60:0} min (cluster.wait-to-start)";
+
+    /// <summary>How far the training is.</summary>
+    public static string Progress(Row now, double? end)
+    {
+        IEnumerable<string> measures = ((string[])["loss", "accuracy", "test_accuracy", "gradient_norm", "epsilon"])
+            .Where(name => double.IsFinite(now[name]))
+            .Select(name => $", {Column.Of(name).Title} {NumberFormat.Number(now[name])}");
+        return $"time {NumberFormat.Number(now.Time)}{(end is { } last ? $" of {NumberFormat.Number(last)}" : "")}{string.Concat(measures)}";
+    }
+}
