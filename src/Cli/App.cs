@@ -26,6 +26,8 @@ internal static class App
             ExamplesCommand.Create(),
             RunCommand.Create(),
             SweepCommand.Create(),
+            InviteCommand.Create(),
+            JoinCommand.Create(),
             ClusterCommand.Create(),
             NodeCommand.Create(),
             StatusCommand.Create(),

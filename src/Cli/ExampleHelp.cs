@@ -23,6 +23,13 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
             "gossip sweep examples/sweep.yaml --set seeds=10 --set 'sweep={graph: [ring:16, star:16]}' --out runs/more",
             "gossip sweep --resume runs/sweep",
         ],
+        ["invite"] = ["gossip invite examples/sites/run.yaml --seeds 127.0.0.1:4053 --out study.gossip"],
+        ["join"] =
+        [
+            "gossip join study.gossip --data patients.csv --name bern --port 4053",
+            "gossip join study.gossip --data ours.xlsx --name oslo",
+            "gossip join study.gossip --data ours.xlsx --name oslo --dry-run",
+        ],
         ["cluster"] = ["gossip cluster examples/cluster.yaml --processes 4", "gossip cluster examples/cluster.yaml --restart --out runs/kill-some"],
         ["node"] =
         [
@@ -30,7 +37,7 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
             "gossip node examples/cluster.yaml --nodes 4-7 --seeds 127.0.0.1:4053",
         ],
         ["status"] = ["gossip status --seeds 127.0.0.1:4053", "gossip status examples/cluster.yaml --seeds 127.0.0.1:4053 --secret-file secret.txt --json"],
-        ["export"] = ["gossip export --seeds 127.0.0.1:4053 --out now", "gossip export examples/cluster.yaml --seeds 127.0.0.1:4053 --out now"],
+        ["export"] = ["gossip export --seeds 127.0.0.1:4053 --out now", "gossip export examples/cluster.yaml --seeds 127.0.0.1:4053 --out now", "gossip export study.gossip --out - > model.tar"],
         ["stop"] = ["gossip stop --seeds 127.0.0.1:4053"],
         ["optimize-rates"] =
         [

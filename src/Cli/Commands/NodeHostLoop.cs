@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Studies;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
@@ -18,8 +20,18 @@ internal sealed class NodeHostLoop
 {
     private static readonly TimeSpan EndPatience = TimeSpan.FromSeconds(10), MovePatience = TimeSpan.FromSeconds(60);
 
-    /// <summary>Makes the experiment ready for the nodes of a layout, or for those that were given where there is none.</summary>
-    public required Func<NodeAssignment?, NodeSetup> Setup { get; init; }
+    /// <summary>How long the last total of a study is given to reach the other members.</summary>
+    private static readonly TimeSpan Linger = TimeSpan.FromSeconds(1.5);
+
+    private bool _isAnnounced;
+
+    public required NodeBuilder Builder { get; init; }
+
+    /// <summary>What is asked of the process as a site; null for one that takes no sums.</summary>
+    public required SiteRequest? Request { get; init; }
+
+    /// <summary>The summary that the process has written; null where it has no result.</summary>
+    public Summary? Summary { get; private set; }
 
     /// <summary>The experiment, which says what executes it.</summary>
     public required Experiment Experiment { get; init; }
@@ -60,37 +72,101 @@ internal sealed class NodeHostLoop
                 await Task.WhenAny(parent, Signals.First).ConfigureAwait(false);
                 return CodeOf(null);
             }
-            Task<NodeSetup> reading = Task.Run(() => Setup(options.Layout));
-            await Task.WhenAny(reading, parent, Signals.First).ConfigureAwait(false);
-            if (!reading.IsCompletedSuccessfully && (parent.IsCompleted || Signals.First.IsCompleted)) return CodeOf(null);
-            NodeSetup setup = await reading.ConfigureAwait(false);
+            using Site? site = Request is null ? null : new(Experiment, Request);
+            options = options with { Site = site?.State };
+            if (await Build(options, site, parent).ConfigureAwait(false) is not var (setup, lobby, failure)) return CodeOf(null);
+            if (failure is not null) return Report(failure);
             // a parent has told them all
             if (isFirst && !WithParent)
-                foreach (string warning in setup.Warnings) Tell($"note: {warning}");
-            ClusterHost host = await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf }).ConfigureAwait(false);
-            if (host is ProcessHost live) Health.Watch(live);
+                foreach (string warning in setup!.Warnings) Tell($"note: {warning}");
+            if (isFirst && Request is { Out: null }) Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
+            site?.Prepare(setup!);
+            if (site is { WasOver: true }) return await WriteAgain(site, setup!).ConfigureAwait(false);
+            Handover? place = lobby is null ? null : await lobby.Yield().ConfigureAwait(false);
+            ClusterHost host = await Begin(setup!, options with { Nodes = setup!.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
+            if (host is ProcessHost live)
+            {
+                Health.Watch(live);
+                ExportDesk.Open(live, request => SiteOutput.Answer(setup.Model!, request));
+                site?.Begin(live);
+            }
             else Health.Trust();
             Ledger?.Exhausted = () => ((ProcessHost)host).Hold(Ledger.Spent);
-            if (isFirst) Console.Out.WriteLine(new NodeReady(options.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
-            await Console.Out.FlushAsync().ConfigureAwait(false);
+            Announce(host);
             await using IAsyncDisposable? watching = Watch?.Invoke(setup, options, host.Lane);
-            await Task.WhenAny(host.Ended, parent, Signals.First).ConfigureAwait(false);
+            Task study = site?.Ended ?? Task.Delay(Timeout.Infinite);
+            await Task.WhenAny(host.Ended, parent, Signals.First, study).ConfigureAwait(false);
 
             HostExit? end = host.Ended.IsCompletedSuccessfully ? host.Ended.Result : null;
-            int code = CodeOf(end);
-            if (code is not (ExitCode.Done or ExitCode.Interrupted)) Console.Error.WriteLine($"error: {end!.Line.ReplaceLineEndings(" ")}");
+            int code = end is null ? CodeOf(null) : Report(end);
             Health.Wait(end?.Next is null ? "it is leaving" : "it is switching to other nodes");
-            Task ending = end?.Next is not null ? host.DisposeAsync().AsTask() : host.Stop(withAll: parent.IsCompletedSuccessfully);
+            if (study.IsCompleted) await Task.Delay(Linger).ConfigureAwait(false);
+            Task ending = end?.Next is not null ? host.DisposeAsync().AsTask() : host.Stop(withAll: parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully);
             await Task.WhenAny(ending, Task.Delay(end?.Next is null ? EndPatience : MovePatience, CancellationToken.None)).ConfigureAwait(false);
             setup.Release();
+            Summary = site?.Summary;
+            if (study.IsFaulted) await study.ConfigureAwait(false);
             if (code == ExitCode.Done && end?.Next is { } next && !Signals.Token.IsCancellationRequested)
             {
                 options = options with { Layout = next, Known = host.Known, Port = host.Address.Port, LanePort = host.Lane.Port };
                 continue;
             }
-            if (code is ExitCode.Done or ExitCode.Interrupted) Tell("left");
+            if (code is ExitCode.Done or ExitCode.Interrupted && Request?.Out is null) Tell("left");
             return code;
         }
+    }
+
+    /// <summary>The built nodes with the lobby that they needed, or why the lobby failed; null where a signal came first. A lobby that is of no use leaves.</summary>
+    private async Task<(NodeSetup? Setup, LobbyHost? Lobby, HostExit? Failure)?> Build(HostOptions options, Site? site, Task parent)
+    {
+        TaskCompletionSource<LobbyHost> entered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task<NodeSetup> building = Task.Factory.StartNew(() => Builder.Build(options.Layout, site, Enter), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Task<HostExit> failed = entered.Task.ContinueWith(lobby => lobby.Result.Ended, TaskScheduler.Default).Unwrap();
+        Task study = site?.Ended ?? Task.Delay(Timeout.Infinite);
+        Task first = await Task.WhenAny(building, parent, Signals.First, failed, study).ConfigureAwait(false);
+        LobbyHost? lobby = entered.Task.IsCompleted ? entered.Task.Result : null;
+        if (building.IsCompletedSuccessfully) return (building.Result, lobby, null);
+        if (lobby is not null) await Task.WhenAny(lobby.Stop(), Task.Delay(EndPatience, CancellationToken.None)).ConfigureAwait(false);
+        if (parent.IsCompleted || Signals.First.IsCompleted) return null;
+        await first.ConfigureAwait(false);
+        return (null, null, await failed.ConfigureAwait(false));
+
+        ClusterHost Enter(IReadOnlyList<int> nodes, int all)
+        {
+            LobbyHost host = LobbyHost.Start(options.For(all, Math.Max(1, nodes.Count), 0) with { Nodes = nodes }, all, site!.Digest).GetAwaiter().GetResult();
+            Health.StandBy("it is setting the run up with the other processes");
+            Announce(host);
+            entered.SetResult(host);
+            return host;
+        }
+    }
+
+    private async Task<int> WriteAgain(Site site, NodeSetup setup)
+    {
+        Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
+        await site.WriteAgain().ConfigureAwait(false);
+        setup.Release();
+        Summary = site.Summary;
+        return ExitCode.Done;
+    }
+
+    /// <summary>Says once where the process listens: to programs as JSON, and at a site in words.</summary>
+    private void Announce(ClusterHost host)
+    {
+        if (_isAnnounced) return;
+        _isAnnounced = true;
+        bool isLoopback = System.Net.IPAddress.TryParse(host.Address.Host, out System.Net.IPAddress? address) && System.Net.IPAddress.IsLoopback(address);
+        if (Request?.Invitation is null) Console.Out.WriteLine(new NodeReady(Options.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
+        else Tell($"{Options.Name} listens at {host.Address}, with data port {host.Lane.Port}{(isLoopback ? "; only sites on this machine can reach that address" : "")}");
+        Console.Out.Flush();
+    }
+
+    /// <summary>The exit code of a host that has ended, whose failure is told.</summary>
+    private int Report(HostExit end)
+    {
+        int code = CodeOf(end);
+        if (code is not (ExitCode.Done or ExitCode.Interrupted)) Console.Error.WriteLine($"error: {end.Line.ReplaceLineEndings(" ")}");
+        return code;
     }
 
     /// <summary>What the system frees when the process ends is left to it.</summary>

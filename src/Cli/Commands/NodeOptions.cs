@@ -36,6 +36,9 @@ internal static class NodeOptions
     public static IReadOnlyList<NodeOption> All { get; } =
         [Nodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events, Secret, SecretFile, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
 
+    /// <summary>Those that mean the same for a site of an invitation.</summary>
+    public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
+
     public static SecuritySources Security(ParseResult parsed) => new()
     {
         Secret = Secret.Of(parsed),

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Studies;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cli.Commands;
@@ -10,7 +11,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>What commands share that come to a running cluster from outside: whom to ask, and what lets them in.</summary>
 internal static class OutsideOptions
 {
-    public static readonly Argument<string?> File = new("FILE") { Description = "The experiment file, to measure the error; requires the data of all nodes.", Arity = ArgumentArity.ZeroOrOne };
+    public static readonly Argument<string?> File = new("FILE") { Description = "An invitation, for its seeds and secret; or the experiment file, to measure the error where the data of all nodes are here.", Arity = ArgumentArity.ZeroOrOne };
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object on standard output, everything else on standard error." };
     private static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Processes of the cluster to contact, as in their own --seeds; one that answers is enough.");
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -33,22 +34,25 @@ internal static class OutsideOptions
     {
         string? file = parsed.GetValue(File);
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
-        return file is null ? null : Gossip.Experiments.Experiment.Read(file, parsed.GetValue(Execution.Set) ?? []);
+        return file is null || Invitation.IsAt(file) ? null : Gossip.Experiments.Experiment.Read(file, parsed.GetValue(Execution.Set) ?? []);
     }
 
     /// <summary>Comes to the cluster, does something there, and answers with the exit code: failed where nobody is there.</summary>
     public static int Visit(ParseResult parsed, Experiment? experiment, Func<ClusterInspector, CancellationToken, Task<int>> act) => VisitAsync(parsed, experiment, act).GetAwaiter().GetResult();
 
-    /// <summary>What measures the cluster, where an experiment was given; reading its data may take long.</summary>
+    /// <summary>What measures the cluster, where an experiment was given and all its data are here; reading its data may take long.</summary>
     public static OutsideMeter? Meter(Experiment? experiment, ClusterInspector visit) => experiment is null ? null
-        : ProgressView.Watch(experiment.Name, "reading", (told, stop) => OutsideMeter.Of(experiment, visit.Digest, new() { Told = told, Stop = stop }));
+        : ProgressView.Watch(experiment.Name, "reading", (told, stop) => OutsideMeter.Where(experiment, visit.Digest, new() { Told = told, Stop = stop }));
 
     private static async Task<int> VisitAsync(ParseResult parsed, Experiment? experiment, Func<ClusterInspector, CancellationToken, Task<int>> act)
     {
+        bool takesFile = parsed.CommandResult.Command.Arguments.Contains(File);
+        Invitation? invitation = takesFile && parsed.GetValue(File) is { } file && Invitation.IsAt(file) ? Invitation.Read(file) : null;
         IReadOnlyList<PeerAddress> seeds = Seeds.Of(parsed) is { } text ? PeerAddress.ParseAll(text, Seeds.Place(parsed))
+            : invitation is not null ? SiteAddress.Of(invitation.Seeds, null, null, 0).Seeds
             : throw InputException.At("--seeds", "nothing", "host:port of a process of the cluster (or GOSSIP_SEEDS)");
         SecuritySources given = NodeOptions.Security(parsed);
-        ClusterSecurity security = experiment is null ? ClusterSecurity.Of(given) : ClusterSecurity.Of(experiment, given);
+        ClusterSecurity security = invitation is not null ? InvitedSecurity.Of(invitation, given) : experiment is null ? ClusterSecurity.Of(given) : ClusterSecurity.Of(experiment, given);
         using Signals signals = new();
         Task<ClusterInspector?> coming = ClusterInspector.Begin($"gossip {parsed.CommandResult.Command.Name} {Environment.ProcessId}", seeds, security, Patience, signals.Token).WaitAsync(signals.Token);
         await Waits.Explain(coming, () => Console.Error.WriteLine($"contacting {string.Join(", ", seeds)} for up to {Patience.TotalSeconds:0} s")).ConfigureAwait(false);

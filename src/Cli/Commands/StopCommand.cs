@@ -8,13 +8,13 @@ internal static class StopCommand
 {
     public static Command Create()
     {
-        Command command = new("stop", "Stop a running cluster: all its processes save their state and exit with code 0.");
+        Command command = new("stop", "Stop a running cluster: all its processes save their state and exit with code 0. Sites write their results first.") { OutsideOptions.File };
         OutsideOptions.AddTo(command);
         command.SetAction(Run);
         return command;
     }
 
-    private static int Run(ParseResult parsed) => OutsideOptions.Visit(parsed, null, async (visit, stop) =>
+    private static int Run(ParseResult parsed) => OutsideOptions.Visit(parsed, OutsideOptions.Experiment(parsed), async (visit, stop) =>
     {
         string[] all = [.. (await visit.Ask(allRows: false, stop).ConfigureAwait(false)).Select(r => r.Name)];
         IReadOnlyList<string> left = await visit.Stop(stop).ConfigureAwait(false);

@@ -1,0 +1,86 @@
+using System.CommandLine;
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Experiments.Studies;
+using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary><c>gossip invite</c>.</summary>
+internal static class InviteCommand
+{
+    private static readonly Argument<string> s_file = new("FILE") { Description = "The experiment file. Its data need not be here." };
+
+    private static readonly Option<string> s_seeds = new("--seeds")
+    {
+        Description = "The sites that the others contact first; one is enough.",
+        HelpName = "HOST:PORT,...",
+    };
+
+    private static readonly Option<string> s_out = new("--out")
+    {
+        Description = "The invitation to write. Default: the run's name with .gossip.",
+        HelpName = "FILE",
+    };
+
+    private static readonly Option<string> s_authority = new("--authority")
+    {
+        Description = "Admit the holders of this authority's certificates, instead of making a secret.",
+        HelpName = "FILE",
+    };
+
+    public static Command Create()
+    {
+        Command command = new("invite", "Write the one file that sites need to train together, each on its own data.")
+        {
+            s_file,
+            s_seeds,
+            s_out,
+            s_authority,
+            Execution.Set,
+        };
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static int Run(ParseResult parsed)
+    {
+        string file = parsed.GetValue(s_file)!;
+        Options.RefuseAsArgument(file, parsed.CommandResult.Command);
+        IReadOnlyList<PeerAddress> seeds = PeerAddress.ParseAll(parsed.GetValue(s_seeds) ?? "", s_seeds.Name);
+        if (seeds.Count == 0)
+            throw InputException.At(
+                s_seeds.Name,
+                "nothing",
+                "host:port of a site that all others can reach, such as bern.example.org:4053"
+            );
+        IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption);
+        (Invitation invitation, Experiment experiment) = Invitations.Make(file, changes, seeds, parsed.GetValue(s_authority));
+        string path = parsed.GetValue(s_out) ?? $"{experiment.Name}.gossip";
+        if (File.Exists(path) && !Invitation.IsAt(path))
+            throw InputException.At(s_out.Name, $"'{path}', which is another kind of file", "a new name, or an invitation to replace");
+        invitation.Write(path);
+        foreach (string note in experiment.Choices)
+            Console.Error.WriteLine($"note: {note}");
+        Console.Out.WriteLine(Instructions(path, invitation, experiment));
+        return ExitCode.Done;
+    }
+
+    private static string Instructions(string path, Invitation invitation, Experiment experiment)
+    {
+        string names = SiteCount.GraphOf(experiment)?.Names is { IsEmpty: false } named ? $" ({WordList.Of(named, 8)})" : "";
+        string carried = invitation.Files.Count == 0 ? "" : $", with {string.Join(", ", invitation.Files.Keys)}";
+        string programs = InvitationFiles.Programs(invitation.Experiment).Any() ? " --allow-programs" : "";
+        string certificate = invitation.Authority is null ? "" : " --certificate FILE";
+        string join = $"gossip join {Path.GetFileName(path)} --data TABLE --name SITE{programs}{certificate}";
+        return $"""
+            {path}: an invitation to {experiment.Name} for {SiteCount.Of(experiment)} sites{names}{carried}
+            Send it to these sites alone{(invitation.Secret is null ? "" : ": it holds the run's secret")}.
+            At {invitation.Seeds[0].Host}:
+              {join} --port {invitation.Seeds[0].Port}
+            At every other site:
+              {join}
+            """;
+    }
+}

@@ -1,0 +1,152 @@
+using System.CommandLine;
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Studies;
+using Gossip.Experiments.Yaml;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary><c>gossip join</c>.</summary>
+internal static class JoinCommand
+{
+    /// <summary>The folder, within that of the run, for the files that an invitation carries.</summary>
+    private const string Unpacked = "invitation";
+
+    private const int LongestName = 64;
+
+    private static readonly Argument<string> s_file = new("INVITATION") { Description = "The file that 'gossip invite' wrote." };
+
+    private static readonly NodeOption s_data = new("data", "FILE", "This site's table. A program finds the path in OBJECTIVE_DATA.");
+
+    private static readonly NodeOption s_name = new(
+        "name",
+        "NAME",
+        "This site's name, the same at every start. Default: the machine's name."
+    );
+
+    private static readonly NodeOption s_host = new(
+        "host",
+        "ADDRESS",
+        "The address to listen on. Default: the one that leads to the first seed."
+    );
+
+    private static readonly NodeOption s_port = new(
+        "port",
+        "PORT",
+        "The port for control messages; at a seed, the seed's port. Default: any free port."
+    );
+
+    private static readonly Option<string> s_out = new("--out")
+    {
+        Description = "The folder for the results. Default: runs/<name>.",
+        HelpName = "DIR",
+    };
+
+    private static readonly Option<bool> s_dryRun = new("--dry-run")
+    {
+        Description = "Print all that would leave this site, without connecting.",
+    };
+
+    private static readonly Option<bool> s_allowPrograms = new("--allow-programs")
+    {
+        Description = "Run the programs and plug-ins that the invitation names, with your rights.",
+    };
+
+    public static Command Create()
+    {
+        Command command = new("join", "Train with the other sites of an invitation on this site's own data, and write the common model.")
+        {
+            s_file,
+            s_data.Option,
+            s_name.Option,
+            s_out,
+            s_dryRun,
+            s_allowPrograms,
+            s_host.Option,
+            s_port.Option,
+        };
+        foreach (NodeOption option in NodeOptions.OfSites)
+            command.Add(option.Option);
+        command.Add(Execution.Set);
+        command.SetAction(Run);
+        return command;
+    }
+
+    private static int Run(ParseResult parsed)
+    {
+        ClusterProcess.PrepareThreads();
+        string file = parsed.GetValue(s_file)!;
+        Options.RefuseAsArgument(file, parsed.CommandResult.Command);
+        Invitation invitation = Invitation.Read(file);
+        RequireConsent(invitation, file, parsed.GetValue(s_allowPrograms));
+        string name = NameOf(parsed);
+        string? data = s_data.Of(parsed) is { } given ? Path.GetFullPath(UserPath.Combine("", given)) : null;
+        if (parsed.GetValue(s_dryRun))
+            return DryRun(parsed, invitation, name, data);
+        string folder = parsed.GetValue(s_out) ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
+        using FolderLock held = FolderLock.Take(folder);
+        Experiment experiment = Open(parsed, invitation, Path.Combine(folder, Unpacked), data);
+        return new ClusterProcess(parsed, experiment, name)
+        {
+            Address = SiteAddress.Of(invitation.Seeds, s_host.Host(parsed), NodeOptions.PublicHost.Host(parsed), s_port.Port(parsed)),
+            Security = InvitedSecurity.Of(invitation, NodeOptions.Security(parsed)),
+            Out = folder,
+            Invitation = invitation.Id,
+            Data = data,
+        }.Run();
+    }
+
+    private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data)
+    {
+        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-join-");
+        try
+        {
+            Experiment experiment = Open(parsed, invitation, scratch.FullName, data);
+            var table = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
+                SiteTable.Describe(experiment, data, new(told, stop))
+            );
+            Console.Out.WriteLine($"This site would contact {string.Join(", ", invitation.Seeds)}. Nothing has been sent.");
+            foreach (string line in SiteTable.Disclosure(experiment, name, table))
+                Console.Out.WriteLine(line);
+            foreach (string warning in table?.Rows is { } rows ? SiteTable.Warnings(rows) : [])
+                Console.Error.WriteLine($"warning: {warning}");
+            return ExitCode.Done;
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+
+    private static Experiment Open(ParseResult parsed, Invitation invitation, string folder, string? data) =>
+        NodeOptions.OnDevice(parsed, more =>
+        {
+            IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Concat(more).Select(Change.OfOption);
+            return Invitations.Open(invitation, folder, data, changes, parsed.GetValue(s_file)!);
+        });
+
+    /// <summary>Nothing of an invitation runs before the site has seen what it is, and has agreed.</summary>
+    private static void RequireConsent(Invitation invitation, string file, bool isAllowed)
+    {
+        string programs = string.Join("; ", InvitationFiles.Programs(invitation.Experiment));
+        if (programs.Length == 0)
+            return;
+        if (!isAllowed)
+            throw InputException.At(
+                file,
+                $"code that would run with your rights ({programs})",
+                "--allow-programs, once you have read it in this file"
+            );
+        Console.Error.WriteLine($"note: the invitation runs {programs}");
+    }
+
+    private static string NameOf(ParseResult parsed)
+    {
+        string name = SameText.Normalise(s_name.Of(parsed) ?? Environment.MachineName);
+        return name.Length is > 0 and <= LongestName && !name.Any(char.IsControl)
+            ? name
+            : throw InputException.At(s_name.Place(parsed), $"'{name}'", $"a name of 1 to {LongestName} visible characters");
+    }
+}

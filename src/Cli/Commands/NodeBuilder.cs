@@ -1,0 +1,49 @@
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Studies;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary>Builds the nodes of a process. Where its own data do not suffice for that, the process first joins the others in a lobby.</summary>
+/// <param name="experiment">The experiment.</param>
+/// <param name="nodes">The process's nodes in a layout; null for a site, which the roster seats.</param>
+/// <param name="options">What surrounds the building.</param>
+internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, NodeSetup.OwnOf>? nodes, SetupOptions options)
+{
+    /// <summary>How long a site whose table does not fit tries to tell the others.</summary>
+    private static readonly TimeSpan s_telling = TimeSpan.FromSeconds(15);
+
+    /// <summary>Runs work, and shows what it tells.</summary>
+    public required Func<Func<Action<string>, NodeSetup>, NodeSetup> Show { get; init; }
+
+    /// <summary>Builds the nodes, on the calling thread.</summary>
+    /// <param name="layout">The process's place among equal ones; null for none.</param>
+    /// <param name="site">The process as a member of a study; null where it takes no sums.</param>
+    /// <param name="enter">Starts the lobby, with the process's nodes and the number of all.</param>
+    public NodeSetup Build(NodeAssignment? layout, Site? site, Func<IReadOnlyList<int>, int, ClusterHost> enter) =>
+        Show(told =>
+        {
+            NodeSetup.Refuse(experiment, options.Ledger);
+            NodeSetup.OwnOf? given = nodes?.Invoke(layout);
+            string? said = experiment.Method is Methods.Federated.ServerOptions ? $"there are {experiment.Clients.Count} clients" : null;
+            Gathering? others = site?.Others(given is null ? null : all => given(all, said), enter, options.Stop);
+            SetupOptions setup = options with { Told = told, Sites = others };
+            try
+            {
+                // A site finds the mistakes of its own table before it waits for anybody.
+                if (others is { IsInvited: true })
+                    _ = SiteTable.Describe(experiment, others.OwnData, setup.Reading);
+                return NodeSetup.Of(experiment, given ?? ((_, _) => others!.Own), setup);
+            }
+            catch (InputException mistake)
+                when (others is { IsInvited: true } && SiteTable.TroubleOf(mistake, experiment, others.OwnData) is { } trouble)
+            {
+                told($"{trouble}; telling the other sites");
+                site!.Withdraw(trouble).Wait(s_telling, options.Stop);
+                throw;
+            }
+        });
+}

@@ -1,0 +1,81 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+using Gossip.Core;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cli.Commands;
+
+/// <summary>Where a process listens, and whom it contacts first.</summary>
+/// <param name="Seeds">The members to contact first.</param>
+/// <param name="Host">The address to listen on.</param>
+/// <param name="PublicHost">The address at which others reach the process; null for <paramref name="Host"/>.</param>
+/// <param name="Port">The port for control messages; 0 for any.</param>
+internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host, string? PublicHost, int Port)
+{
+    /// <summary>
+    /// The address of a site, with defaults for all that it has not given. Akka knows a member under one address only, so all names are
+    /// resolved: every site then calls each member by the same numbers.
+    /// </summary>
+    public static SiteAddress Of(IReadOnlyList<PeerAddress> seeds, string? host, string? publicHost, int port)
+    {
+        (IPAddress Address, int Port)[] found = [.. seeds.SelectMany(seed => Resolve(seed.Host).Select(address => (address, seed.Port)))];
+        if (found.Length == 0)
+            throw InputException.At(
+                "the invitation's seeds",
+                $"'{seeds[0].Host}', which this machine cannot resolve",
+                "a name that it knows, or an address"
+            );
+        IPAddress? ownSeed = found.FirstOrDefault(seed => seed.Port == port && IsOfThisMachine(seed.Address)).Address;
+        IPAddress? outer = publicHost is null ? null : Resolve(publicHost).FirstOrDefault();
+        if (publicHost is not null && outer is null)
+            throw InputException.At(
+                "--public-host",
+                $"'{publicHost}', which this machine cannot resolve",
+                "a name that it knows, or an address"
+            );
+        string local = (ownSeed ?? AddressTowards(found[0].Address, found[0].Port)).ToString();
+        bool listensEverywhere = host is "0.0.0.0" or "::";
+        return new(
+            [.. found.Select(seed => new PeerAddress(seed.Address.ToString(), seed.Port))],
+            host is null ? local : Resolve(host).FirstOrDefault()?.ToString() ?? host,
+            outer?.ToString() ?? (listensEverywhere ? local : null),
+            port
+        );
+    }
+
+    /// <summary>The addresses of a name; only those of IPv4 where it has some.</summary>
+    private static IPAddress[] Resolve(string name)
+    {
+        try
+        {
+            IPAddress[] all = IPAddress.TryParse(name, out IPAddress? literal) ? [literal] : Dns.GetHostAddresses(name);
+            return all.Where(address => address.AddressFamily == AddressFamily.InterNetwork).ToArray() is [_, ..] older ? older : all;
+        }
+        catch (SocketException)
+        {
+            return [];
+        }
+    }
+
+    private static bool IsOfThisMachine(IPAddress address) =>
+        IPAddress.IsLoopback(address)
+        || NetworkInterface
+            .GetAllNetworkInterfaces()
+            .Any(card => card.GetIPProperties().UnicastAddresses.Any(own => own.Address.Equals(address)));
+
+    /// <summary>The local address of the route to a seed. Connecting a datagram socket sends nothing.</summary>
+    private static IPAddress AddressTowards(IPAddress seed, int port)
+    {
+        using Socket socket = new(seed.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+        try
+        {
+            socket.Connect(seed, port);
+            return ((IPEndPoint)socket.LocalEndPoint!).Address;
+        }
+        catch (SocketException)
+        {
+            throw InputException.At("the invitation's seeds", $"{seed}, to which this machine has no route", "a seed that it can reach");
+        }
+    }
+}
