@@ -116,7 +116,7 @@ internal sealed class Spaces : IDisposable
         Ip($"route add {address}/32 via {s_network}.{near + 1}");
     }
 
-    private static void Ip(string arguments)
+    public static void Ip(string arguments)
     {
         using Process process = Process.Start(new ProcessStartInfo("ip", arguments) { RedirectStandardError = true })!;
         string error = process.StandardError.ReadToEnd();

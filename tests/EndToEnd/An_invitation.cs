@@ -1,0 +1,105 @@
+namespace Gossip.EndToEnd.Tests;
+
+[Collection(nameof(InsideThisProcess))]
+public sealed class An_invitation : IDisposable
+{
+    private const string Table = "age,ward,y\n30,east,0\n50,east,1\n70,west,1\n";
+
+    private readonly Shell _shell = new();
+
+    public An_invitation()
+    {
+        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.csv, loss: logistic, l2: 0.1 }\ngraph: net.edges\n");
+        File.WriteAllText(_shell["net.edges"], "bern graz\ngraz oslo\n");
+        File.WriteAllText(_shell["own.csv"], Table);
+    }
+
+    public void Dispose() => _shell.Dispose();
+
+    [Fact]
+    public void Needs_no_data_carries_the_graph_and_is_for_its_owner_alone()
+    {
+        Invite().Out.ShouldContain("for 3 sites (bern, graz");
+
+        File.ReadAllText(_shell["run.gossip"]).ShouldContain("graz oslo");
+        if (!OperatingSystem.IsWindows())
+            File.GetUnixFileMode(_shell["run.gossip"]).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
+    }
+
+    [Fact]
+    public void Shows_what_would_leave_a_site_and_warns_of_few_rows()
+    {
+        Invite();
+        File.Delete(_shell["net.edges"]);
+
+        Finished dry = DryRun();
+
+        dry.Out.ShouldContain("age: 3 values, mean 50, sum of squared deviations 800");
+        dry.Out.ShouldContain("ward: east (2), west (1)");
+        dry.Error.ShouldContain("this site has only 3 rows");
+        dry.Error.ShouldContain("categories of 'ward' with fewer than 5 rows");
+        Directory.Exists(_shell["runs"]).ShouldBeFalse();
+    }
+
+    [Fact]
+    public void With_privacy_lets_no_sum_of_rows_leave()
+    {
+        Invite("privacy.epsilon=1", "stop.time=10", "problem.drop=ward");
+
+        string told = DryRun().Out;
+
+        told.ShouldContain("feature columns: age");
+        told.ShouldNotContain("training rows");
+        told.ShouldNotContain("mean 50");
+    }
+
+    [Fact]
+    public void That_names_a_program_shows_it_and_needs_consent()
+    {
+        File.WriteAllText(_shell["run.yaml"], "problem: { loss: process, command: [python3, model.py] }\ngraph: ring:3\n");
+        File.WriteAllText(_shell["model.py"], "print('the program')\n");
+        Invite();
+
+        File.ReadAllText(_shell["run.gossip"]).ShouldContain("print('the program')");
+        _shell.ShouldRefuse(
+            "(problem.command: python3 model.py), expected --allow-programs",
+            _shell.Inside,
+            "join",
+            "run.gossip",
+            "--dry-run"
+        );
+    }
+
+    [Theory]
+    [InlineData("graph: net.edges", "graph: ../net.edges", "graph: found '../net.edges'")]
+    [InlineData("data: own-table", "data: other.csv", "problem.data: found 'other.csv'")]
+    [InlineData("l2: 0.1", "l2: 0.1, test: other.csv", "problem.test: found 'other.csv'")]
+    [InlineData("  net.edges: ", "  ../net.edges: ", "a name without folders")]
+    public void Cannot_make_a_site_read_or_write_other_files(string honest, string changed, string refusal)
+    {
+        Invite();
+        File.WriteAllText(_shell["run.gossip"], File.ReadAllText(_shell["run.gossip"]).Replace(honest, changed));
+
+        _shell.ShouldRefuse(refusal, _shell.Inside, "join", "run.gossip", "--data", "own.csv", "--dry-run");
+    }
+
+    [Fact]
+    public void And_a_node_refuse_a_method_that_takes_no_step_in_real_time()
+    {
+        const string Refusal = "dgd does not run on a cluster in real time";
+
+        _shell.ShouldRefuse(Refusal, _shell.Inside, "node", "run.yaml", "--nodes", "0", "--set", "method=dgd");
+        _shell.ShouldRefuse(Refusal, _shell.Inside, "invite", "run.yaml", "--seeds", "127.0.0.1:1", "--set", "method=dgd");
+    }
+
+    private Finished Invite(params string[] changes) =>
+        Done(_shell.Inside(["invite", "run.yaml", "--seeds", "127.0.0.1:1", .. changes.SelectMany(change => (string[])["--set", change])]));
+
+    private Finished DryRun() => Done(_shell.Inside("join", "run.gossip", "--data", "own.csv", "--name", "bern", "--dry-run"));
+
+    private static Finished Done(Finished finished)
+    {
+        finished.Code.ShouldBe(0, finished.Error);
+        return finished;
+    }
+}
