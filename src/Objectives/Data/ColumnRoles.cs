@@ -12,6 +12,8 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
     /// <summary>Names that programs give to the numbers of rows when they save a table.</summary>
     private static readonly string[] s_index = ["", "Unnamed: 0", "__index_level_0__"];
 
+    public bool Uses(int column) => column == Client || Targets.Contains(column) || Features.Contains(column);
+
     public static ColumnRoles Of(RawData data, ColumnOptions options, List<string> notes)
     {
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample per line");

@@ -21,6 +21,7 @@ internal sealed class TableMaker
         _options = options;
         List<string> told = [];
         _roles = ColumnOrder.RolesOf(files, options, told);
+        UsesWords = files.Zip(_roles, (file, roles) => file.Words.Keys.Any(roles.Uses)).Contains(true);
         notes.AddRange(NotesOf(files).Concat(told).Distinct());
         _isPlain = files.All(file => file is { Words.Count: 0, Mixed.Count: 0 }) && options.All?.HasTexts != true;
         _features = new TextColumn?[_isPlain ? 0 : _roles[0].Features.Length];
@@ -47,6 +48,9 @@ internal sealed class TableMaker
             if (_roles[k].Targets.Length > 1)
                 foreach (int column in _roles[k].Targets) file.RequireNumbers(column);
     }
+
+    /// <summary>Whether a column of text is used. A dropped one does not count.</summary>
+    public bool UsesWords { get; }
 
     /// <summary>The texts of columns that became several features, in the order of these.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Categories =>

@@ -46,6 +46,6 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
             if (k > 0 && k < count && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
         return new([.. made.Take(count).SelectMany(tables => tables)], count == files.Length ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
-        { FirstIndex = files[0].FirstIndex, NeedsAll = files.Any(file => file.Words.Count > 0 || file.HasGaps && options.Missing > MissingValues.Drop) };
+        { FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };
     }
 }
