@@ -43,7 +43,7 @@ public class Sites_with_their_own_tables
     public void Continue_when_one_is_killed_in_the_set_up_in_the_training_and_at_the_end()
     {
         using ThreeSites sites = new(apart: Spaces.Missing() is null);
-        sites.Invite(Dadao + "cluster: { wait-for-return: 600 }\n");
+        sites.Invite(Dadao + "cluster: { wait-for-return: 90 }\n");
         (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
         graz.Tells("all 3 sites are here");
@@ -51,7 +51,7 @@ public class Sites_with_their_own_tables
         Wait.Until(() => Exists("metrics.csv") && File.ReadAllLines(sites["graz/out/metrics.csv"]).Length > 1, 60, () => graz.Said);
         graz = Restart(graz);
         Wait.Until(() => Exists("model.json"), 60, () => $"{graz.Said}\n{bern.Said}");
-        graz = Restart(graz, "--set", "cluster.wait-for-return=3");
+        graz = Restart(graz);
 
         ShouldEndWell(graz, bern, oslo);
         sites.TheModel(ThreeSites.Names).ShouldNotContain("lacks");
@@ -59,11 +59,11 @@ public class Sites_with_their_own_tables
 
         bool Exists(string file) => File.Exists(sites[$"graz/out/{file}"]);
 
-        Running Restart(Running site, params string[] more)
+        Running Restart(Running site)
         {
             site.Signal(Running.Kill);
             site.Code();
-            return sites.Join("graz", more);
+            return sites.Join("graz");
         }
     }
 
