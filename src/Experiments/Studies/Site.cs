@@ -194,5 +194,5 @@ internal sealed class Site : ISite, IDisposable
         _running.SetResult(_lane.Run(() => _study.Run(_lane.Sums)));
     }
 
-    private void Show(Row now) => _request.Progress(SiteWords.Progress(now, _experiment.Stop.Time));
+    private void Show(Row now, Row? measured) => _request.Progress(SiteWords.Progress(now, measured, _experiment.Stop.Time));
 }

@@ -22,7 +22,7 @@ internal sealed class SiteTraining : IDisposable
     private readonly SumLane _lane;
     private readonly SiteMeter _meter;
     private readonly SiteRecord _record;
-    private readonly Action<Row> _progress;
+    private readonly Action<Row, Row?> _progress;
     private readonly Timer _limiter;
     private RunCounts _counts;
     private RunCounts _told;
@@ -31,7 +31,7 @@ internal sealed class SiteTraining : IDisposable
     private double _measuringSeconds;
     private double _limit = double.PositiveInfinity;
 
-    public SiteTraining(SiteModel model, ProcessHost host, SumLane lane, SiteMeter meter, SiteRecord record, Action<Row> progress)
+    public SiteTraining(SiteModel model, ProcessHost host, SumLane lane, SiteMeter meter, SiteRecord record, Action<Row, Row?> progress)
     {
         (_model, _host, _lane, _meter, _record, _progress) = (model, host, lane, meter, record, progress);
         if (record.Rows is [.., var last])
@@ -74,7 +74,7 @@ internal sealed class SiteTraining : IDisposable
                         return Result(why, measured, row, presence, report);
                 }
             }
-            _progress(_record.Rows is [.., var last] ? Counted(pulse, last) : now);
+            _progress(now, _record.Rows is [.., var last] ? last : null);
             double next = Math.Min(
                 agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse),
                 ends ? agenda.NextGoal(now, _model.Rounds) : double.MaxValue

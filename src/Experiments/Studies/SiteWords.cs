@@ -21,15 +21,19 @@ internal static class SiteWords
     /// <summary>When the present sites would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>
     public static string Patience(Presence presence, double seconds) =>
         presence.IsComplete || !presence.IsMajority || seconds <= 0 ? ""
-        : seconds < 100 ? $"; these go on alone in {seconds:0} s (cluster.wait-for-return)"
-        : $"; these go on alone in {seconds / 60:0} min (cluster.wait-to-start)";
+        : seconds < 100 ? $"; these go on alone in {seconds:0} s"
+        : $"; these go on alone in {seconds / 60:0} min";
 
-    /// <summary>How far the training is.</summary>
-    public static string Progress(Row now, double? end)
+    /// <summary>How far the training is, and the last measurement with its own time.</summary>
+    public static string Progress(Row now, Row? measured, double? end)
     {
-        IEnumerable<string> measures = ((string[])["loss", "accuracy", "test_accuracy", "gradient_norm", "epsilon"])
-            .Where(name => double.IsFinite(now[name]))
-            .Select(name => $", {Column.Of(name).Title} {NumberFormat.Number(now[name])}");
-        return $"time {NumberFormat.Number(now.Time)}{(end is { } last ? $" of {NumberFormat.Number(last)}" : "")}{string.Concat(measures)}";
+        string time = $"time {NumberFormat.Number(now.Time)}{(end is { } last ? $" of {NumberFormat.Number(last)}" : "")}";
+        string present = string.Join(", ", Named(now, "epsilon").Prepend(time));
+        if (measured is null || Named(measured, "loss", "accuracy", "test_accuracy", "gradient_norm") is not [_, ..] measures)
+            return present;
+        return $"{present}; at time {NumberFormat.Number(measured.Time)}: {string.Join(", ", measures)}";
     }
+
+    private static string[] Named(Row row, params string[] columns) =>
+        [.. columns.Where(name => double.IsFinite(row[name])).Select(name => $"{Column.Of(name).Title} {NumberFormat.Number(row[name])}")];
 }
