@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../../docs/reference/schema.json
 # Three hospitals, each with its own table (docs/how-to/train-across-sites.md).
 name: study
 problem:
