@@ -114,6 +114,8 @@ public sealed partial class Docs_commands : IDisposable
         if (words[0] == "run") return [.. words, .. brief];
         foreach (string option in (string[])["--processes", "--time"])
             if (words.IndexOf(option) is > 0 and var at) words.RemoveRange(at, 2);
+        // five of the shortest units may pass before a busy machine takes a gradient
+        if (page.EndsWith("/cluster.md", StringComparison.Ordinal)) brief = [.. brief, "--set", "cluster.min-time-scale=0.2"];
         return page.EndsWith("/cluster.md", StringComparison.Ordinal) || words.Contains("exchange.secure=true") ? [.. words, .. brief, "--processes", "1"] : ["run", .. words[1..], .. brief, "--set", "runtime=sequential"];
     }
 
