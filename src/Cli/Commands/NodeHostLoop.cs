@@ -86,6 +86,7 @@ internal sealed class NodeHostLoop
             ClusterHost host = await Begin(setup!, options with { Nodes = setup!.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
             if (host is ProcessHost live)
             {
+                setup.ForgetStarts();
                 Health.Watch(live);
                 ExportDesk.Open(live, request => SiteOutput.Answer(setup.Model!, request));
                 site?.Begin(live);
@@ -101,8 +102,9 @@ internal sealed class NodeHostLoop
             int code = end is null ? CodeOf(null) : Report(end);
             Health.Wait(end?.Next is null ? "it is leaving" : "it is switching to other nodes");
             if (study.IsCompleted) await Task.Delay(Linger).ConfigureAwait(false);
+            TimeSpan saving = ClusterClient.TimeFor((long)setup.OwnNodes.Count * (setup.Model?.Dimension ?? 0));
             Task ending = end?.Next is not null ? host.DisposeAsync().AsTask() : host.Stop(withAll: parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully);
-            await Task.WhenAny(ending, Task.Delay(end?.Next is null ? EndPatience : MovePatience, CancellationToken.None)).ConfigureAwait(false);
+            await Task.WhenAny(ending, Task.Delay((end?.Next is null ? EndPatience : MovePatience) + saving, CancellationToken.None)).ConfigureAwait(false);
             setup.Release();
             Summary = site?.Summary;
             if (study.IsFaulted) await study.ConfigureAwait(false);

@@ -146,7 +146,10 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         if (problem is { OfRows: { } loss, Features: { } known }) WriteModel(loss, known, x[..problem.Dimension]);
         if (Minibatch.WholeOf(problem.Objectives[0]) is not INamedParameters network) return;
         (network as ISaver)?.Save(x[..network.Dimension], Path);
-        double[] vector = [.. x[..network.Dimension], .. network.Constants.SelectMany(constant => constant.Values)];
+        double[] constants = [.. network.Constants.SelectMany(constant => constant.Values)];
+        double[] vector = LongVectors.New(network.Dimension + constants.Length);
+        x[..network.Dimension].CopyTo(vector);
+        constants.CopyTo(vector, network.Dimension);
         AtomicFile.WriteBytes(this[Parameters], to => Safetensors.Write(to, [.. network.Parameters, .. network.Constants.Select(constant => constant.Array)], vector, network.IsSingle), stop);
         if (problem.Features is { } features) Write(Model, text => text.Write(ModelFile.ToJson(features, Parameters)));
     }

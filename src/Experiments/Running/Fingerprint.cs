@@ -52,7 +52,7 @@ public sealed record Fingerprint(string Data, string Start, string Graph, string
     /// </summary>
     public static string DataOf(Problem problem, double[]? point) => Hash(sha =>
     {
-        double[] x = new double[Padding.Of(problem.Dimension)], gradient = new double[x.Length];
+        double[] x = LongVectors.New(Padding.Of(problem.Dimension)), gradient = LongVectors.New(x.Length);
         point?.CopyTo(x, 0);
         foreach (IObjective f in problem.Objectives)
         {

@@ -54,7 +54,7 @@ internal sealed unsafe class SharedVectors : IDisposable
     /// <summary>A copy of the first y, whatever it is.</summary>
     public double[] Answer()
     {
-        double[] y = new double[_dimension];
+        double[] y = LongVectors.New(_dimension);
         TryTake(y);
         return y;
     }

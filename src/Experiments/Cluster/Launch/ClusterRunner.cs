@@ -39,7 +39,12 @@ internal static class ClusterRunner
         Directory.CreateDirectory(checkpoints);
         string? recordings = experiment.Record.Events ? folder[RunFolder.Recordings] : null;
         if (recordings is not null) Renew(recordings);
-        ProcessSupervisor supervisor = new(launch, folder[RunFolder.Experiment], checkpoints, recordings, Variables(security, launch), Shares(setup.Nodes, processes));
+        IReadOnlyList<int>[] shares = Shares(setup.Nodes, processes);
+        ProcessSupervisor supervisor = new(launch, folder[RunFolder.Experiment], checkpoints, recordings, Variables(security, launch), shares)
+        {
+            SavingTime = ClusterClient.TimeFor((long)shares.Max(share => share.Count) * setup.Dimension),
+        };
+        LongVectors.Release(setup.Dimension);
         Outcome outcome;
         await using (supervisor.ConfigureAwait(false))
         {

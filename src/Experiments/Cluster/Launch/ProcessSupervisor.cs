@@ -25,6 +25,9 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <summary>Who ended first, how, and with which nodes; null while all live.</summary>
     public string? FirstEnd { get; private set; }
 
+    /// <summary>How much longer than usual a process may take to end, because its checkpoints are large.</summary>
+    public TimeSpan SavingTime { get; init; }
+
     /// <summary>Processes that live.</summary>
     public int Alive => _supervised.Count(s => s.Process is { IsAlive: true });
 
@@ -86,7 +89,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         _isLeaving = true;
         NodeProcess[] living = [.. _supervised.Select(s => s.Process).OfType<NodeProcess>().Where(p => p.IsAlive)];
         foreach (NodeProcess process in living) process.Leave();
-        Task leaving = Task.WhenAny(Task.WhenAll(living.Select(p => p.Ended)), Task.Delay(patience ?? LeavePatience));
+        Task leaving = Task.WhenAny(Task.WhenAll(living.Select(p => p.Ended)), Task.Delay(patience ?? LeavePatience + SavingTime));
         await Waits.Explain(leaving, () => launch.Told($"waiting for {string.Join(", ", living.Where(p => p.IsAlive).Select(p => p.Name))} to save and end")).ConfigureAwait(false);
         foreach (NodeProcess process in living) process.Kill();
         await Task.WhenAll(living.Select(p => p.Ended)).ConfigureAwait(false);

@@ -44,7 +44,7 @@ public sealed class NodeSetup
     public LiveFederation? Federated { get; }
 
     /// <summary>This process's nodes of a gossip run.</summary>
-    public IReadOnlyList<HostedNode> Own { get; }
+    public IReadOnlyList<HostedNode> Own { get; private set; }
 
     /// <summary>The numbers of this process's nodes or clients.</summary>
     public IReadOnlyList<int> OwnNodes { get; }
@@ -59,6 +59,13 @@ public sealed class NodeSetup
     public void Release()
     {
         foreach (IDisposable served in Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []).OfType<IDisposable>()) served.Dispose();
+    }
+
+    /// <summary>Frees the nodes' rows of the start, and what building them has left behind, once a host has copied them.</summary>
+    internal void ForgetStarts()
+    {
+        Own = [.. Own.Select(node => node with { Start = [] })];
+        LongVectors.Release(Model?.Dimension ?? 0);
     }
 
     /// <summary>What people call a node or a client, with its name if the graph has one.</summary>
@@ -215,7 +222,7 @@ public sealed class NodeSetup
 
     private static double[] Rows(StateVectors start, int k)
     {
-        double[] rows = new double[start.RowCount * start.Dimension];
+        double[] rows = LongVectors.New(start.RowCount * start.Dimension);
         for (int r = 0; r < start.RowCount; r++) start.Row(k, r).CopyTo(rows.AsSpan(r * start.Dimension));
         return rows;
     }

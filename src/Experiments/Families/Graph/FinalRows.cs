@@ -12,8 +12,7 @@ internal static class FinalRows
     {
         NodeReport[] nodes = [.. reports.SelectMany(r => r.Nodes).DistinctBy(n => n.Node).OrderBy(n => n.Node)];
         if (nodes.Length == 0) return null;
-        NodeStates state = NodeStates.Start(setup.Definition.Method, [.. nodes.Select(n => setup.Problem.Objectives[n.Node])]);
-        state.TakeOver(nodes);
+        NodeStates state = NodeStates.Of(setup.Definition.Method, [.. nodes.Select(n => setup.Problem.Objectives[n.Node])], nodes);
         return (state, [.. nodes.Select(n => n.Node)]);
     }
 }

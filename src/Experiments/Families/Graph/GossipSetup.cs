@@ -196,6 +196,7 @@ public sealed class GossipSetup : Setup
     /// <summary>The model of a mean of some nodes' estimates, or of all; see <see cref="Problem.Snap"/>. Length d.</summary>
     internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null)
     {
+        if (Problem.Term is null) return LongVectors.Copy(mean[..Dimension]);
         double[] x = Padding.Copy(mean[..Dimension]);
         Snap(nodes is null ? Problem : PartOf(nodes), x);
         return x[..Dimension];

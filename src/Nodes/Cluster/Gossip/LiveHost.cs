@@ -20,7 +20,7 @@ public sealed class LiveHost : ProcessHost
     /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Offers that are repeated too early cost a copy each.</summary>
     private const double NumbersPerSecond = 1e7;
     private readonly LiveRun _definition;
-    private readonly IReadOnlyList<HostedNode> _own;
+    private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
@@ -30,7 +30,7 @@ public sealed class LiveHost : ProcessHost
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
-        (_definition, _own) = (definition, own);
+        (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
         (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
         MembershipView alone = Alone();
@@ -50,7 +50,7 @@ public sealed class LiveHost : ProcessHost
         {
             if (header.Kind == EdgeMessageKind.Model && vector.Length == definition.Dimension)
             {
-                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), alone.Kernel.Method.Distrust is null ? vector.ToArray() : null); // a liar could move a plain mean anywhere
+                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), alone.Kernel.Method.Distrust is null ? LongVectors.Copy(vector) : null); // a liar could move a plain mean anywhere
                 Wire.TrySendControl(from, ReportWire.Header, new ReportWire { Query = header.Sequence, Refusal = "" }.ToBytes());
                 return;
             }
@@ -129,7 +129,7 @@ public sealed class LiveHost : ProcessHost
         for (int k = 0; k < _nodes.Length; k++)
         {
             (LiveNode node, Inbox inbox) = (_nodes[k], new Inbox(1024));
-            NodeEnvironment around = new(_own[k].Objective, Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Fail, Units);
+            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Fail, Units);
             actors.Add(system.ActorOf(Props.Create(() => new NodeActor(node, around)), string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}")));
             own = own.Add(node.Id, (actors[k], inbox));
         }

@@ -16,7 +16,7 @@ internal sealed class NodeActor : UntypedActor
     private readonly double[] _x, _gradient;
     private readonly IActorRef _worker;
     private readonly List<object> _later = [];
-    private NodeCheckpoint? _written;
+    private (long Gradients, long Exchanges, ulong Era, double[]? Mean)? _written;
     private bool _isComputing;
     private int _waiting;
     private double _gradientSeconds, _lag;
@@ -80,9 +80,7 @@ internal sealed class NodeActor : UntypedActor
                 _later.Add(message); // what it remembers is whole between two gradients
                 break;
             case Save save:
-                NodeCheckpoint state = NodeCheckpoint.Of(_node, _around.Objective, _around.Incarnation);
-                save.Mean?.CopyTo(state.X, 0);
-                if (_around.Checkpoints!.Write(_node.Id, folder => state.Write(folder, _around.Digest, _written))) _written = state;
+                Write(save.Mean);
                 break;
             case Look look:
                 look.Answer.TrySetResult(Report(time, look.Detail));
@@ -97,9 +95,23 @@ internal sealed class NodeActor : UntypedActor
         _worker.Tell(_node.Gradients, Self);
     }
 
+    /// <summary>Writes the checkpoint, unless the one on the disk is of the same events.</summary>
+    private void Write(double[]? mean)
+    {
+        (long, long, ulong, double[]?) now = (_node.Gradients, _node.Exchanges, _node.Era, mean);
+        bool isWritten = _around.Checkpoints!.Write(_node.Id, folder =>
+        {
+            if (now == _written && NodeCheckpoint.IsIn(folder, _node.Id)) return;
+            NodeCheckpoint state = NodeCheckpoint.Of(_node, _around.Objective, _around.Incarnation);
+            mean?.CopyTo(state.X, 0);
+            state.Write(folder, _around.Digest);
+        });
+        if (isWritten) _written = now;
+    }
+
     private NodeReport Report(double time, Detail detail)
     {
-        double[] rows = detail == Detail.AllRows ? _node.Rows() : new double[detail == Detail.Counts ? 0 : _node.Dimension];
+        double[] rows = detail == Detail.AllRows ? _node.Rows() : LongVectors.New(detail == Detail.Counts ? 0 : _node.Dimension);
         if (detail == Detail.Estimates) _node.Estimate(_node.Time, rows);
         return new(_node.Id, time, _node.Gradients, _node.Exchanges, _gradientSeconds, _node.TotalResends, [.. _node.Links.Where(l => l.Initiates).Select(Edge)],
             detail == Detail.Counts ? rows : _around.Objective.Beside(rows)) { Staleness = Math.Max(0, time - _node.Time), EarlierGradients = _node.EarlierGradients };

@@ -117,7 +117,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>All rows, one after another.</summary>
     public double[] Rows()
     {
-        double[] rows = new double[Kernel.Method.Rows.Length * Dimension];
+        double[] rows = LongVectors.New(Kernel.Method.Rows.Length * Dimension);
         for (int r = 0; r < Kernel.Method.Rows.Length; r++) Row(r).CopyTo(rows.AsSpan(r * Dimension));
         return rows;
     }
@@ -247,7 +247,7 @@ internal sealed unsafe class LiveNode : IDisposable
         Screen?.Forget();
         if (Gradients + Exchanges > 0)
         {
-            double[] x = new double[_padded];
+            double[] x = LongVectors.New(_padded);
             Estimate(Time, x);
             Memory?.Begin(x);
             Begin(x);

@@ -19,7 +19,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     /// <summary>A node as it is, between two gradients where its objective remembers them.</summary>
     public static NodeCheckpoint Of(LiveNode node, IObjective objective, uint incarnation)
     {
-        double[] x = new double[node.Dimension];
+        double[] x = LongVectors.New(node.Dimension);
         node.Estimate(node.Time, x);
         return new(node.Id, incarnation, node.Time, node.Gradients, objective.Beside(x));
     }
@@ -30,7 +30,7 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         string? path = ChecksummedFile.Newest(PathOf(folder, node), PathOf(folder, node) + ".previous");
         if (path is null)
         {
-            return File.Exists(PathOf(folder, node))
+            return IsIn(folder, node)
                 ? throw InputException.At(PathOf(folder, node), "a damaged checkpoint", "an intact one; remove it to reset this node")
                 : null;
         }
@@ -47,10 +47,12 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         return new(id, incarnation, time, gradients, x);
     }
 
-    /// <summary>Writes it to a folder, which is made where it is missing. Where the one that was <paramref name="written"/> last is there and says the same, it stays.</summary>
-    public void Write(string folder, ReadOnlyMemory<byte> digest, NodeCheckpoint? written = null)
+    /// <summary>Whether a folder has a checkpoint of a node.</summary>
+    public static bool IsIn(string folder, int node) => File.Exists(PathOf(folder, node));
+
+    /// <summary>Writes it to a folder, which is made where it is missing.</summary>
+    public void Write(string folder, ReadOnlyMemory<byte> digest)
     {
-        if (written is not null && IsAs(written) && File.Exists(PathOf(folder, Node))) return;
         Directory.CreateDirectory(folder);
         ChecksummedFile.Write(PathOf(folder, Node), PathOf(folder, Node) + ".previous", to =>
         {
@@ -66,8 +68,6 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
     }
 
     private static Span<byte> BytesOf(double[] x, int first) => MemoryMarshal.AsBytes(x.AsSpan(first, Math.Min(Part, x.Length - first)));
-
-    private bool IsAs(NodeCheckpoint other) => Incarnation == other.Incarnation && Gradients == other.Gradients && X.AsSpan().SequenceEqual(other.X);
 
     private static string PathOf(string folder, int node) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint"));
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using Gossip.Core;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -30,7 +31,7 @@ internal sealed class Save
 /// <summary>Say where you are.</summary>
 internal sealed record Look(TaskCompletionSource<NodeReport> Answer, Detail Detail);
 
-/// <summary>A message of another node, in memory rented from the shared pool.</summary>
+/// <summary>A message of another node, in memory rented from the shared pool. Long vectors stay out of that pool, which would keep one for each thread.</summary>
 internal sealed class Arrival(EdgeHeader header, ReadOnlySpan<double> vector)
 {
     private readonly double[] _vector = Copy(vector);
@@ -40,10 +41,14 @@ internal sealed class Arrival(EdgeHeader header, ReadOnlySpan<double> vector)
 
     public ReadOnlySpan<double> Vector => _vector.AsSpan(0, _length);
 
-    public void Return() => ArrayPool<double>.Shared.Return(_vector);
+    public void Return()
+    {
+        if (_length < LongVectors.Least) ArrayPool<double>.Shared.Return(_vector);
+    }
 
     private static double[] Copy(ReadOnlySpan<double> vector)
     {
+        if (vector.Length >= LongVectors.Least) return LongVectors.Copy(vector);
         double[] rented = ArrayPool<double>.Shared.Rent(vector.Length);
         vector.CopyTo(rented);
         return rented;

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -80,7 +82,7 @@ internal sealed class IncomingReport(ReportWire question, Action<ReportWire> ask
 
     private void Expect(int node, int length)
     {
-        _rows[node] = new double[Math.Clamp(length, 0, Array.MaxLength)];
+        _rows[node] = LongVectors.New(Math.Clamp(length, 0, Array.MaxLength));
         Numbers += _rows[node].Length;
         for (long offset = 0; offset < _rows[node].Length; offset += question.PartLength)
             _unasked.Enqueue((node, (int)offset));

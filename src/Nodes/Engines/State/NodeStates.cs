@@ -32,7 +32,7 @@ public sealed unsafe class NodeStates : StateVectors
         if (points is not null && (points.Count != objectives.Count || points.Any(p => p.Length != d)))
             throw new ArgumentException($"a start needs {objectives.Count} points of length {d}");
         NodeStates state = new(new LinearKernel(method, d), objectives.Count, method.IsDual ? objectives : null);
-        double[] x = new double[Padding.Of(d)], gradient = new double[x.Length];
+        double[] x = LongVectors.New(Padding.Of(d)), gradient = warm ? LongVectors.New(x.Length) : [];
         for (int i = 0; i < state.Nodes; i++)
         {
             points?[i].CopyTo(x, 0);
@@ -41,7 +41,7 @@ public sealed unsafe class NodeStates : StateVectors
             {
                 Span<double> row = new(state.Rows(i) + r * state.Stride, d);
                 double s = warm ? method.WarmStart[r] : method.ColdStart[r], u = warm ? method.WarmStartGradient[r] : 0;
-                for (int c = 0; c < d; c++) row[c] = s * x[c] + u * gradient[c];
+                for (int c = 0; c < d; c++) row[c] = s * x[c] + (warm ? u * gradient[c] : 0);
             }
         }
         return state;
@@ -51,6 +51,14 @@ public sealed unsafe class NodeStates : StateVectors
     public void TakeOver(IReadOnlyList<Live.NodeReport> reports)
     {
         for (int i = 0; i < Nodes; i++) Put(i, reports[i].Rows, reports[i].Time, reports[i].Gradients);
+    }
+
+    /// <summary>The state that a cluster has reported with all rows, one report for each node.</summary>
+    internal static NodeStates Of(LinearMethod method, IReadOnlyList<IObjective> objectives, IReadOnlyList<Live.NodeReport> reports)
+    {
+        NodeStates state = new(new LinearKernel(method, objectives[0].Dimension), objectives.Count, method.IsDual ? objectives : null);
+        state.TakeOver(reports);
+        return state;
     }
 
     /// <summary>The start of some nodes whose rows are given, R rows of length d one after another.</summary>

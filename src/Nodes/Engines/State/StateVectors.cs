@@ -61,7 +61,7 @@ public abstract unsafe class StateVectors : IDisposable
     /// <summary>The same of some nodes.</summary>
     public double[] Mean(IReadOnlyList<int> nodes)
     {
-        double[] mean = new double[Dimension], x = new double[Stride];
+        double[] mean = LongVectors.New(Dimension), x = LongVectors.New(Stride);
         foreach (int i in nodes)
         {
             Estimate(i, x);
