@@ -318,7 +318,7 @@ public sealed record Experiment
     public string ResolvedFor(string folder)
     {
         Source.Root.Fill("folder", Path.GetRelativePath(folder, Folder).Replace('\\', '/'));
-        return Source.Resolved();
+        return Source.ResolvedFor(folder);
     }
 
     /// <summary>Where a key of a section stands, for messages.</summary>

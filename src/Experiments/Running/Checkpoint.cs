@@ -46,13 +46,17 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
         return true;
     });
 
+    /// <summary>The settings of an experiment as a checkpoint keeps them, without absolute paths.</summary>
+    public static SortedDictionary<string, string> SettingsOf(Experiment experiment) =>
+        new(experiment.Settings().ToDictionary(pair => pair.Key, pair => PortablePaths.Store(pair.Value, experiment.Folder)), StringComparer.Ordinal);
+
     /// <summary>Refuses to go on with another experiment than the one that was interrupted.</summary>
     public void RequireSame(Experiment experiment, Fingerprint fingerprint, RunFolder folder)
     {
         IReadOnlyDictionary<string, string> now = experiment.Settings();
         foreach (string key in Settings.Keys.Union(now.Keys).Order(StringComparer.Ordinal))
         {
-            string then = Find(Settings, key) ?? "nothing", found = Find(now, key) ?? "nothing";
+            string then = PortablePaths.Restore(Find(Settings, key) ?? "nothing", experiment.Folder), found = Find(now, key) ?? "nothing";
             // a default that is written down today need not have been, and the other way round
             bool isUsual = then == "nothing" ? !experiment.Source.IsGiven(key) || KnownKey.IsUsual(key, found) : found == "nothing" && KnownKey.IsUsual(key, then);
             // the first release saved the state of servers and learners whatever this key said

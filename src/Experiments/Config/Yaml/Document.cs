@@ -59,6 +59,7 @@ public sealed partial class Document
     internal static Document Parse(string text, string name, IEnumerable<Change> changes, string? inside = null)
     {
         YamlNode root = Load(text, name);
+        if (text.Contains(PortablePaths.Here, StringComparison.Ordinal)) PortablePaths.Restore(root, Path.GetDirectoryName(Path.GetFullPath(name))!);
         if (inside is not null && root is YamlMappingNode around && around.Children.TryGetValue(inside, out YamlNode? section)) root = section;
         if (root is YamlScalarNode { Value: null or "" }) root = new YamlMappingNode();
         if (root is not YamlMappingNode tree)
@@ -89,6 +90,9 @@ public sealed partial class Document
 
     /// <summary>The file as it was understood: every value that was read, and every default.</summary>
     public string Resolved() => YamlText.Of(_resolved);
+
+    /// <summary>The same without absolute paths, to stand in a folder.</summary>
+    internal string ResolvedFor(string folder) => PortablePaths.Store(_resolved, folder);
 
     /// <summary>The file as it was given, changes made.</summary>
     internal YamlMappingNode Given => _tree;

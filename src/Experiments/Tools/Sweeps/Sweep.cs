@@ -163,7 +163,7 @@ public sealed class Sweep
         _root.Fill("experiment", Source.GivenFor(folder));
         if (Document.Plugins.Count > 0) _root.Fill(PluginKey.Name, new YamlSequenceNode(Document.Plugins.Select(plugin => new YamlScalarNode(plugin.Path))));
         _root.Fill("seeds", new YamlSequenceNode(Seeds.Select(seed => new YamlScalarNode($"{seed}"))) { Style = YamlDotNet.Core.Events.SequenceStyle.Flow });
-        return Document.Resolved();
+        return Document.ResolvedFor(folder);
     }
 
     private static IEnumerable<IReadOnlyList<AxisValue>> Combine(IReadOnlyList<Axis> axes)

@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Sweeps;
@@ -19,7 +20,7 @@ internal static class SweepInputs
             {
                 if (value.Length == 0 || !seen.Add((key, value))) continue;
                 string[] files = [.. FilesOf(experiment.Locate(value)), .. key == After ? Behind(experiment.Locate(value), []) : []];
-                if (files.Length > 0) hashes[$"{key}: {value}"] = Hash(files);
+                if (files.Length > 0) hashes[$"{key}: {PortablePaths.Store(value, experiment.Folder)}"] = Hash(files);
             }
         return hashes;
     }

@@ -15,7 +15,9 @@ internal static class SweepResumeGuard
         Sweep began = Sweep.Read(folder[SweepFolder.Sweep]);
         Compare(ValuesOf(sweep), ValuesOf(began));
         for (int k = 0; k < sweep.Combinations.Count; k++) Compare(SettingsOf(sweep, k), SettingsOf(began, k));
-        SortedDictionary<string, string>? read = SweepInputs.TryRead(folder[SweepFolder.Inputs]);
+        // earlier releases stored absolute paths as they were
+        string home = sweep.Experiments.OfType<Experiment>().FirstOrDefault()?.Folder ?? ".";
+        Dictionary<string, string>? read = SweepInputs.TryRead(folder[SweepFolder.Inputs])?.ToDictionary(pair => PortablePaths.Store(pair.Key, home), pair => pair.Value);
         foreach (string key in inputs.Keys.Union(read?.Keys ?? Enumerable.Empty<string>()))
         {
             string? now = inputs.GetValueOrDefault(key), then = read?.GetValueOrDefault(key);
