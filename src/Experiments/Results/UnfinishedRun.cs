@@ -28,7 +28,9 @@ internal static partial class UnfinishedRun
         {
             // the paths of a resolved experiment begin at its own folder, which is now one level deeper
             string experiment = RelativeFolder().Replace(File.ReadAllText(aside[RunFolder.Experiment]), "$0../", 1);
-            aside.Write(RunFolder.Experiment, text => text.Write(experiment.Replace(PortablePaths.Here, $"{PortablePaths.Here}../", StringComparison.Ordinal)));
+            aside.Write(RunFolder.Experiment, text =>
+                text.Write(experiment.Replace(PortablePaths.Here, $"{PortablePaths.Here}../", StringComparison.Ordinal))
+            );
         }
         return name;
     }

@@ -54,6 +54,9 @@ public abstract class Setup : IDisposable
     /// <summary>The labels of the classes that a model tells; null where there are none, or their labels are not known.</summary>
     internal virtual IReadOnlyList<string>? Classes => null;
 
+    /// <summary>How the columns of its table become features; null without a table.</summary>
+    internal virtual Objectives.Models.FeatureMap? Features => Data?.Features;
+
     /// <summary>What the nodes minimise; null for online learners.</summary>
     internal virtual Problem? Data => null;
 

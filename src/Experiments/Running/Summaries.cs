@@ -86,7 +86,7 @@ internal static class Summaries
         Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
         Privacy = summary.Privacy,
-        Disclosure = [.. Disclosure.Table(setup.Experiment)],
+        Disclosure = [.. Disclosure.Table(setup.Experiment, setup.Features)],
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),

@@ -12,6 +12,8 @@ public sealed partial class One_row_among_private_ones : IDisposable
 {
     private const int Rows = 40;
     private const double Noise = 1e6;
+    private const string OfTable = "problem={ data: rows.csv, l2: 0.1, ";
+    private const string OfStream = "problem={ stream: { file: rows.csv, loss: ";
     private const string Secret = "privacy: { noise: 1, generator: system }\nstop: { time: 6 }\nrecord: { every: 1 }";
     private readonly Bench _bench = new($"problem: {{ loss: logistic, l2: 0.1, data: rows.csv }}\ngraph: ring:4\n{Secret}");
 
@@ -33,13 +35,40 @@ public sealed partial class One_row_among_private_ones : IDisposable
             int changed = dice.Between(2, Rows - 1);
             neighbour[changed] = Row(dice, changed + 1, dice.Scale(10, 1e15), hasClasses);
 
-            (string words, double[] numbers) = Shared(experiment, rows, seed);
-            (string otherWords, double[] otherNumbers) = Shared(experiment, neighbour, seed);
+            Output[] outputs = Covered(experiment, rows, seed);
+            Output[] others = Covered(experiment, neighbour, seed);
 
-            otherWords.ShouldBe(words, experiment);
-            double allowed = 10 * (2 * Rows / Noise) * numbers.Select(Math.Abs).DefaultIfEmpty().Max();
-            numbers.Zip(otherNumbers, (a, b) => Math.Abs(a - b)).ShouldAllBe(difference => difference <= allowed, experiment);
+            others.Select(output => output.Words).ShouldBe(outputs.Select(output => output.Words), experiment);
+            foreach ((Output one, Output other) in outputs.Zip(others))
+            {
+                double allowed = 10 * (2 * Rows / Noise) * one.Numbers.Select(Math.Abs).DefaultIfEmpty().Max();
+                IEnumerable<double> differences = one.Numbers.Zip(other.Numbers, (a, b) => Math.Abs(a - b));
+                differences.ShouldAllBe(difference => difference <= allowed, $"{experiment}\n{one.Words}");
+            }
         });
+
+    [Theory]
+    [InlineData(OfTable + "loss: logistic }", "Ada", "1", "the texts of ward", "problem.categories")]
+    [InlineData(OfTable + "loss: softmax, drop: ward }", "east", "777", "the labels of the classes", "problem.classes")]
+    [InlineData(OfTable + "loss: logistic };graph=null;clients=4;method=fedavg", "Ada", "1", "the texts of ward", "problem.categories")]
+    [InlineData(OfStream + "logistic } };stop=null;method=ogd", "Ada", "1", "the texts of ward", "problem.categories")]
+    [InlineData(OfTable + "loss: logistic, categories: none }", "Ada", "1", null, null)]
+    [InlineData(OfTable + "loss: softmax, classes: 3, drop: ward }", "Ada", "2", null, null)]
+    public void Shows_its_own_text_only_where_stamp_and_report_say_so(string changes, string ward, string label, string? what, string? key)
+    {
+        IEnumerable<string> usual = Enumerable.Range(1, Rows).Select(r => $"{r % 7},{(r % 3 == 0 ? "east" : "west")},{r % 2}");
+        _bench.Write("rows.csv", $"dose,ward,y\n{string.Join('\n', usual)}\n3,{ward},{label}\n");
+
+        _bench.Run(changes.Split(';'));
+
+        string model = File.ReadAllText(_bench["out/model.json"]);
+        string report = File.ReadAllText(_bench["out/report.html"]);
+        (model.Contains("Ada") || model.Contains("\"777\"")).ShouldBe(what is not null);
+        NotCovered().ShouldBe(key is null ? [] : [key]);
+        ((string?)JsonNode.Parse(model)!["privacy"]!["names_from_rows"]).ShouldBe(what);
+        report.Contains($"epsilon does not cover {what}").ShouldBe(what is not null);
+        report.Contains("Not protected: the model lists all").ShouldBe(what is not null);
+    }
 
     [Fact]
     public void Cannot_end_the_run_by_its_loss()
@@ -109,19 +138,24 @@ public sealed partial class One_row_among_private_ones : IDisposable
             (data + batch, server, "clients"),
             (stream, learner + dice.Pick("", "\ngraph: ring:4"), "rows")
         );
+        bool hasEvents = method == server || method.Contains("dadao") || method.Contains("ad-psgd") || method.Contains("a2cid2");
         return $$"""
             problem: { {{problem}} }
             {{method}}
             privacy: { noise: {{Key.Text(Noise)}}, clip: {{Key.Text(dice.Scale(0.01, 1))}}, protects: {{protects}}, generator: system }
-            {{(problem == stream ? "" : "stop: { time: 6 }\nrecord: { every: 1 }")}}
+            {{(problem == stream ? "" : $"stop: {{ time: {dice.Between(2, 6)} }}")}}
+            record: { state: true, every: 1{{(hasEvents ? ", events: true" : "")}} }
             """;
     }
 
     private static double[] Row(Dice dice, int number, double size, bool hasClasses) =>
         [size * dice.Normal(), size * dice.Normal(), size * dice.Normal(), hasClasses ? number % 2 : size * dice.Normal()];
 
-    /// <summary>The end of the run, its stamp, and the files of its model, with their numbers apart from all else. A refusal is all words.</summary>
-    private static (string Words, double[] Numbers) Shared(string experiment, double[][] rows, ulong seed)
+    /// <summary>
+    /// All that epsilon is said to cover: the end of the run, the stamp, the files of the model, when events happen, and the nodes' states,
+    /// of which their messages are made. A file that the run leaves is either compared or known to be unprotected. A refusal is all words.
+    /// </summary>
+    private static Output[] Covered(string experiment, double[][] rows, ulong seed)
     {
         using Bench bench = new(experiment);
         bench.Write("rows.csv", rows);
@@ -138,19 +172,37 @@ public sealed partial class One_row_among_private_ones : IDisposable
         }
         catch (InputException refusal) when (refusal.Message.Contains("exact means") || refusal.Message.Contains("private label"))
         {
-            return (refusal.Message.Replace(bench[""], ""), []);
+            return [new(refusal.Message.Replace(bench[""], ""), [])];
         }
         JsonObject model = JsonNode.Parse(File.ReadAllText(bench["out/model.json"]))!.AsObject();
         string stamp = model["privacy"]!.ToJsonString();
         model.Remove("privacy");
-        string text = model.ToJsonString();
-        double[] numbers = [.. Number().Matches(text).Select(match => Reference.Number(match.Value))];
-        return ($"{summary.StopReason} {summary.Time} {stamp} {Number().Replace(text, "#")}", numbers);
+        string[] unprotected = ["summary.json", "metrics.csv", "report.html", "convergence.svg", "predictions.csv"];
+        string[] files = [.. Directory.GetFiles(bench["out"]).Select(file => Path.GetFileName(file)).Except(unprotected).Order()];
+        files.ShouldContain("state.csv");
+        return
+        [
+            new($"{summary.StopReason} {summary.Time} {summary.Gradients} {summary.BytesSent} {stamp}", []),
+            .. files.Select(file =>
+                file switch
+                {
+                    "model.json" => Apart(model.ToJsonString()),
+                    "state.csv" or "coefficients.csv" => Apart(File.ReadAllText(bench[$"out/{file}"])),
+                    _ => new(File.ReadAllText(bench[$"out/{file}"]), []),
+                }
+            ),
+        ];
     }
+
+    private static Output Apart(string text) =>
+        new(Number().Replace(text, "#"), [.. Number().Matches(text).Select(match => Reference.Number(match.Value))]);
 
     [GeneratedRegex(@"(?<=[:,\[])-?\d[\d.]*([eE][-+]?\d+)?")]
     private static partial Regex Number();
 
     private IEnumerable<string> NotCovered() =>
         JsonNode.Parse(File.ReadAllText(_bench["out/model.json"]))!["privacy"]!["not_covered"]!.AsArray().GetValues<string>();
+
+    /// <summary>An output with its numbers apart from all else.</summary>
+    private sealed record Output(string Words, double[] Numbers);
 }

@@ -35,7 +35,7 @@ internal static class SiteReport
                 summary.ConfusionMatrix is { } counts && model.Features is { } features
                     ? new(features.Classes, counts, summary.TestLoss is null ? "the sites' rows" : "the test set")
                     : null,
-            Disclosure = [.. Disclosures(model.Experiment)],
+            Disclosure = [.. Disclosures(model.Experiment, model.Features)],
             Graph = model.Schedule?.Shown,
             ExperimentYaml = model.Experiment.ResolvedFor(summary.Folder),
             Warnings =
@@ -87,9 +87,9 @@ internal static class SiteReport
         yield return new("digest", summary.Digest, "of the model: the same at all sites");
     }
 
-    private static IEnumerable<ReportEntry> Disclosures(Experiment experiment) =>
+    private static IEnumerable<ReportEntry> Disclosures(Experiment experiment, Objectives.Models.FeatureMap? features) =>
         [
-            .. Disclosure.Table(experiment).Where(entry => entry.Label is not ("the operator" or "readers of this report")),
+            .. Disclosure.Table(experiment, features).Where(entry => entry.Label is not ("the operator" or "readers of this report")),
             experiment.Privacy is null
                 ? new(
                     "all sites",

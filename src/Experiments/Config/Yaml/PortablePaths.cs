@@ -64,7 +64,8 @@ internal static partial class PortablePaths
 
     private static string Whole(string folder) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder));
 
-    private static string WithSeparator(string folder) => Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar;
+    private static string WithSeparator(string folder) =>
+        Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar;
 
     /// <summary>A path is a whole value, an item after a comma, or what follows <c>--option=</c>. It has a folder below the root.</summary>
     [GeneratedRegex(@"(?<=^|[,=]|[,:] )(/|[A-Za-z]:\\)[^,/\\]+[/\\][^,]*")]

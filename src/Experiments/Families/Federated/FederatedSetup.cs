@@ -32,7 +32,7 @@ public sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment, problem.Features), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
         _fingerprint = new(FingerprintOf);
     }
 

@@ -99,7 +99,7 @@ internal sealed class GraphParts
             .. Optimal?.Notes ?? [],
             .. Terms.Notes(_experiment),
             .. ofTheory,
-            .. Disclosure.Notes(_experiment),
+            .. Disclosure.Notes(_experiment, Problem.Features),
             .. ofClip,
             .. Liars.Notes(_experiment, Schedule.Union),
         ];

@@ -43,7 +43,7 @@ internal sealed class OnlineSetup : Setup
         Method = OnlineMethods.Of(experiment, Facts);
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. experiment.Choices, .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, Facts.FromRows)];
+        Warnings = [.. experiment.Choices, .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
         Fingerprint = FingerprintOf();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
@@ -84,6 +84,9 @@ internal sealed class OnlineSetup : Setup
 
     /// <inheritdoc/>
     public override Fingerprint Fingerprint { get; }
+
+    /// <inheritdoc/>
+    internal override FeatureMap? Features => _table?.Features;
 
     /// <inheritdoc/>
     public override IReadOnlyList<Plan> Plans => Graph?.Plans ?? [];

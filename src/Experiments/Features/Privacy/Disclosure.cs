@@ -5,6 +5,7 @@ using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Trust;
 
@@ -12,9 +13,9 @@ namespace Gossip.Experiments.Trust;
 internal static class Disclosure
 {
     private const string Covered = "Covered by epsilon.", Open = "Not protected: these can reveal rows.";
-    private const string Public = "who takes part, the numbers of their rows, and the names of columns, categories and classes";
+    private const string Public = "who takes part, the numbers of their rows, and the names of columns";
 
-    public static IEnumerable<ReportEntry> Table(Experiment e)
+    public static IEnumerable<ReportEntry> Table(Experiment e, FeatureMap? features)
     {
         bool hasGraph = e.Graph.Specs.Count > 0, hasServer = e.Method is ServerOptions && !hasGraph, isSecure = e.Exchange.Secure == true;
         string covered = e.HasSecretNoise ? Covered : "Covered by epsilon, but only in simulation: the seed gives the noise away.", ofNode = e.ProtectsRows && e.Method is not FedAvg { Protocol: not null } ? covered : Open, ofModel = e.Privacy is null ? Open : covered;
@@ -23,11 +24,12 @@ internal static class Disclosure
         if (hasServer) yield return new("other clients", "the model of each round", e.Runtime.IsReal && !e.ProtectsRows ? "Any of their processes may host the server, or ask for its state." : ofModel);
         yield return new("the operator", "all rows", "This run read all data on one machine, to measure.");
         yield return new("readers of the model", "its numbers", ofModel + (e.Privacy is not null && Statistics(e) is [_, ..] keys ? $" The statistics of {string.Join(" and ", keys)} are not." : ""));
+        if (e.Privacy is not null && NamesFromRows.Of(e, features).Text is { } names) yield return new("readers of the model", names, "Not protected: the model lists all, even one that a single row has.");
         yield return new("readers of this report", "losses, accuracies and counts", "Not protected: they come from the rows without noise.");
     }
 
     /// <summary>What epsilon does not cover; <paramref name="fromRows"/> is a key whose default a learner took from the rows.</summary>
-    public static IEnumerable<string> Notes(Experiment e, string? fromRows = null)
+    public static IEnumerable<string> Notes(Experiment e, FeatureMap? features, string? fromRows = null)
     {
         if (e.Privacy is null) yield break;
         if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
@@ -39,6 +41,7 @@ internal static class Disclosure
                 : $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
         if (e.Scheduled?.Shape is not null) yield return "epsilon does not cover the shape of the step sizes; take it from a run on public rows";
         if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
+        foreach (string note in NamesFromRows.Of(e, features).Notes) yield return note;
         if (e.Clients.CountsRows) yield return "epsilon does not cover the numbers of rows behind clients.weights: they count as public";
         if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
@@ -50,9 +53,11 @@ internal static class Disclosure
         if (!File.Exists(folder[RunFolder.Model])) return;
         JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
         string?[] ofSimulation = isSimulated ? [fromRows ?? TrustRules.StepKeyFromData(e), TrustRules.StopKeyFromData(e), end == StopReason.Diverged ? "stop" : null] : [];
-        string[] notCovered = [.. ExactStatistics.Keys(e), .. ofSimulation.OfType<string>()];
+        NamesFromRows names = NamesFromRows.Of(e, model);
+        string[] notCovered = [.. ExactStatistics.Keys(e), .. names.Keys, .. ofSimulation.OfType<string>()];
         model["privacy"] = JsonSerializer.SerializeToNode(new { e.Privacy!.Protects, epsilon, e.Privacy.Delta, isSimulated, Public, notCovered }, Summary.Options);
-        folder.Write(RunFolder.Model, text => text.WriteLine(model.ToJsonString(Summary.Options)));
+        if (names.Text is { } text) model["privacy"]!["names_from_rows"] = text;
+        folder.Write(RunFolder.Model, file => file.WriteLine(model.ToJsonString(Summary.Options)));
     }
 
     private static string[] Statistics(Experiment e) => [.. ExactStatistics.Keys(e)];
