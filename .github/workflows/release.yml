@@ -14,6 +14,9 @@ jobs:
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - name: The tag is the version
         run: grep -q "<Version>${GITHUB_REF_NAME#v}</Version>" Directory.Build.props
       - run: .ci/run

@@ -1,0 +1,27 @@
+# Every push to a branch and every pull request passes .ci/run. Tags are tested by release.yml.
+name: ci
+on:
+  push:
+    branches: ['**']
+  pull_request:
+permissions:
+  contents: read
+concurrency:
+  group: ci-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+jobs:
+  test:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      # .ci/check installs its linters with micromamba.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      # .ci/run installs these itself only as root. Without them, the tests against other programs skip.
+      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends coinor-csdp python3-numpy python3-networkx python3-pandas
+      - run: .ci/run
