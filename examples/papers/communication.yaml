@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # What a byte buys: Fashion-MNIST (Debian's dataset-fashion-mnist), 1920 gradients per node, every step size by the same search.
-# Unless its name says otherwise, each method sends as many bytes as 96 whole models per node. See docs/methods/communication.md.
+# Unless its name says otherwise, each method sends as many bytes as 96 whole models per node. See docs/measurements.md.
 experiment:
   problem:
     loss: torch

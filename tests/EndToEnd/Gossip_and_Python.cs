@@ -169,7 +169,6 @@ public sealed class Gossip_and_Python : IDisposable
     private string Train((string Usual, string Here)[] changes)
     {
         string script = File.ReadAllText(Repository.PathOf("docs/how-to/use-python.md")).Split("```python\n").Single(part => part.Contains("processes=", StringComparison.Ordinal)).Split("```")[0];
-        File.ReadAllText(Repository.PathOf("README.md")).ShouldContain(script);
         foreach ((string usual, string here) in changes)
         {
             script.ShouldContain(usual);

@@ -7,7 +7,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Training;
 
-/// <summary>How a network is trained whose file names no method (docs/methods/communication.md has the measurements). Every key that is given stays.</summary>
+/// <summary>How a network is trained whose file names no method (docs/measurements.md has the measurements). Every key that is given stays.</summary>
 internal sealed class NetworkDefaults(Document file)
 {
     public const double Decay = 0.95, WarmUp = 0.05;
