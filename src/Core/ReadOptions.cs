@@ -7,4 +7,7 @@ public sealed record ReadOptions(Action<string>? Told = null, CancellationToken 
 {
     /// <summary>Whether rows are examined for advice, such as a missing intercept. That takes a small fit.</summary>
     public bool Advises { get; init; } = true;
+
+    /// <summary>Keeps parsed tables for later readings; null parses them each time.</summary>
+    internal ReadCache? Cache { get; init; }
 }

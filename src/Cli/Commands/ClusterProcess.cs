@@ -98,7 +98,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         OutsideMeter? meter = MeasuresError
             ? Shown(told => OutsideMeter.Of(experiment, new() { Told = told, Stop = signals.Token }))
             : null;
-        bool isFederated = experiment.Method is ServerOptions;
+        bool isFederated = experiment.Profile.HasServer;
         using FolderLock? locked = checkpoints is null ? null : FolderLock.Take(checkpoints, name, s_endPatience, signals.Token);
         using FolderLock? recorded = Events is null
             ? null

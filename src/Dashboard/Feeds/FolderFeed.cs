@@ -114,7 +114,7 @@ public sealed class FolderFeed : IAsyncDisposable
         string plan = _folder[RunFolder.Plan];
         // rates are those that the run wrote down, or can be had without solving anything
         _rated = File.Exists(plan) ? RateFile.Read(plan, file.Graph)
-            : experiment.Rates.Plan is null && experiment.Method is GossipOptions ? Networks.Rate(experiment, Networks.Graphs(experiment), double.PositiveInfinity, null).Shown
+            : experiment.Rates.Plan is null && experiment.Profile.IsOnGraph ? Networks.Rate(experiment, Networks.Graphs(experiment), double.PositiveInfinity, null).Shown
             : RatedGraph.Uniform(file.Graph, 0);
         _board.Draw(_rated.Graph);
     }

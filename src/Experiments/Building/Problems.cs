@@ -25,7 +25,7 @@ internal static class Problems
         ProblemOptions options = Options(experiment, nodes);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
         // steps in proportion to 1/L would be endless
-        return problem.L > 0 ? EarlierTasks.Before(problem, experiment, setup) : throw NothingToLearn(experiment.Place("problem", "data"));
+        return problem.L > 0 ? problem : throw NothingToLearn(experiment.Place("problem", "data"));
     }
 
     /// <summary>Of a step size that nothing tells.</summary>
@@ -43,7 +43,6 @@ internal static class Problems
 
     private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
-        : experiment.Problem.Network?.After is not null ? throw EarlierTasks.OnCluster(experiment)
         : experiment.Problem.Program is null ? Options(experiment, nodes, setup?.Sites).BuildFor(own, needsConstants, setup?.Reading)
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 
@@ -74,7 +73,7 @@ internal static class Problems
 
     /// <summary>Whether a run is measured against its exact optimum.</summary>
     public static bool KnowsOptimum(Experiment experiment, Problem problem) =>
-        problem.IsSmooth && (experiment.Method as GossipOptions)?.Is(Traits.ChangesProblem) != true && experiment.Record.Optimum != RecordSettings.Never && (experiment.Record.Optimum == RecordSettings.Always || problem.Dimension <= SmallDimension);
+        problem.IsSmooth && !experiment.Profile.Is(Traits.ChangesProblem) && experiment.Record.Optimum != RecordSettings.Never && (experiment.Record.Optimum == RecordSettings.Always || problem.Dimension <= SmallDimension);
 
     /// <summary>Refuses a run that nothing would end: one that stops by its error alone, where no error is measured.</summary>
     public static void RequireEnd(Experiment experiment, Problem problem)
@@ -98,8 +97,8 @@ internal static class Problems
             Data = settings.Data,
             Folder = experiment.Folder,
             Table = settings.Table,
-            Weights = experiment.Method is GossipOptions ? experiment.Clients.Given : null,
-            CountsRows = experiment.Method is GossipOptions && experiment.Clients.CountsRows,
+            Weights = experiment.Profile.IsOnGraph ? experiment.Clients.Given : null,
+            CountsRows = experiment.Profile.IsOnGraph && experiment.Clients.CountsRows,
             Classes = settings.Classes,
             Model = settings.Network is null ? null : NetworkModels.Of(experiment),
             OfModel = settings.Network is { ReturnsLoss: true } ? Labels.Vectors : Labels.Classes,
@@ -116,7 +115,7 @@ internal static class Problems
             Bias = settings.Bias,
             Gates = settings.Features?.Gates,
             GateDirections = settings.Features?.Directions,
-            Batch = (experiment.Method as ServerOptions)?.Local.Batch ?? settings.Batch,
+            Batch = experiment.Profile.Local?.Batch ?? settings.Batch,
             Flipped = experiment.Nodes.Attack is { FlipsLabels: true, Nodes: var liars } ? liars : null,
             Perturbation = settings.Perturbation,
             Mu = settings.Mu,

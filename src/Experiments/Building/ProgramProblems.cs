@@ -52,8 +52,6 @@ internal static partial class ProgramProblems
         bool isOnline = experiment.Problem.Program is null;
         ProgramSettings settings = experiment.Problem.Program ?? experiment.Problem.Stream!.Program!;
         string place = experiment.Place("problem", isOnline ? "stream.command" : "command");
-        if (experiment is { Method: GossipOptions, Clients: { Given: not null } or { CountsRows: true } })
-            throw InputException.At(experiment.Place("clients", "weights"), "weights", "no weights: multiply the loss of each node in your program");
         IReadOnlyList<string>? devices = settings.Devices is [ProgramSettings.RoundRobin]
             ? CudaDevices.All() is { Count: > 0 } all ? all : throw InputException.At(experiment.Place("problem", "devices"), $"'{ProgramSettings.RoundRobin}'", "devices such as [cuda:0, cuda:1], or cpu; nvidia-smi lists no GPU here")
             : settings.Devices;

@@ -57,7 +57,7 @@ public sealed partial record ClientSettings(
 
     private static double[]? NumbersOf(IReadOnlyList<string>? texts)
     {
-        double[] numbers = [.. (texts ?? []).Select(text => double.TryParse(text.Split(Sites.Separator)[^1], NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN)];
+        double[] numbers = [.. (texts ?? []).Select(text => double.TryParse(text.Split(Yaml.Binder.SiteSeparator)[^1], NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.NaN)];
         return numbers.Length > 0 && numbers.All(double.IsFinite) ? numbers : null;
     }
 

@@ -1,9 +1,11 @@
+using System.Runtime.CompilerServices;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using Gossip.Core;
-using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Online;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Experiments.Yaml;
@@ -23,6 +25,10 @@ namespace Gossip.Experiments;
 public sealed record Experiment
 {
     private const long MostBytes = 10_000_000;
+
+    private static readonly JsonSerializerOptions s_keyNames = new() { PropertyNamingPolicy = JsonNamingPolicy.KebabCaseLower, Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private static readonly ConditionalWeakTable<ScheduleShape, IReadOnlyList<double>> s_factors = [];
 
     /// <summary>The run's name, and the name of its folder under <c>runs/</c>.</summary>
     [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name> and replaces only the files of an earlier run")]
@@ -121,13 +127,16 @@ public sealed record Experiment
     public CheckpointSettings Checkpoint { get; init; } = new();
 
     /// <summary>The document it was read from: places for messages, and the resolved text.</summary>
-    public Document Source { get; private init; } = null!;
+    public Document Source { get; internal init; } = null!;
+
+    /// <summary>What code for all families may know of the method.</summary>
+    internal MethodProfile Profile => MethodProfile.Of(Method);
 
     /// <summary>Recorded events: an events.csv, or null.</summary>
     public string? Clocks => ReplayEvents.File;
 
     /// <summary>What <see cref="NetworkDefaults"/> has filled in.</summary>
-    internal IReadOnlyList<Change> Defaults { get; private init; } = [];
+    internal IReadOnlyList<Change> Defaults { get; init; } = [];
 
     /// <summary>What was chosen for the user, a sentence each.</summary>
     internal IReadOnlyList<string> Choices { get; init; } = [];
@@ -148,7 +157,7 @@ public sealed record Experiment
     internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
 
     /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
-    public bool Overlaps => Nodes.Overlap ?? (Method is not GossipOptions || Rates.Plan?.Objective != Sdp.RateObjective.Time);
+    public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Rates.Plan?.Objective != Sdp.RateObjective.Time);
 
     /// <summary>Reads an experiment file. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="path">The file.</param>
@@ -169,133 +178,24 @@ public sealed record Experiment
         return Of(document, path);
     }
 
+    /// <summary>
+    /// Builds an experiment from an object with the keys of a file, such as <c>new { problem = new { data = "rows.csv", loss = "logistic" }, graph = "ring:8" }</c>.
+    /// A property <c>stepSize</c> is the key <c>step-size</c>; dictionaries give their keys as they are. Relative paths start at the current folder.
+    /// </summary>
+    /// <exception cref="InputException">A key is wrong, or the keys do not go together.</exception>
+    public static Experiment From(object keys) => Parse(JsonSerializer.Serialize(keys, s_keyNames), "experiment");
+
     /// <summary>The text of a file that should be <paramref name="expected"/>.</summary>
     internal static string TextOf(string path, string expected) => InputFile.Text(path, expected, MostBytes);
 
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
-    internal static Experiment Of(Document document, string path)
-    {
-        if (new NetworkDefaults(document).Changes() is [_, ..] defaults) return Of(document.With(defaults), path) with { Defaults = defaults };
-        Section root = document.Root;
-        if (!root.Has("name")) root.Fill("name", Path.GetFileNameWithoutExtension(path));
-        if (root.IsList("method"))
-            throw InputException.At(root.Place("method"), "a list", document.IsGiven(LearnerComparison.Input) ? "one method: only 'gossip run' compares learners on a live stream"
-                : $"one method; to compare several, use 'gossip sweep' with sweep: {{ method: {YamlText.Flow(document.Given.Children["method"])} }}");
-        Experiment read = root.Make<Experiment>();
-        MethodOptions method = read.Method;
-        Section chosen = root.Child("method");
-        if (method is ServerOptions { ServerRate: null, Server: { SlowsWhenStale: false } and not SeaServer { Diameter: not null } and var rule }) chosen.Fill<double>("server-step-size", rule.UsualRate);
-        Experiment experiment = read with
-        {
-            Name = read.Name ?? Path.GetFileNameWithoutExtension(path),
-            Folder = Path.GetFullPath(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, read.Folder)),
-            Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
-            Messages = read.Cluster.Float32 && read.Runtime.IsReal ? new SinglePrecision() : read.Messages,
-            Stop = read.Stop.Settled(root.Child("stop"), method, read.Clocks is not null, read.Privacy is not null),
-            Record = read.Record.Settled(root.Child("record"), method),
-            Source = document,
-            Choices = document.Notes,
-        };
-        experiment = ReadingRules.Apply(experiment, path);
-        RecordLimit.Refuse(experiment);
-        if (experiment.Name.AsSpan().IndexOfAny(Path.GetInvalidFileNameChars()) >= 0 || experiment.Name is "" or "." or "..")
-            root.Refuse("name", "a valid folder name, without slashes");
-        if (method is not GossipOptions && experiment.Graph.Schedule is not null)
-            root.Child("graph").Refuse("schedule", method is LearnerOptions ? "one graph of learners, or no graph for a single learner"
-                : "one graph of servers, or no graph for a single server");
-        if (read.Messages is not null && read.Cluster.Float32) root.Child("cluster").Refuse("float32", "only messages, which replaces it");
-        foreach (Column goal in (experiment.Stop.Goals?.Keys ?? Enumerable.Empty<string>()).Select(Column.Of))
-            if (experiment.WhyNoEnd(goal) is { } why) root.Child("stop").Refuse(goal.Key, $"no {goal.Key}: {why}");
-        foreach (Mistake mistake in experiment.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
-            (method is ServerOptions ? chosen.Child("local") : chosen).Refuse(mistake.Key, mistake.Expected);
-        if (read.Record.OneProcess is not null && read.Problem.Network is null) root.Child("record").Refuse("one-process", "problem.loss: torch: other runs are compared with their optimum");
-        if (read.Record.Curvature is not null && read.Problem.Network is null) root.Child("record").Refuse("curvature", "problem.loss: torch: the worth of other models needs no approximation");
-        if (method is ServerOptions server) RefuseBesideServer(root, chosen, experiment, server);
-        if (method is LearnerOptions learner) RefuseBesideStream(root, experiment, learner);
-        if (method is GossipOptions gossip) RefuseOnGraph(root, chosen, experiment, gossip);
-        if (read.Exchange.Bits is not null && experiment.Messages is not null) root.Child("exchange").Refuse("bits", "either bits or messages: both shorten what nodes send");
-        if (read.Links is { GradientMs: not null, Bandwidth: null, Latencies: not LinkSettings.OfGraph } && (read.Links.HasDelays || experiment.Overlaps))
-            root.Child("links").Refuse("gradient-ms", read.Links.HasDelays ? "latencies: graph or bandwidth as well: other latencies are in gradients" : "latencies: graph, bandwidth or nodes.overlap: false as well");
-        Terms.Refuse(experiment);
-        if (read.Problem.IsDispatch) Dispatch.Refuse(experiment);
-        if (Earlier.IgnoredKeys.Find(experiment) is { } ignored) return Of(document.Without(ignored), path);
-        document.Check();
-        experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
-        Running.EarlierTasks.Refuse(experiment);
-        TrustRules.Refuse(experiment);
-        return experiment;
-    }
+    internal static Experiment Of(Document document, string path) => ExperimentReader.Read(document, path);
 
     /// <summary>The same on actors, if it is for a cluster.</summary>
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
     internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit };
-
-    private static void RefuseBesideServer(Section root, Section chosen, Experiment experiment, ServerOptions method)
-    {
-        if (experiment.Nodes.Downtime is not null) root.Child("nodes").Refuse("downtime", "clients.lost-updates: a server's clients have no downtime");
-        if (method.Local.Batch is not null && experiment.Problem.Batch is not null) root.Child("problem").Refuse("batch", "no batch: method.local.batch replaces it");
-        if (experiment.Problem.Program is not null && method.Local.Batch is not null) chosen.Child("local").Refuse("batch", "no batch: your program chooses the rows of each gradient");
-        if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the server's first model");
-        if (experiment.Exchange.Bits is not null && experiment.Graph.Specs.Count > 0) root.Child("exchange").Refuse("bits", "no bits: servers on a graph send whole models; one server or ad-psgd can compress");
-        if (method.Local.NeedsOneProcess is { } key && (experiment.Runtime.Kind == RuntimeSettings.Cluster || experiment.Graph.Specs.Count > 0))
-            chosen.Child("local").Refuse(key, Processes.ClusterRules.OnlyInOneProcess);
-        if (experiment.Runtime.IsVirtualCluster)
-            throw InputException.At(experiment.Source.PlaceOf("runtime.time"), $"'{RuntimeSettings.Virtual}' with {method.Name}", $"{RuntimeSettings.Real}; for virtual time, use {RuntimeSettings.Sequential} or {RuntimeSettings.Actors}");
-        if (experiment.Clients.IsMeasured && !experiment.Runtime.IsReal)
-            throw InputException.At(experiment.Place("clients", "round-times"), $"'{ClientSettings.Measured}'", "F80, a list or a file: times are measured only on a cluster in real time");
-    }
-
-    private static void RefuseOnGraph(Section root, Section chosen, Experiment experiment, GossipOptions method)
-    {
-        string name = method.Name;
-        bool isInRounds = method is RoundOptions;
-        if (experiment.Graph.Specs.Count == 0) root.Child("graph").Refuse("spec", "a generator such as ring:16, a graph file, or { schedule: [...], every: ... }");
-        if (experiment.Runtime.Kind == RuntimeSettings.Cluster && !method.Is(Traits.RunsLive) && !(isInRounds && experiment.Runtime.IsVirtualCluster))
-            chosen.Refuse("name", isInRounds
-                ? $"runtime.time: {RuntimeSettings.Virtual} (gossip cluster --time {RuntimeSettings.Virtual}): {name} does not run on a cluster in real time"
-                : $"runtime: {RuntimeSettings.Sequential} or {RuntimeSettings.Actors} (gossip run): {name} does not run on a cluster");
-        bool sendsWhole = method.Is(Traits.Dual) || isInRounds && !method.Is(Traits.SendsDifferences);
-        if (experiment.Messages is not null && method.Is(Traits.SendsDifferences)) root.Refuse("messages", $"no messages: {name} is compressed by exchange.bits");
-        if (experiment.Exchange.Bits is not null && sendsWhole) root.Child("exchange").Refuse("bits", $"no bits: {name} sends whole vectors; dadao and lead can compress");
-        if (experiment.Start.Kind == StartSettings.Gradient && !method.Is(Traits.StartsWarm)) root.Refuse("start", $"zero, or a file: {name} cannot start with a gradient");
-        if (method.Is(Traits.Dual) && experiment.Start.From != StartSettings.Auto) root.Refuse("start", $"no start: {name} starts at the optima of the nodes' own objectives");
-        if (method.Is(Traits.Averages) && experiment.Start.From == StartSettings.Origin)
-            root.Refuse("start", $"{{ from: auto }} for the optima of the nodes' own objectives, or a file with one row per node: {name} averages these");
-        if (method.Is(Traits.OneGraph) && experiment.Graph.Specs.Count > 1)
-            root.Refuse("graph", $"one graph: {name} does not support time-varying graphs; adom-plus, dgd and gradient-tracking do");
-        if (method.Is(Traits.Averages))
-        {
-            if (experiment.Clients.Weights is not null) root.Child("clients").Refuse("weights", $"no weights: {name} averages vectors of equal weight");
-            foreach ((string key, bool isGiven) in ((string, bool)[])[("batch", experiment.Problem.Batch is not null), ("mu", experiment.Problem.Mu is not null), ("l", experiment.Problem.L is not null)])
-                if (isGiven) root.Child("problem").Refuse(key, $"no {key}: {name} averages vectors, without an objective");
-        }
-        if (experiment.Rates.LocalSteps is not null && (isInRounds || !method.TakesGradients)) root.Child("edge-rates").Refuse("local-steps", $"no local-steps: {name} takes no gradients between its exchanges");
-        Section nodes = root.Child("nodes");
-        foreach (string key in (string[])["speed", "gradient-times"])
-            if (nodes.Has(key) && !method.TakesGradients) nodes.Refuse(key, $"no {key}: {name} computes no gradients");
-        if (isInRounds && !method.TakesGradients && nodes.Has("downtime")) nodes.Refuse("downtime", $"no downtime: {name} computes no gradients to miss");
-        if (method is AllReduceGd or AllReduceNesterov && experiment.Links.HasDelays && nodes.Has("overlap")) nodes.Refuse("overlap", $"no overlap with these links: in {name}, a node has one partner at a time");
-        if (method is Nids { LargestStepSize: not null } && experiment.Problem is not { Batch: null, L: null }) chosen.Refuse("largest-step-size", "no largest-step-size with problem.batch or problem.l: it uses the L of each node's own rows");
-        if (isInRounds && experiment.Record.Events) root.Refuse("record", $"events: false: {name} runs in rounds");
-    }
-
-    private static void RefuseBesideStream(Section root, Experiment experiment, LearnerOptions method)
-    {
-        bool hasGraph = experiment.Graph.Specs.Count > 0, isOnClocks = hasGraph && method.Pace == LearnerSchedule.Asynchronous;
-        if (!hasGraph && experiment.Messages is not null) root.Refuse("messages", "a graph as well: a single learner sends nothing");
-        if (!hasGraph && experiment.Problem.Split is not null) root.Child("problem").Refuse("split", "no split: a single learner reads all rows; with a graph, each node has its share");
-        if (!isOnClocks && experiment.Rates != new RateSettings()) root.Refuse("edge-rates", "a graph with method.schedule: asynchronous: synchronous learners exchange every round");
-        if (experiment.Start.Kind != StartSettings.Zero) root.Refuse("start", "zero, or a file with one row: the first point");
-        if (experiment.Runtime.Kind == RuntimeSettings.Sequential || isOnClocks) return;
-        if (experiment.Runtime.Kind == RuntimeSettings.Actors)
-            root.Refuse("runtime", $"{RuntimeSettings.Sequential}: only learners on a graph with method.schedule: asynchronous run as actors");
-        else if (!hasGraph)
-            root.Refuse("graph", $"a graph, or runtime: {RuntimeSettings.Sequential} (gossip run): a single learner is one process");
-        else
-            throw InputException.At(experiment.Place("method", "schedule"), $"'synchronous' on a cluster", $"asynchronous: synchronous learners wait for each other, so one failure would stop them all");
-    }
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give
@@ -334,7 +234,7 @@ public sealed record Experiment
     internal InputException Refusal(string key, string expected) => InputException.At(Source.PlaceOf(key), Source.Found(key), expected);
 
     /// <summary>The same with the seed that its random numbers follow from.</summary>
-    internal Outbox? Outbox => Method is RoundOptions && Exchange.Coder is { } coder ? new(new CodedMessages(coder), Seed) : Messages is null ? null : new(Messages, Seed);
+    internal Outbox? Outbox => Profile.IsInRounds && Exchange.Coder is { } coder ? new(new CodedMessages(coder), Seed) : Messages is null ? null : new(Messages, Seed);
 
     /// <summary>How exchanges, or a server's models and updates, are compressed; null for not at all.</summary>
     internal Compression? Compression => Exchange.Coder is { } coder ? new(coder, Seed) : null;
@@ -343,19 +243,22 @@ public sealed record Experiment
     internal long BytesOf(int dimension) => Exchange.Coder?.Bytes(dimension) ?? Outbox.Bytes(Outbox, dimension);
 
     /// <summary>How step sizes rise and fall; null where they are constant.</summary>
-    internal StepSchedule? StepSchedule => Scheduled?.Shape is { } shape && Stop.Time is { } end ? new(end, 0, 0) { Factors = shape.Factors(Locate) } : Scheduled?.Over(Stop.Time);
+    internal StepSchedule? StepSchedule => Scheduled?.Shape is { } shape && Stop.Time is { } end ? new(end, 0, 0) { Factors = FactorsOf(shape) } : Scheduled?.Over(Stop.Time);
 
     /// <summary>The largest χ₁χ₂ of the rates that a method on a graph converges with.</summary>
-    internal double LargestChiProduct => ((GossipOptions)Method).LargestChiProduct / (Exchange.RateFactor * Exchange.RateFactor);
+    internal double LargestChiProduct => Profile.LargestChiProduct / (Exchange.RateFactor * Exchange.RateFactor);
 
-    internal IScheduled? Scheduled => (Method as ServerOptions)?.Local ?? Method as IScheduled;
+    internal IScheduled? Scheduled => Profile.Scheduled;
+
+    /// <summary>The factors of a shape, whose file is read once.</summary>
+    private IReadOnlyList<double> FactorsOf(ScheduleShape shape) => s_factors.GetValue(shape, _ => shape.Factors(Locate));
 
     /// <summary>Why a run cannot end with a column although it may have it; null where it can.</summary>
-    private string? WhyNoEnd(Column column) => (column.Name, Method) switch
+    internal string? WhyNoEnd(Column column) => column.Name switch
     {
-        ("consensus_distance", ServerOptions) when Graph.Specs.Count == 0 => "the server has the only model",
-        ("epsilon", _) when Privacy is null => "the run has no privacy section",
-        ("gradients", GossipOptions method) when method.Is(Traits.Averages) => $"{method.Name} computes none",
+        "consensus_distance" when Profile.HasServer && Graph.Specs.Count == 0 => "the server has the only model",
+        "epsilon" when Privacy is null => "the run has no privacy section",
+        "gradients" when Profile.Is(Traits.Averages) => $"{Method.Name} computes none",
         _ => null,
     };
 

@@ -14,7 +14,7 @@ internal static class RecordLimit
     /// <summary>Notes the mistake in the experiment's document.</summary>
     public static void Refuse(Experiment experiment)
     {
-        bool isOnline = experiment.Method is LearnerOptions;
+        bool isOnline = experiment.Profile.IsOnline;
         double every = (isOnline ? experiment.Record.EveryRounds : experiment.Record.Every) ?? 1;
         double? end = isOnline ? experiment.Stop.Rounds : experiment.Stop.Time;
         bool mayEndEarly = experiment.Stop is not { Error: null, Goals: null };

@@ -59,13 +59,6 @@ public sealed record RecordSettings(
     /// <summary>A file with the points that dynamic regret is measured against, or null.</summary>
     public string? ComparatorFile => Comparators is null ? ComparedWith : null;
 
-    /// <summary>The same with the defaults of a method's kind.</summary>
-    internal RecordSettings Settled(Section record, MethodOptions method) => this with
-    {
-        State = record.Fill<bool>("state", State ?? method is not GossipOptions),
-        Optimum = method is LearnerOptions ? null : record.Fill("optimum", Optimum ?? (method is ServerOptions ? Auto : Always)),
-    };
-
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
     {

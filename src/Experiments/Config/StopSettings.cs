@@ -43,17 +43,4 @@ public sealed record StopSettings(
     /// <summary>The measures that are not as good as asked, each with its value now; empty where there are none.</summary>
     internal string Missed(Row now) => string.Concat((Goals ?? []).Where(goal => Column.Of(goal.Key) is { Kind: not (MeasureKind.Count or MeasureKind.Budget) } measure && !measure.Reaches(now[goal.Key], goal.Value))
         .Select(goal => $"; {Column.Of(goal.Key).Title} is {NumberFormat.Number(now[goal.Key])} instead of {NumberFormat.Number(goal.Value)}"));
-
-    /// <summary>The same with an end for runs that would have none.</summary>
-    internal StopSettings Settled(Section stop, MethodOptions method, bool replays, bool isPrivate)
-    {
-        if (method is LearnerOptions) return this;
-        Goals? goals = Goals is { Count: 0 } ? null : Goals;
-        if (method is ServerOptions && Rounds is { } rounds) (goals ??= [])["rounds"] = rounds;
-        // a count is reached some day, other numbers may never be
-        bool isSure = replays || goals?.Keys.Any(name => Column.Of(name).IsCount) == true, isSilent = !isSure && Error is null && Time is null;
-        return new(
-            stop.Fill("error", Error ?? (isSilent && goals is null && !isPrivate ? Default.Error : null)),
-            stop.Fill("time", Time ?? (isSilent || (!isSure && goals is not null) ? Default.Time : null)), null, goals);
-    }
 }

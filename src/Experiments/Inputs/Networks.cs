@@ -27,9 +27,9 @@ internal static class Networks
     {
         string place = experiment.Source.Root.Place("graph");
         GraphFile[] files = [.. experiment.Graph.Specs.Select(spec => GraphSpec.Resolve(spec, experiment.Seed, experiment.Folder, place, experiment.Graph.Reading, isPart: experiment.Graph.Specs.Count > 1))];
-        if (files is [var only]) return [only.Rounds is null || experiment.Method is RoundOptions or LearnerOptions { Pace: not LearnerSchedule.Asynchronous } ? only : WithoutRounds(only, experiment.Method)];
+        if (files is [var only]) return [only.Rounds is null || experiment.Profile.MixesInStep ? only : WithoutRounds(only, experiment)];
         files = AlternatingGraphs.OnSameNodes([.. files.Select(file => file.Rounds is null ? file : WithoutRounds(file, null) with { Rates = null, HasMeanRates = false })], place);
-        if (experiment.Method is RoundOptions inTurns && !inTurns.Is(Traits.NeedsConnected) || files.All(file => file.Graph.IsConnected())) return files;
+        if (experiment.Profile.IsInRounds && !experiment.Profile.Is(Traits.NeedsConnected) || files.All(file => file.Graph.IsConnected())) return files;
         GraphFile union = AlternatingGraphs.Mean(files);
         return [union with { Notes = [.. union.Notes, $"the graphs of the schedule are connected only together: {experiment.Method.Name} uses their union with mean rates, and graph.every has no effect"] }];
     }
@@ -54,19 +54,19 @@ internal static class Networks
         if (settings.TotalFor(graphs[0].Nodes) is { } total) rated = [.. rated.Select(g => g.Scale(total / g.TotalRate))];
         TimeVaryingGraph schedule = new(rated, files.Length < experiment.Graph.Specs.Count ? double.PositiveInfinity : experiment.Graph.Every ?? double.PositiveInfinity) { Rounds = files[0].Rounds };
         RateValidator.RequireTimeToPass(schedule, place);
-        if (experiment.Method is not GossipOptions { TakesGradients: false }) RateValidator.RequireRates(schedule, place);
+        if (experiment.Profile.TakesGradients) RateValidator.RequireRates(schedule, place);
         if (double.IsFinite(product)) RateValidator.Require(schedule, product, place);
         return schedule;
     }
 
-    private static GraphFile WithoutRounds(GraphFile file, MethodOptions? method) => file with
+    private static GraphFile WithoutRounds(GraphFile file, Experiment? experiment) => file with
     {
         Rounds = null,
-        Notes = [.. file.Notes, $"{file.Graph.Name} has rounds with given weights: " + method switch
+        Notes = [.. file.Notes, $"{file.Graph.Name} has rounds with given weights: " + experiment switch
         {
             null => "a schedule uses only their union",
-            ServerOptions => "servers use their union with Metropolis weights",
-            _ => $"{method.Name} has clocks, and uses their union with mean rates unless edge-rates says otherwise",
+            { Profile.HasServer: true } => "servers use their union with Metropolis weights",
+            _ => $"{experiment.Method.Name} has clocks, and uses their union with mean rates unless edge-rates says otherwise",
         }],
     };
 

@@ -17,6 +17,9 @@ public sealed record SetupOptions
     /// <summary>The problem, where it has been read before.</summary>
     internal Problem? Problem { get; init; }
 
+    /// <summary>The tables that the command has parsed before; null where it reads them once.</summary>
+    internal ReadCache? Parsed { get; init; }
+
     /// <summary>The other processes, of a process that builds its own nodes from its own data; null where there are none to ask.</summary>
     internal Objectives.Shares.ISites? Sites { get; init; }
 
@@ -76,5 +79,5 @@ public sealed record SetupOptions
     }
 
     /// <summary>Who looks on while data are read.</summary>
-    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises };
+    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises, Cache = Parsed };
 }

@@ -8,11 +8,7 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The sites of an experiment by name, so that weights, times and speeds need not rely on the order of files.</summary>
 internal static class Sites
 {
-    /// <summary>Stands between a site and its number in a list that was written as <c>{ north: 0.6, south: 0.4 }</c>.</summary>
-    public const string Separator = ": ";
-
-    /// <summary>Whether a key is one of the lists of <c>clients</c> that may be written by site.</summary>
-    public static bool AreNamedIn(Key key) => key.Name is "weights" or "round-times" && key.Type == typeof(IReadOnlyList<string>);
+    private const string Separator = Yaml.Binder.SiteSeparator;
 
     /// <summary>The experiment with the client column that its file implies: each user of a LEAF data set is a client.</summary>
     public static Experiment WithImpliedClients(Experiment experiment)

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Objectives;
@@ -82,6 +83,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The checkpoint before that.</summary>
     public const string PreviousCheckpoint = "checkpoint.previous.bin";
 
+    /// <summary>The page of <c>gossip worth</c>, the same as JSON, and the folder with the files for each node.</summary>
+    internal const string WorthPage = "worth.html", WorthJson = "worth.json", WorthOfNodes = "worth";
+
     private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Dispatch, Coefficients, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
 
     /// <summary>The folder.</summary>
@@ -106,7 +110,16 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     public void Clear()
     {
         foreach (string file in Files().ToArray()) File.Delete(this[file]);
-        Worth.WorthFiles.Clear(this);
+        ClearWorth();
+    }
+
+    /// <summary>Removes the files of <c>gossip worth</c>, since they would describe another model.</summary>
+    internal void ClearWorth()
+    {
+        if (!File.Exists(this[WorthJson])) return;
+        foreach (string file in Directory.Exists(this[WorthOfNodes]) ? Directory.GetFiles(this[WorthOfNodes], "rows-of-*") : []) File.Delete(file);
+        File.Delete(this[WorthPage]);
+        File.Delete(this[WorthJson]);
     }
 
     /// <summary>The names of the files that a run has left here.</summary>
@@ -151,7 +164,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         x[..network.Dimension].CopyTo(vector);
         constants.CopyTo(vector, network.Dimension);
         AtomicFile.WriteBytes(this[Parameters], to => Safetensors.Write(to, [.. network.Parameters, .. network.Constants.Select(constant => constant.Array)], vector, network.IsSingle), stop);
-        if (problem.Features is { } features) Write(Model, text => text.Write(ModelFile.ToJson(features, Parameters)));
+        if (problem.Features is { } features) WriteModelFile(ModelFile.ToJson(features, Parameters));
     }
 
     /// <summary>Writes a linear model of rows; nothing if it has diverged.</summary>
@@ -159,8 +172,19 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     {
         foreach (double parameter in x)
             if (!double.IsFinite(parameter)) return;
-        string json = ModelFile.ToJson(TrainedModel.Of(loss, features, x));
-        Write(Model, text => text.Write(json));
+        WriteModelFile(ModelFile.ToJson(TrainedModel.Of(loss, features, x)));
+    }
+
+    /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
+    internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };
+
+    private IReadOnlyList<Func<JsonNode, JsonNode?>> Completions { get; init; } = [];
+
+    private void WriteModelFile(string json)
+    {
+        if (Completions.Count == 0) Write(Model, text => text.Write(json));
+        else if (Completions.Aggregate(JsonNode.Parse(json), (model, complete) => model is null ? null : complete(model)) is { } whole)
+            Write(Model, text => text.WriteLine(whole.ToJsonString(Running.Summary.Options)));
     }
 
     /// <summary>Writes one of its files as a whole: nobody ever sees half of it.</summary>

@@ -51,11 +51,10 @@ public static class ClusterDigest
     }
 
     /// <summary>The same for learners on a graph, who agree on how many rounds there are, and on their domain; 32 bytes.</summary>
-    internal static byte[] OfLearners(OnlineSetup setup)
+    internal static byte[] OfLearners(Experiment experiment, TimeVaryingGraph schedule, int dimension, long? rounds, double diameter)
     {
-        Experiment experiment = setup.Experiment;
-        string facts = FormattableString.Invariant($"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={setup.Rounds}\ndiameter={setup.Facts.Diameter:E8}\n");
-        return Hash(experiment, Agreed, setup.Stream.Dimension, setup.Graph!.Schedule.Nodes, OfGraph(experiment, setup.Graph.Schedule.Graphs[0], facts));
+        string facts = FormattableString.Invariant($"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={rounds}\ndiameter={diameter:E8}\n");
+        return Hash(experiment, Agreed, dimension, schedule.Nodes, OfGraph(experiment, schedule.Graphs[0], facts));
     }
 
     /// <summary>Some facts, then the graph and its rates.</summary>

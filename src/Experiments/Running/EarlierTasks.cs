@@ -9,21 +9,10 @@ internal static class EarlierTasks
 {
     private const string After = "problem.after";
 
-    /// <summary>Refuses what cannot follow another task.</summary>
-    public static void Refuse(Experiment experiment)
-    {
-        if (experiment.Problem.Network?.After is null) return;
-        if (experiment.Privacy is not null) throw experiment.Refusal(After, "start.from instead: earlier rows are read without noise");
-        if (experiment.Runtime.Kind == RuntimeSettings.Cluster) throw OnCluster(experiment);
-    }
-
-    /// <summary>Of a process that has only some nodes.</summary>
-    public static InputException OnCluster(Experiment experiment) => experiment.Refusal(After, "start.from instead, or 'gossip run': earlier tasks are read in one process");
-
     /// <summary>The problem after the task that the experiment names, if any.</summary>
     public static Problem Before(Problem problem, Experiment experiment, SetupOptions options)
     {
-        if (experiment.Problem.Network?.After is not { } named) return problem;
+        if (experiment.Problem.Network?.After is not { } named || options.Problem is not null) return problem;
         string path = Path.TrimEndingDirectorySeparator(Path.GetFullPath(experiment.Locate(named)));
         RunFolder? run = File.Exists(path) ? null : new(path);
         if (run is not null && !(File.Exists(run[RunFolder.Summary]) && File.Exists(run[RunFolder.Parameters]))) throw experiment.Refusal(After, "the folder of a finished run of a network, or an experiment file");

@@ -20,7 +20,7 @@ internal static class Hindsight
             StopReason reason = again.Run(options.Stop);
             options.Stop.ThrowIfCancellationRequested();
             using (new RowFile(folder[RunFolder.Metrics], setup.Columns, again.Points))
-                return new(again.Finish(reason, folder, options, (to, stop) => Runner.Leave(setup, again, reason, to, options, stop)), again.Points);
+                return new(again.Finish(reason, folder, options, (to, stop) => RunOutput.Leave(setup, again, reason, to, options, stop)), again.Points);
         }
         catch (OperationCanceledException)
         {

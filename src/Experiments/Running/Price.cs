@@ -12,7 +12,7 @@ internal static class Price
             told.Begin(phase);
             Experiment e = setup.Experiment.InOneProcess();
             e = e with { Privacy = null, Stop = new(Time: e.Stop.Time ?? run.Time), Record = e.Record with { Every = run.Time } };
-            using Setup plain = Interruptible.Run(() => Setup.AsGiven(e, new() { Predicts = false, Stop = options.Stop }), options.Stop);
+            using Setup plain = Interruptible.Run(() => Setup.AsGiven(e, new() { Parsed = options.Parsed, Predicts = false, Stop = options.Stop }), options.Stop);
             Action<double> tell = told.Shares(phase, run.Time);
             using Session session = new(plain, end: run.Time) { Progressed = progress => tell(progress.Time) };
             StopReason reason = session.Run(options.Stop);

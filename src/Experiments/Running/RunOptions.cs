@@ -25,6 +25,12 @@ public sealed record RunOptions
     /// <summary>The secret noise of each node, so that a test can give two runs the same; null takes it from the system.</summary>
     internal Func<int, Noise>? SecretNoise { get; init; }
 
+    /// <summary>The parsed tables, where a comparison after the run needs them again.</summary>
+    internal Core.ReadCache? Parsed { get; init; }
+
+    /// <summary>Told when a run in virtual time has written its files, while its state still exists.</summary>
+    internal Action<Setup, Runnable, Outcome, Summary>? Ended { get; init; }
+
     /// <summary>Told now and then, several times a second.</summary>
     public Action<Progress>? Progress { get; init; }
 

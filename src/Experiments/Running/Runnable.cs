@@ -41,6 +41,15 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>The mean of the nodes' models, or the server's, length d; empty for online learners.</summary>
     public virtual double[] Model => [];
 
+    /// <summary>The model that the run reports and saves at this moment, length d. With a penalty or a set, its zeros and bounds are exact.</summary>
+    public virtual double[] Result => Model;
+
+    /// <summary>The rows of all nodes at this moment, to start another run from; null where the run cannot start from another.</summary>
+    public virtual double[][]? Rows() => null;
+
+    /// <summary>Starts from the <see cref="Rows"/> of another run.</summary>
+    public virtual void StartFrom(double[][] rows) => throw new NotSupportedException();
+
     /// <summary>How many releases a node has asked of its privacy account so far.</summary>
     public virtual double Releases(int node) => 0;
 

@@ -19,15 +19,13 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, end ?? run.End);
     private readonly KeptMoment _kept = new();
+    private readonly SliceGuard _guard = new();
     private CancellationToken _late;
     private double _slice = run.Slice;
     private Action<Row> _measured = _ => { };
     private Action _save = () => { };
     private double _measuredAt = double.NaN;
     private long _told = Stopwatch.GetTimestamp();
-
-    /// <summary>Whether a slice was left in the middle. Its thread still uses what runs, and nobody may free it.</summary>
-    private bool _isLeft;
 
     /// <summary>Whether the last measurements before the checkpoint were lost.</summary>
     private bool _hasGap;
@@ -92,7 +90,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         StopReason reason;
         try
         {
-            reason = Run(options.Stop);
+            reason = _guard.Run(() => Run(options.Stop), run.Numbers > 0 ? _late : default) ?? StopReason.Interrupted;
         }
         catch (RunFailedException)
         {
@@ -103,7 +101,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
             throw;
         }
         metrics.Flush();
-        if (_isLeft)
+        if (_guard.IsLeft)
         {
             folder.FlushToDisk();
             _kept.SaveTo(folder);
@@ -155,7 +153,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
                 }
                 if (_late.CanBeCanceled && run.Numbers > 0) _kept.Keep(run.Numbers, Now, run.Save, _save);
                 Advance(Math.Min(Math.Min(next, saveAt), setup.Account is { EndsRun: true } ? Math.Floor(run.Time) + 1 : next));
-                if (_isLeft) return StopReason.Interrupted;
+                if (_guard.IsLeft) return StopReason.Interrupted;
             }
             if (run.Time != _measuredAt && !TryMeasure(stop)) return StopReason.Interrupted;
         }
@@ -191,7 +189,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     /// <inheritdoc/>
     public void Dispose()
     {
-        if (!_isLeft) run.Dispose();
+        if (!_guard.IsLeft) run.Dispose();
     }
 
     /// <summary>Asked at whole times alone, so that slices do not change where a run ends.</summary>
@@ -226,15 +224,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     {
         double until = Math.Min(limit, run.Time + _slice);
         long began = Stopwatch.GetTimestamp();
-        try
-        {
-            Interruptible.Run(() => run.Advance(until), run.Numbers > 0 ? _late : default);
-        }
-        catch (OperationCanceledException) when (_late.IsCancellationRequested)
-        {
-            _isLeft = true;
-            return;
-        }
+        if (!_guard.Advance(run, until)) return;
         double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
         Seconds += seconds;
         if (seconds > 1.5 * SliceSeconds) _slice /= 2;

@@ -9,6 +9,7 @@ using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
+using Gossip.Objectives.Models;
 using Gossip.Sdp;
 using Gossip.Topology;
 
@@ -61,10 +62,10 @@ public abstract class Setup : IDisposable
     internal virtual Problem? Data => null;
 
     /// <summary>The size of a safe gradient step on a graph: 1/L, or the method's where L is not known.</summary>
-    internal double PlainStep => double.IsFinite(Data!.L) ? 1 / Data.L : (Experiment.Method as Methods.GossipOptions)?.StepSize ?? 0;
+    internal double PlainStep => double.IsFinite(Data!.L) ? 1 / Data.L : Experiment.Profile.StepSize ?? 0;
 
     /// <summary>See <see cref="Snapshot.StepSize"/>.</summary>
-    internal virtual double StepSize => (Experiment.Method as Methods.GossipOptions)?.StepSize ?? double.NaN;
+    internal virtual double StepSize => Experiment.Profile.StepSize ?? double.NaN;
 
     /// <summary>How people speak of it.</summary>
     internal abstract RunWords Words { get; }
@@ -135,25 +136,26 @@ public abstract class Setup : IDisposable
     /// <summary>What measures it on a cluster in real time.</summary>
     internal abstract ClusterMeter Meter();
 
-    /// <summary>How it ended, in a sentence without its subject.</summary>
-    internal abstract string Told(Outcome run, Summary summary);
+    /// <summary>The sentences and pictures of its report.</summary>
+    internal abstract RunDescription Description { get; }
 
-    /// <summary>What was solved, with what, on what: one line.</summary>
-    internal abstract string Subtitle(Summary summary);
+    /// <summary>How long a trial of a step size runs.</summary>
+    internal virtual double TrialTime => StepSearch.Gradients;
 
-    /// <summary>The facts that only this kind of run has, as people read them.</summary>
-    internal abstract IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary);
+    /// <summary>The key whose default this setup took from the rows; null where the file alone tells that.</summary>
+    internal virtual string? KeyFromRows => null;
 
-    /// <summary>What is drawn.</summary>
-    internal abstract RunFigures Figures(Outcome run, Summary summary);
+    /// <summary>How many gradients some nodes should have taken by a time; 0 where that is not known.</summary>
+    internal virtual double ExpectedGradients(double time, IEnumerable<int> nodes) => 0;
+
+    /// <summary>Parameters as a linear model of a table's columns; null for other models.</summary>
+    internal virtual TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
+        Data?.Scored is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
 
     /// <summary>Writes a model by the names of its parameters, where it is a network.</summary>
     internal virtual void WriteModel(RunFolder folder, ReadOnlySpan<double> x)
     {
     }
-
-    /// <summary>What the reader should know before trusting the numbers that only the end has shown, a sentence each.</summary>
-    internal virtual IEnumerable<string> Doubts(Outcome run, Summary summary) => [];
 
     /// <inheritdoc/>
     public virtual void Dispose() => GC.SuppressFinalize(this);

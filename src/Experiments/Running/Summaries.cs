@@ -12,7 +12,10 @@ namespace Gossip.Experiments.Running;
 internal static class Summaries
 {
     /// <summary>Sums a run up as of its last measurement.</summary>
-    public static Summary Of(Setup setup, Outcome run, string folder, CancellationToken stop = default)
+    public static Summary Of(Setup setup, Outcome run, string folder, CancellationToken stop = default) => Of(setup, run, folder, PrivacyFacts.Of(setup, stop), stop);
+
+    /// <summary>Sums a run up whose privacy has been counted.</summary>
+    public static Summary Of(Setup setup, Outcome run, string folder, PrivacyFacts? privacy, CancellationToken stop)
     {
         Row last = run.Last;
         Experiment experiment = setup.Experiment;
@@ -62,26 +65,26 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop);
-        return summary with { Outcome = setup.Told(run, summary), Privacy = PrivacyFacts.Of(setup, stop) };
+        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy };
     }
 
     /// <summary>The page of a run.</summary>
     public static RunReport Report(Setup setup, Outcome run, Summary summary) => new()
     {
         Title = summary.Name,
-        Subtitle = setup.Subtitle(summary),
+        Subtitle = setup.Description.Subtitle(summary),
         Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
         IsWorse = Worse(run) is not null,
         Facts =
         [
-            .. setup.FactsOf(run, summary),
+            .. setup.Description.Facts(run, summary),
             .. (summary.Measures ?? []).Keys.Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
-        Figures = setup.Figures(run, summary).With(setup.Measures),
+        Figures = setup.Description.Figures(run, summary).With(setup.Measures),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
@@ -90,8 +93,12 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. Worse(run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []],
+        Warnings = [.. Warnings(setup, run, summary)],
     };
+
+    /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>
+    public static IEnumerable<string> Warnings(Setup setup, Outcome run, Summary summary) =>
+        [.. Worse(run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Description.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []];
 
     /// <summary>Loss and accuracy, where they were measured.</summary>
     public static IEnumerable<ReportEntry> OfModel(Summary summary, string whose)

@@ -13,7 +13,17 @@ internal static class Tuning
     /// <summary>The setup that <paramref name="make"/> makes of the completed experiment.</summary>
     public static Setup Of(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
-        if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData() is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
+        bool readsTwice = LeavesScaleOpen(experiment) || experiment is { Defaults.Count: > 0, Problem.ClientColumn: not null };
+        if (!readsTwice || options.Parsed is not null) return Complete(experiment, options, make);
+        ReadCache parsed = new();
+        Setup setup = Complete(experiment, options with { Parsed = parsed }, make);
+        parsed.Clear();
+        return setup;
+    }
+
+    private static Setup Complete(Experiment experiment, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
+    {
+        if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData(options.Reading) is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
         experiment = WithNotes(experiment);
         if (LeavesScaleOpen(experiment)) experiment = Scaled(experiment, RangeOfImages(Tables(experiment, options)));
         if (OpenKey(experiment) is not { } key) return make(experiment, options);
@@ -32,9 +42,9 @@ internal static class Tuning
     public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
         using Setup any = make(experiment.With(key, 1).InOneProcess(), options);
-        double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, TimeOfTrial(any));
+        double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, any.TrialTime);
         StepSearch search = new(any);
-        double γ = search.Find(Trial, time, end, experiment.Method is ServerOptions { Local.Optimizer.IsNormalised: true })
+        double γ = search.Find(Trial, time, end, experiment.Profile.Local is { Optimizer.IsNormalised: true })
             ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
         return (γ, search.Trials, any.Data);
 
@@ -52,16 +62,11 @@ internal static class Tuning
         }
     }
 
-    /// <summary>Long enough for a few rounds, since momentum acts only there.</summary>
-    private static double TimeOfTrial(Setup setup) => setup is FederatedSetup { Federation: var f }
-        ? Math.Max(4, StepSearch.Gradients / f.Method.Local.Steps) * Math.Max(f.Times.Nominal.Max(), (f.Method.Trigger as TimerTrigger)?.Interval ?? 0)
-        : StepSearch.Gradients;
-
     /// <summary>The key of the step size, where it has to be searched; else null.</summary>
-    public static string? OpenKey(Experiment experiment) => experiment.Problem.L is not null ? null : experiment.Method switch
+    public static string? OpenKey(Experiment experiment) => experiment.Problem.L is not null ? null : experiment.Profile switch
     {
-        ServerOptions { Local: { Rate: null, Optimizer: not ProgramOptimizer } } => "method.local.step-size",
-        GossipOptions { StepSize: null } method when Catalogue.Of<GossipOptions>().First(entry => entry.Name == method.Name).Keys.Any(key => key.Name == "step-size") && !experiment.Source.Root.Child("method").Has("step-size") => "method.step-size",
+        { Local: { Rate: null, Optimizer: not ProgramOptimizer } } => "method.local.step-size",
+        { IsOnGraph: true, StepSize: null } when Catalogue.Of<GossipOptions>().First(entry => entry.Name == experiment.Method.Name).Keys.Any(key => key.Name == "step-size") && !experiment.Source.Root.Child("method").Has("step-size") => "method.step-size",
         _ => null,
     };
 
@@ -103,7 +108,7 @@ internal static class Tuning
         string[] shown = [.. experiment.Defaults.Where(usual => usual.Path.Split('.')[^1] is "kind" or "steps" or "local-steps" or "batch" or "bits" or "decay").Select(usual => $", {usual.Path}: {usual.Value}")];
         if (experiment.Defaults.Count > 0)
             yield return $"no method is given: {experiment.Method.Name} {(experiment.Graph.Specs is [var graph, ..] ? $"on {graph}" : "with one server")}{string.Concat(shown)}";
-        else if (IsUnscaled(experiment) && !experiment.Source.IsGiven("problem.batch") && experiment.Method is not ServerOptions { Local.Batch: not null })
+        else if (IsUnscaled(experiment) && !experiment.Source.IsGiven("problem.batch") && experiment.Profile.Local?.Batch is null)
             yield return "with a named method, features are not scaled and each gradient takes all rows; set problem.scale and problem.batch, or name no method";
     }
 }

@@ -121,11 +121,14 @@ public sealed record ProblemOptions
     private bool IsWeighted => CountsRows || Weights is not null;
 
     /// <summary>The number of nodes that the data fix: files of a folder, rows of a quadratic's file; else null.</summary>
-    public int? NodesInData()
+    public int? NodesInData() => NodesInData(null);
+
+    /// <summary>The number of nodes that the data fix, with somebody who watches the reading.</summary>
+    internal int? NodesInData(ReadOptions? reading)
     {
         DataSource source = Find();
         if (Loss == "quadratic") return source.Files.Sum(file => DataFile.ReadRaw(file, Table).Rows);
-        if (ClientColumn is not null) return TableSet.Read(source, null, Table, null).Tables.Count;
+        if (ClientColumn is not null) return TableSet.Read(source, null, Table, reading).Tables.Count;
         return source.PerNode ? source.Files.Count : null;
     }
 

@@ -109,20 +109,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (!meter.HasModel) return "could not fetch the model from its processes";
         bool wasTrained = reports.Any(report => report.Nodes.Any(node => node.EarlierGradients > 0));
-        if (reason == StopReason.Time && _counters.Gradients == 0 && !wasTrained && _experiment.Method is not Methods.GossipOptions { TakesGradients: false })
+        if (reason == StopReason.Time && _counters.Gradients == 0 && !wasTrained && _experiment.Profile.TakesGradients)
             return "took no gradient (raise stop.time, or cluster.min-time-scale)";
         int[] silent = [.. _reading?.Members.Intersect(living).Except(reports.SelectMany(report => report.Nodes).Select(node => node.Node)) ?? []];
-        if (setup is GossipSetup && silent.Length > 0) options.Notice?.Invoke($"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer");
+        if (_experiment.Profile.IsOnGraph && silent.Length > 0) options.Notice?.Invoke($"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer");
         return null;
     }
 
-    private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup switch
-    {
-        GossipSetup { Machines.Speeds: var speeds } => _counters.Time * _reading.Members.Intersect(living).Sum(node => speeds[node]),
-        FederatedSetup { Experiment.Clients.IsMeasured: false, Federation: { Method.Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All }, Times.IsRandom: false } f } =>
-            Math.Floor(_counters.Time / f.Times.Nominal.Max()) * _reading.Members.Intersect(living).Sum(f.Method.Local.StepsOf),
-        _ => 0,
-    });
+    private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup.ExpectedGradients(_counters.Time, _reading.Members.Intersect(living)));
 
     /// <summary>Whether a measurement ends the run.</summary>
     private StopReason? Judge(Measurement reading)

@@ -13,10 +13,9 @@ internal static class ClusterRunner
     public static RunResult Run(Experiment experiment, RunOptions options)
     {
         ClusterLaunch launch = options.Cluster ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
-        ClusterRules.Check(experiment);
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
         // the start is measured before anybody's clock runs
-        (Setup setup, ClusterMeter meter) = Interruptible.Run(() => Setup.Of(experiment, new() { Told = options.Planning, Log = launch.Told, Stop = options.Stop }) is var made ? (made, made.Meter()) : default, options.Stop);
+        (Setup setup, ClusterMeter meter) = Interruptible.Run(() => Setup.Of(experiment, new() { Parsed = options.Parsed, Told = options.Planning, Log = launch.Told, Stop = options.Stop }) is var made ? (made, made.Meter()) : default, options.Stop);
         using (setup)
         using (meter)
             return Run(setup, meter, security, launch, options).GetAwaiter().GetResult();
@@ -25,15 +24,15 @@ internal static class ClusterRunner
     private static async Task<RunResult> Run(Setup setup, ClusterMeter meter, ClusterSecurity security, ClusterLaunch launch, RunOptions options)
     {
         Experiment experiment = setup.Experiment;
-        int processes = ClusterRules.Processes(experiment, setup.Nodes);
+        int processes = Processes(experiment, setup.Nodes);
         RunFolder folder = new(options.Folder);
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
-        Runner.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
-        foreach (string note in ClusterRules.Warnings(experiment)) options.Notice?.Invoke(note);
+        RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
+        foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
         if (options.Resume && experiment.Record.Events) options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
         if (kept is null && !options.Resume) NodeCheckpoints.Remove(checkpoints);
         Directory.CreateDirectory(checkpoints);
@@ -81,9 +80,9 @@ internal static class ClusterRunner
             Directory.Delete(recordings, recursive: true);
         }
         // nodes have gone on since they were last measured
-        if (experiment is { ProtectsRows: true, Method: not LearnerOptions } && new Ledger(checkpoints).All() is var spent)
+        if (experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(checkpoints).All() is var spent)
             outcome = outcome with { Last = setup.Account!.Count(node => spent.GetValueOrDefault(node).Releases).AddTo(outcome.Last) };
-        Summary summary = Runner.Conclude(setup, outcome, folder, options);
+        Summary summary = RunOutput.Conclude(setup, outcome, folder, options);
         if (kept is null && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum))
         {
             folder.FlushToDisk();
@@ -119,6 +118,13 @@ internal static class ClusterRunner
         }
 
         static string? Full(string? path) => path is null ? null : Path.GetFullPath(path);
+    }
+
+    /// <summary>How many processes the nodes are divided over; at most one for each node.</summary>
+    internal static int Processes(Experiment experiment, int nodes)
+    {
+        int processes = experiment.Runtime.ProcessesFor(nodes);
+        return processes <= nodes ? processes : throw InputException.At(experiment.Source.PlaceOf("runtime.processes"), $"{processes} processes for {nodes} nodes", "at least one node for each");
     }
 
     /// <summary>The nodes in runs of equal length, or one more.</summary>

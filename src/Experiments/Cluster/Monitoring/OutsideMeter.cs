@@ -50,7 +50,6 @@ public sealed class OutsideMeter
     /// <summary>Writes the model, with the privacy that it has cost where that is not null; nothing where the run has none.</summary>
     public void WriteModel(RunFolder folder, ReadOnlySpan<double> x, double? epsilon = null)
     {
-        _setup.WriteModel(folder, x);
-        if (epsilon is { } ε) Trust.Disclosure.Stamp(folder, _setup.Experiment, ε, isSimulated: false);
+        _setup.WriteModel(epsilon is { } ε ? new Trust.ModelStamp(_setup.Experiment, ε).On(folder) : folder, x);
     }
 }

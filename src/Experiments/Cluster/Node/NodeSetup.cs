@@ -4,6 +4,7 @@ using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Studies;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Methods;
@@ -107,7 +108,7 @@ public sealed class NodeSetup
         options ??= new();
         // what the defaults take from the data of all nodes has to be the same in every process
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
-        if (!experiment.Runtime.IsVirtualCluster) experiment = experiment with { Runtime = experiment.Runtime with { Kind = RuntimeSettings.Cluster, Time = RuntimeSettings.Real } };
+        experiment = OnCluster(experiment);
         Refuse(experiment, options.Ledger);
         if (experiment.Problem.Network is not null && options.Sites is not null && SiteCount.Of(experiment) is { } nodes) experiment = SiteTuning.Complete(experiment, nodes, options);
         return experiment.Method switch
@@ -121,19 +122,15 @@ public sealed class NodeSetup
     /// <summary>Refuses what a process of a cluster cannot run, before any data are read.</summary>
     internal static void Refuse(Experiment experiment, Ledger? ledger)
     {
-        if (experiment.Runtime.IsVirtualCluster)
-        {
-            ClusterRules.CheckVirtual(experiment);
-            return;
-        }
-        if (experiment.Privacy is not null)
-        {
-            TrustRules.Refuse(experiment);
-            if (ledger is null) throw InputException.At("--checkpoint", "nothing", "a folder: a restart must know how much privacy is spent");
-            if (ledger.IsNew) ExactStatistics.Refuse(experiment);
-        }
-        ClusterRules.Check(experiment);
+        experiment = OnCluster(experiment);
+        SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: ledger?.IsNew == true);
+        if (experiment is { Privacy: not null, Runtime.IsReal: true } && ledger is null)
+            throw InputException.At("--checkpoint", "nothing", "a folder: a restart must know how much privacy is spent");
     }
+
+    /// <summary>A process runs in real time unless its file asks for a cluster in virtual time.</summary>
+    private static Experiment OnCluster(Experiment experiment) => experiment.Runtime.IsVirtualCluster ? experiment
+        : experiment with { Runtime = experiment.Runtime with { Kind = RuntimeSettings.Cluster, Time = RuntimeSettings.Real } };
 
     private static NodeSetup OnGraph(Experiment experiment, GraphParts parts)
     {
@@ -171,7 +168,7 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = ClusterDigest.Of(experiment, rated, problem.Mu, problem.L, problem.Dimension),
         };
-        return new(definition, null, Hosted(parts, start), [.. notes, .. ClusterRules.Warnings(experiment)]) { Model = SiteModel.Of(experiment, parts) };
+        return new(definition, null, Hosted(parts, start), [.. notes, .. RealTimeNotes.Of(experiment)]) { Model = SiteModel.Of(experiment, parts) };
     }
 
     private static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions options)
@@ -196,9 +193,9 @@ public sealed class NodeSetup
     {
         // whoever measures knows the comparators
         OnlineSetup setup = OnlineSetup.Of(experiment, options, compares: false);
-        if (setup.Graph is not { } graph) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph: processes host its nodes");
+        LearnerGraph graph = setup.Graph!;
         HostedLearners share = setup.Share(ownOf(graph.Schedule.Nodes, null));
-        byte[] digest = ClusterDigest.OfLearners(setup);
+        byte[] digest = setup.Digest.ToArray();
         if (experiment.Runtime.IsVirtualCluster)
         {
             VirtualEventRun all = new() { Method = share.Method, Schedule = graph.Schedule, Dimension = share.Dimension, Seed = experiment.Seed, Digest = digest, Outbox = experiment.Outbox };
@@ -215,7 +212,7 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = digest,
         };
-        return new(definition, null, share.Nodes, [.. setup.Warnings, .. ClusterRules.Warnings(experiment)]) { Model = SiteModel.Of(setup, [.. share.Nodes.Select(node => node.Node)]) };
+        return new(definition, null, share.Nodes, [.. setup.Warnings, .. RealTimeNotes.Of(experiment)]) { Model = SiteModel.Of(setup, [.. share.Nodes.Select(node => node.Node)]) };
     }
 
     private static HostedNode[] Hosted(GraphParts parts, StateVectors start) => [.. parts.Own.Select((node, k) => new HostedNode(node, parts.Objectives[k], Rows(start, k)))];

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Wire;
 using YamlDotNet.RepresentationModel;
@@ -99,15 +100,7 @@ internal static class Invitations
 
     private static void Refuse(Experiment experiment)
     {
-        ClusterRules.Check(experiment);
-        Trust.ExactStatistics.Refuse(experiment);
-        if (experiment.Problem.IsOfNodes)
-            throw experiment.Refusal("problem.loss", "a loss of rows, a network or a program: each site brings its own rows");
-        if (experiment.Problem.ClientColumn is { } column)
-            throw experiment.Refusal(
-                "problem.client-column",
-                $"none: each site has its own table; problem.drop: {column} ignores the column"
-            );
+        SupportTable.Require(experiment, RunsOn.Sites, isNew: true);
         if (experiment.Problem is { Loss: null, Stream: null })
             throw experiment.Refusal("problem.loss", $"one of {string.Join(", ", Objectives.ProblemOptions.Losses)}");
         if (experiment.Defaults.Any(usual => usual.Path == "graph") || SiteCount.Of(experiment) is null)
@@ -116,9 +109,9 @@ internal static class Invitations
                 "no number of sites",
                 "a graph, such as complete:3, or clients.count for a method with a server"
             );
-        if (experiment.Stop.Asks("suboptimality"))
-            throw experiment.Refusal("stop.suboptimality", "stop.error or stop.gradient-norm: no site knows the optimum");
-        if (experiment.Method is Methods.GossipOptions && experiment.Rates.Plan is null)
+        if (experiment.Nodes.Speed is not null && SiteCount.GraphOf(experiment) is { } graph)
+            _ = SimulatedMachines.Speeds(experiment, graph);
+        if (experiment.Profile.IsOnGraph && experiment.Rates.Plan is null)
             _ = Networks.Rate(experiment, Networks.Graphs(experiment), experiment.LargestChiProduct, null);
     }
 

@@ -35,7 +35,7 @@ internal sealed class SiteMeter
     /// <summary>About the bytes that one measurement sends along one edge of the tree.</summary>
     public long Bytes => (_isNetwork ? 2L * sizeof(float) : (_model.Term is null ? 3L : 5L) * sizeof(double)) * _model.Dimension + 700;
 
-    private bool IsServer => _experiment.Method is ServerOptions;
+    private bool IsServer => _experiment.Profile.HasServer;
 
     /// <summary>The mean of the starting points, to which errors are relative; null where the run has no error to bound.</summary>
     public async Task<double[]?> Origin(SumRound round)
@@ -156,8 +156,7 @@ internal sealed class SiteMeter
         return next;
     }
 
-    private double StepSize =>
-        double.IsFinite(_model.Problem!.L) ? 1 / _model.Problem.L : (_experiment.Method as Methods.GossipOptions)?.StepSize ?? 0;
+    private double StepSize => double.IsFinite(_model.Problem!.L) ? 1 / _model.Problem.L : _experiment.Profile.StepSize ?? 0;
 
     /// <summary>|∇F(x)|; with a term, the length of the gradient mapping, which is zero at the optimum.</summary>
     private double Length(double[] x, double[] gradient, double weight) =>

@@ -31,9 +31,7 @@ internal static class SiteOutput
         folder.Write(RunFolder.Experiment, text => text.Write(model.Experiment.ResolvedFor(folder.Path)));
         Summary summary = SummaryOf(model, result, last, folder);
         RunReport report = SiteReport.Of(model, result, summary, [.. record.Rows.Where(row => row.Time < last.Time), last], notes);
-        folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
-        ReportPage.Write(folder[RunFolder.Report], report);
-        folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
+        RunOutput.Write(report, summary, folder);
         RunExports.Write(model.Experiment.Record, folder);
         folder.FlushToDisk();
         return summary;
@@ -64,23 +62,18 @@ internal static class SiteOutput
 
     private static void WriteModel(RunFolder folder, SiteModel model, double[] x, double epsilon, IReadOnlyList<string> lacking)
     {
-        model.Write(folder, x);
         if (model.Experiment.Privacy is not null)
-            Disclosure.Stamp(folder, model.Experiment, epsilon, isSimulated: false);
-        if (File.Exists(folder[RunFolder.Model]))
-            MarkLacking(folder, lacking);
-        else if (!File.Exists(folder[RunFolder.Parameters]))
+            folder = new ModelStamp(model.Experiment, epsilon).On(folder);
+        model.Write(lacking.Count == 0 ? folder : folder.Completing(json => WithLacking(json, lacking)), x);
+        if (!File.Exists(folder[RunFolder.Model]) && !File.Exists(folder[RunFolder.Parameters]))
             folder.Write(RunFolder.State, text => WriteNumbers(text, x));
     }
 
     /// <summary>A model is shared without its folder, so its file says whose data it lacks.</summary>
-    private static void MarkLacking(RunFolder folder, IReadOnlyList<string> lacking)
+    private static JsonNode WithLacking(JsonNode model, IReadOnlyList<string> lacking)
     {
-        if (lacking.Count == 0)
-            return;
-        JsonNode json = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
-        json[Lacks] = JsonSerializer.SerializeToNode(lacking);
-        folder.Write(RunFolder.Model, text => text.WriteLine(json.ToJsonString(Summary.Options)));
+        model[Lacks] = JsonSerializer.SerializeToNode(lacking);
+        return model;
     }
 
     /// <summary>The model of a loss whose numbers have no names.</summary>

@@ -53,7 +53,7 @@ internal sealed class SiteRecord : IDisposable
     {
         Experiment experiment = model.Experiment;
         string counts =
-            experiment.Method is ServerOptions ? "rounds updates gradients"
+            experiment.Profile.HasServer ? "rounds updates gradients"
             : model.Learner is null ? "gradients exchanges consensus_distance"
             : "rounds gradients exchanges consensus_distance model_loss";
         string[] asked = ["accuracy-least", "accuracy-median", "epsilon"];

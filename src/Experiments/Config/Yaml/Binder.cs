@@ -11,6 +11,9 @@ namespace Gossip.Experiments.Yaml;
 /// </summary>
 internal static class Binder
 {
+    /// <summary>Stands between a site and its number in a list that was written as <c>{ north: 0.6, south: 0.4 }</c>.</summary>
+    public const string SiteSeparator = ": ";
+
     /// <summary>What a whole section says.</summary>
     public static T Make<T>(this Section section) => (T)Make(section, Catalogue.Section(typeof(T)));
 
@@ -101,8 +104,8 @@ internal static class Binder
         }
         if (type == typeof(object)) return section.Node(name);
         if (type == typeof(IReadOnlyList<KeyValuePair<string?, double>>)) return section.ByNode(name, ValueFormat.Of(key, typeof(double)));
-        if (Sites.AreNamedIn(key) && section.Has(name) && !section.IsWord(name) && !section.IsList(name))
-            return section.ByNode(name, ValueFormat.Of(key, typeof(double)))!.Select(site => $"{site.Key}{Sites.Separator}{Key.Text(site.Value)}").ToArray();
+        if (MayNameSites(key) && section.Has(name) && !section.IsWord(name) && !section.IsList(name))
+            return section.ByNode(name, ValueFormat.Of(key, typeof(double)))!.Select(site => $"{site.Key}{SiteSeparator}{Key.Text(site.Value)}").ToArray();
         if (!type.IsGenericType) return section.Value(name, key.Usual, ValueFormat.Of(key, type));
         Type item = type.GetGenericArguments()[^1];
         if (type.GetGenericTypeDefinition() == typeof(IReadOnlyDictionary<,>)) return ByName(section.Child(name), key with { Type = item });
@@ -133,4 +136,7 @@ internal static class Binder
     }
 
     private static string Series(IReadOnlyList<string> names) => names.Count == 1 ? names[0] : $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}";
+
+    /// <summary>Whether a key is one of the lists of <c>clients</c> that may be written by site.</summary>
+    public static bool MayNameSites(Key key) => key.Name is "weights" or "round-times" && key.Type == typeof(IReadOnlyList<string>);
 }

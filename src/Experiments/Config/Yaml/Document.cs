@@ -111,6 +111,16 @@ public sealed partial class Document
     /// <summary>Whether the user gave a key a value; else it has its default.</summary>
     internal bool IsGiven(string path) => Find(_tree, path) is not null;
 
+    /// <summary>Whether a key has a value that is not null.</summary>
+    internal bool Has(string path) => Find(_tree, path) is { } value && !Section.IsBlank(value);
+
+    /// <summary>Notes that a key's value is wrong, or that the key is missing.</summary>
+    internal void Refuse(string path, string expected)
+    {
+        string[] keys = path.Split('.');
+        keys[..^1].Aggregate(Root, (section, key) => section.Child(key)).Refuse(keys[^1], expected);
+    }
+
     /// <summary>Where a key was given its value, for messages.</summary>
     internal string PlaceOf(string path) => Place(Find(_tree, path), path);
 

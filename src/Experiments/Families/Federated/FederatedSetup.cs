@@ -5,6 +5,8 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;
@@ -87,6 +89,7 @@ public sealed class FederatedSetup : Setup
     /// </param>
     public static FederatedSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? own)
     {
+        SupportTable.RequireAnywhere(experiment);
         options ??= new();
         options.Begin("reading the data");
         GraphFile? network = experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0] : null;
@@ -107,7 +110,6 @@ public sealed class FederatedSetup : Setup
         Graph? graph = network?.Graph;
         if (own is null) Problems.RequireEnd(experiment, problem);
         IReadOnlyList<double>? importance = Clients.Importance(experiment, problem);
-        if (graph is not null && importance is not null) throw InputException.At(experiment.Place("clients", "weights"), "weights", "no weights: on a graph, all clients have equal weights");
         Func<long, double[]?>? detour = Clients.Reweigh(experiment, ref importance);
         if (importance is not null) problem = problem.Weighted(importance);
         ClientDurations times = Clients.Times(experiment, problem.Nodes);
@@ -140,7 +142,6 @@ public sealed class FederatedSetup : Setup
     /// <inheritdoc/>
     internal override Runnable Begin(IProcesses? processes = null)
     {
-        if (Experiment.Exchange.Secure == true) throw Experiment.Refusal("exchange.secure", "false, or 'gossip cluster': one process sees all updates anyway");
         FederationState state = FederationState.Start(Federation, Point);
         return new FederatedRun(this, Experiment.Runtime.Kind == RuntimeSettings.Actors
             ? new ActorFederation(Federation, state, new(Experiment.Runtime.Threads ?? 0, Experiment.Actors.NodesPerActor ?? 0))
@@ -161,18 +162,17 @@ public sealed class FederatedSetup : Setup
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => folder.WriteModel(Problem, x);
 
     /// <inheritdoc/>
-    internal override string Told(Outcome run, Summary summary) => Endings.Of(run, Experiment.Stop, BatchBound.Advice(Problem, Federation.Method.Local.Optimizer.IsNormalised ? double.NaN : Federation.Method.Local.Rate,
-        $" (a local.step-size below {NumberFormat.Number(Federation.Method.Local.Rate)} or a smaller server-step-size may help)"));
+    internal override RunDescription Description => new FederatedDescription(this);
+
+    /// <summary>Long enough for a few rounds, since momentum acts only there.</summary>
+    internal override double TrialTime => Math.Max(4, StepSearch.Gradients / Federation.Method.Local.Steps)
+        * Math.Max(Federation.Times.Nominal.Max(), (Federation.Method.Trigger as TimerTrigger)?.Interval ?? 0);
 
     /// <inheritdoc/>
-    internal override string Subtitle(Summary summary) => $"{Experiment.Problem.Loss ?? "data"} on {summary.Nodes} clients, by {summary.Method}"
-        + string.Concat(Experiment.Source.Chosen.Where(chosen => chosen is not Methods.MethodOptions && Catalogue.AddedBy(chosen.GetType()) is not null).Select(chosen => $", with {Catalogue.NameOf(chosen)}"));
-
-    /// <inheritdoc/>
-    internal override IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary) => FederatedReport.Facts(this, summary);
-
-    /// <inheritdoc/>
-    internal override RunFigures Figures(Outcome run, Summary summary) => FederatedReport.Figures(run.Shown, Summaries.Quality(summary));
+    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) =>
+        !Experiment.Clients.IsMeasured && Federation is { Method.Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All }, Times.IsRandom: false }
+            ? Math.Floor(time / Federation.Times.Nominal.Max()) * nodes.Sum(Federation.Method.Local.StepsOf)
+            : 0;
 
     /// <summary>What measures a server's model, or the mean of many: by F in any case.</summary>
     internal Recorder Measuring(Problem problem) => new(this, problem, Theory.None) { IsScored = true, IsOfMean = true };
@@ -274,7 +274,7 @@ public sealed class FederatedSetup : Setup
         bool isWhole = experiment.Problem.Program is not null || experiment.Problem.ClientColumn is null && experiment.Problem.Loss != "quadratic" && !DataSource.Find(experiment.Locate(experiment.Problem.Data)).PerNode;
         if (isWhole && count is null)
             throw InputException.At(experiment.Place("clients", "count"), "nothing", experiment.Problem.Program is null ? "the number of clients that share the data, or problem.client-column" : "the number of clients");
-        Problem problem = Problems.Build(experiment, isWhole ? count : null, options);
+        Problem problem = EarlierTasks.Before(Problems.Build(experiment, isWhole ? count : null, options), experiment, options);
         return count is null || count == problem.Nodes
             ? problem
             : throw InputException.At(experiment.Place("clients", "count"), $"{count}", $"{problem.Nodes}, as in the data");

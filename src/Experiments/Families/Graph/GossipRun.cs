@@ -41,21 +41,23 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
 
     public override double[] Model => setup.MeanOf(State);
 
+    public override double[] Result => setup.Reported(Model);
+
     public override double Releases(int node) => Trust.Protection.OfEvents(setup.Experiment, State.GradientsOf(node));
 
     /// <summary>The rows of all nodes at this moment, to start another run from. Sums that a method keeps hold only at a common time.</summary>
-    public double[][] Rows()
+    public override double[][] Rows()
     {
         using NodeStates? flowed = (State as NodeStates)?.At(Time);
         return (flowed ?? State).AllRows();
     }
 
     /// <summary>Starts from the <see cref="Rows"/> of another run. Errors are relative to the size of the coefficients at least: a large intercept would hide them.</summary>
-    public void StartFrom(double[][] rows)
+    public override void StartFrom(double[][] rows)
     {
         State.StartFrom(rows);
         if (!setup.KnowsOptimum) return;
-        double size = Constraints.Coefficient.Of(setup, setup.Problem.Optimum.Point[..setup.Dimension]).Sum(c => c.Scaled * c.Scaled);
+        double size = Constraints.Coefficient.Of(setup.Problem, setup.Problem.Optimum.Point[..setup.Dimension]).Sum(c => c.Scaled * c.Scaled);
         if (Math.Max(size, _recorder.HeldBack) is > 0 and var least) Origin = Math.Max(least, _recorder.NodeDistances(State.Nodes, State.Estimate).Average());
     }
 

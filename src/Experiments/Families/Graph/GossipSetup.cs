@@ -4,6 +4,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Linear;
@@ -122,6 +123,7 @@ public sealed class GossipSetup : Setup
     /// <summary>Reads and checks all that an experiment names. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     public static new GossipSetup Of(Experiment experiment, SetupOptions? options = null)
     {
+        SupportTable.RequireAnywhere(experiment);
         options ??= new();
         GraphParts parts = GraphParts.Of(experiment, options);
         try
@@ -210,38 +212,20 @@ public sealed class GossipSetup : Setup
     {
         if (Experiment.Record.State == true) folder.Write(RunFolder.State, text => StateFile.Write(text, state, Schedule.Union, nodes));
         WriteReported(folder, Reported(MeanOf(state, nodes), nodes));
-        Dispatch.Of(this, state, nodes)?.Write(folder);
+        Dispatch.Of(Problem, Schedule.Graphs[0].Graph, state, nodes)?.Write(folder);
     }
 
     /// <inheritdoc/>
-    internal override string Told(Outcome run, Summary summary) => Endings.Of(run, Experiment.Stop, BatchBound.Advice(Problem, Options.StepSize ?? double.NaN,
-        Experiment.Messages is not null ? " (finer messages, or exchange.bits instead, may help)"
-        : Options is GossipSgd { Kappa: not null } ? " (a smaller method.kappa may help)"
-        : Options is GossipSgd { Outer: not null } ? " (a smaller method.outer.step-size or method.step-size may help)"
-        : Options.StepSize is not null ? " (a smaller method.step-size may help)" : Experiment.Problem.L is not null ? " (a larger problem.l may help)" : "")) + CaveatOf(run.Last);
-
-    /// <summary>The method's own measures and its caveat, to follow the result; empty where the method has no caveat.</summary>
-    private string CaveatOf(Row last) => Options.Caveat is not { } caveat ? ""
-        : $"{string.Concat(Options.Measures.Select(measure => $", {measure} {NumberFormat.Number(last[measure.Replace('-', '_')])}"))}; {caveat}";
+    internal override RunDescription Description => new GraphDescription(this);
 
     /// <inheritdoc/>
-    internal override string Subtitle(Summary summary) =>
-        $"{Experiment.Problem.Loss ?? "data"} on {summary.Nodes} nodes, {string.Join(", ", Schedule.Graphs.Select(g => g.Graph.Name).Distinct().Take(4))}, by {summary.Method}";
-
-    /// <inheritdoc/>
-    internal override IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary) => GossipReport.Facts(this, summary);
-
-    /// <inheritdoc/>
-    internal override RunFigures Figures(Outcome run, Summary summary) => ConvergencePlot.Figures(run.Shown, summary.Dispatch?.Facts() ?? Summaries.Quality(summary), summary.ForecastRate);
-
-    /// <inheritdoc/>
-    internal override IEnumerable<string> Doubts(Outcome run, Summary summary) => Forecast is { Rates.Regime: PredictionAccuracy.Unknown, Notes: var unknown } ? unknown : [];
+    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) => time * nodes.Sum(node => Machines.Speeds[node]);
 
     /// <summary>Adds to a summary what only nodes on a graph have.</summary>
     internal Summary Add(Summary summary, Outcome run, ModelMetrics score, IReadOnlyList<double> nodeErrors, StateVectors? state, IReadOnlyList<int>? nodes = null)
     {
         string[] slow = run.Reason is StopReason.Diverged or StopReason.LostQuorum ? [] : Aside.Try(() => SlowdownAnalysis.Of(this, run, summary.ConvergenceRate, nodeErrors).ToArray(), _ => []);
-        Dispatch? dispatch = state is null ? null : Dispatch.Of(this, state, nodes);
+        Dispatch? dispatch = state is null ? null : Dispatch.Of(Problem, Schedule.Graphs[0].Graph, state, nodes);
         slow = [.. slow, .. Terms.Shortfall(Experiment, summary), .. dispatch?.Shortfall() ?? []];
         BusiestNode? busiest = run.Cluster is null ? Busiest : run.Busiest;
         return summary with
@@ -265,7 +249,7 @@ public sealed class GossipSetup : Setup
             TestLoss = Summary.Known(score.TestLoss),
             TestAccuracy = Summary.Known(score.TestAccuracy),
             NodeErrors = nodeErrors,
-            Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(this, Reported(MeanOf(state, nodes), nodes))),
+            Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(Problem, Reported(MeanOf(state, nodes), nodes))),
             Dispatch = dispatch,
         };
     }
@@ -273,7 +257,7 @@ public sealed class GossipSetup : Setup
     private void WriteReported(RunFolder folder, double[] x)
     {
         folder.WriteModel(Problem.Scored, x);
-        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(this, x), each => each));
+        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(Problem, x), each => each));
     }
 
     /// <summary>A runtime at time 0 whose nodes live in the processes at the given lanes.</summary>

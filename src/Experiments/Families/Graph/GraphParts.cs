@@ -73,7 +73,7 @@ internal sealed class GraphParts
         IReadOnlyList<int>? mine = own?.Invoke(nodes);
         options.Begin("reading the data");
         Problem problem = mine is null
-            ? Problems.Build(experiment, nodes, options)
+            ? EarlierTasks.Before(Problems.Build(experiment, nodes, options), experiment, options)
             : Problems.BuildFor(experiment, nodes, mine, setup: options).ToProblem();
         try
         {

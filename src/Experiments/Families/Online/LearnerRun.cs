@@ -69,6 +69,8 @@ internal sealed class LearnerRun : Runnable
 
     public override double Releases(int node) => _setup.Uses(node, _run.Rounds);
 
+    public override double[] Result => _run.Learner.Point[.._setup.Dimension].ToArray();
+
     public override void Advance(double until)
     {
         _run.Advance((long)Math.Ceiling(until));

@@ -25,13 +25,17 @@ internal static class NetworkReport
         ("exchanges", exchanges),
         ("bytes_sent", bytes));
 
+    /// <summary>The mean of the points of so many learners, length d.</summary>
+    public static double[] Mean(OnlineSetup setup, LearnerGroup learners, int count) =>
+        [.. Enumerable.Range(0, setup.Dimension).Select(c => Enumerable.Range(0, count).Average(i => learners.Point(i)[c]))];
+
     /// <summary>
     /// Writes the mean of the nodes' models, and state.csv: of each node the point that it plays next, and the hidden iterate or the sum of gradients behind it. <paramref name="nodes"/>
     /// says which nodes these are.
     /// </summary>
     public static void Leave(OnlineSetup setup, LearnerGroup learners, IReadOnlyList<int> nodes, double time, RunFolder folder)
     {
-        if (nodes.Count > 0) setup.WriteModel(folder, [.. Enumerable.Range(0, setup.Dimension).Select(c => Enumerable.Range(0, nodes.Count).Average(i => learners.Point(i)[c]))]);
+        if (nodes.Count > 0) setup.WriteModel(folder, Mean(setup, learners, nodes.Count));
         if (setup.Experiment.Record.State != true) return;
         Graph graph = setup.Graph!.Schedule.Union;
         folder.Write(RunFolder.State, text =>

@@ -9,8 +9,6 @@ internal static class OnlineMethods
     public static OnlineMethod Of(Experiment experiment, OnlineFacts facts)
     {
         LearnerOptions options = (LearnerOptions)experiment.Method;
-        if (options.Optimism == Expectation.Hint && !experiment.Problem.Stream!.IsLive)
-            throw InputException.At(experiment.Place("method", "optimism"), "'hint'", "last-gradient, none or average: only live streams have hints");
         if (options.Domain.Refusal(facts.Dimension) is { } wrong)
             throw InputException.At(experiment.Place("method", "domain"), wrong, $"{facts.Dimension}, one for each coordinate");
         if (options.Domain.Diameter(facts.Dimension) == 0)

@@ -5,6 +5,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Online;
 using Gossip.Nodes;
@@ -104,7 +105,7 @@ internal sealed class OnlineSetup : Setup
     internal override RatedGraph? Drawn => Graph?.Schedule.Graphs[0];
 
     /// <inheritdoc/>
-    internal override ReadOnlyMemory<byte> Digest => ClusterDigest.OfLearners(this);
+    internal override ReadOnlyMemory<byte> Digest => ClusterDigest.OfLearners(Experiment, Graph!.Schedule, Dimension, Rounds, Facts.Diameter);
 
     /// <summary>The rows that are here; null for other losses.</summary>
     public TableReader? Table => _table;
@@ -128,8 +129,7 @@ internal sealed class OnlineSetup : Setup
     public static OnlineSetup Of(Experiment experiment, SetupOptions? options, bool compares)
     {
         StreamSettings s = experiment.Problem.Stream!;
-        if (experiment.Graph.Specs.Count == 0 && experiment.Record.Events) throw InputException.At(experiment.Place("record", "events"), "'true'", $"a graph with method.schedule: asynchronous: a single learner has no clock");
-        if (s.OfRows is null && experiment.Record.Predictions == true) throw InputException.At(experiment.Place("record", "predictions"), "'true'", "a stream of rows: other losses have no predictions");
+        SupportTable.RequireAnywhere(experiment);
         if (s.IsSynthetic && experiment.Record.Comparators is { } many) throw InputException.At(experiment.Place("record", "comparators"), $"{many}", "a file, or none: the best points of synthetic losses are known");
         options ??= new();
         LearnerGraph? graph = LearnerGraph.Of(experiment, options);
@@ -180,31 +180,21 @@ internal sealed class OnlineSetup : Setup
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x)
     {
         if (_program is not null) folder.WriteModel(new Problem(_program.Objectives), x);
-        if (Experiment.Problem.Stream is not { OfRows: { } loss, FeatureRotation: 0 } settings) return;
-        if ((_table?.Features ?? (Stream as LiveStream)?.Map(FeatureMap.Names(loss.Labels, settings.Classes ?? 0))) is { } features) folder.WriteModel(loss, features, x[..Dimension]);
+        if (OfRows() is var (loss, features)) folder.WriteModel(loss, features, x[..Dimension]);
     }
 
     /// <inheritdoc/>
-    internal override string Told(Outcome run, Summary summary) => Graph is null ? LearnerReport.Told(run, summary) : NetworkReport.Told(run, summary);
+    internal override TrainedModel? LinearModel(ReadOnlySpan<double> x) => OfRows() is var (loss, features) ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
+
+    /// <summary>The loss and the features of a stream of rows; null for other streams, and where a rotation has mixed the features.</summary>
+    private (RowsLoss Loss, FeatureMap Features)? OfRows() => Experiment.Problem.Stream is { OfRows: { } loss, FeatureRotation: 0 } settings
+        && (_table?.Features ?? (Stream as LiveStream)?.Map(FeatureMap.Names(loss.Labels, settings.Classes ?? 0))) is { } features ? (loss, features) : null;
 
     /// <inheritdoc/>
-    internal override string Subtitle(Summary summary) =>
-        $"{Experiment.Problem.Stream!.Loss} losses{(Graph is null ? "" : $" on {summary.Nodes} nodes, {Graph.Schedule.Graphs[0].Graph.Name}")}, by {summary.Method} ({Key.Text(Options.Curvature)}, {Catalogue.NameOf(Options.Domain)})";
+    internal override RunDescription Description => new OnlineDescription(this);
 
     /// <inheritdoc/>
-    internal override IEnumerable<ReportEntry> FactsOf(Outcome run, Summary summary) => Graph is null ? LearnerReport.Facts(this, run, summary) : NetworkReport.Facts(this, summary);
-
-    /// <inheritdoc/>
-    internal override RunFigures Figures(Outcome run, Summary summary) => Graph is null ? LearnerReport.Figures(run.Shown, summary) : NetworkReport.Figures(run.Shown);
-
-    /// <inheritdoc/>
-    internal override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
-    [
-        .. Graph is null ? LearnerReport.Doubts(this, run, summary) : [],
-        .. LacksComparators ? ["regret is left out: the search for the best fixed points has not ended; gossip run --resume with this folder adds it"]
-            : _program is not null && Experiment.Record.ComparedWith is null ? ["regret is not measured, as that takes many evaluations of your program; record.comparators=10 turns it on"]
-            : Array.Empty<string>(),
-    ];
+    internal override string? KeyFromRows => Facts.FromRows;
 
     /// <summary>A network before its first round, on a runtime that it disposes of in the end; the experiment's own where it is null.</summary>
     public LearnerNetwork Network(Func<RunDefinition, NodeStates, IRuntime>? run = null)

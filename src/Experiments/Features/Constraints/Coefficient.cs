@@ -1,5 +1,6 @@
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Objectives;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Constraints;
@@ -15,10 +16,10 @@ internal sealed record Coefficient(string Name, double Scaled, double Value)
         [.. before, TableColumn<T>.Text("feature", row => of(row).Name), TableColumn<T>.Number("coefficient", row => of(row).Value), TableColumn<T>.Number("scaled", row => of(row).Scaled)]);
 
     /// <summary>All of a model x, without intercepts.</summary>
-    public static Coefficient[] Of(GossipSetup setup, double[] x)
+    public static Coefficient[] Of(Problem problem, double[] x)
     {
-        if (setup.Problem.Features is not { } map) return [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
-        TrainedModel model = TrainedModel.Of(setup.Problem.OfRows!, map, x);
+        if (problem.Features is not { } map) return [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
+        TrainedModel model = TrainedModel.Of(problem.OfRows!, map, x);
         return [.. model.Terms.SelectMany((term, o) => map.All.Zip(x.Skip(o * map.Width), term.Coefficients.Concat(OfGates(o)))
             .Select(each => new Coefficient(model.Terms.Count == 1 ? each.First.Name : $"{each.First.Name} for {term.Name}", each.Second, each.Third)))];
 

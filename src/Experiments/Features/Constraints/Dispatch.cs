@@ -33,14 +33,6 @@ public sealed record Dispatch(IReadOnlyList<NodePrice> Nodes)
             yield return $"not converged: supply misses the demand by {NumberFormat.Number(gap)}; lower stop.error and raise stop.time. The smallest quadratic cost sets the pace";
     }
 
-    /// <summary>Notes what does not go with it.</summary>
-    internal static void Refuse(Experiment experiment)
-    {
-        Section root = experiment.Source.Root;
-        if (experiment.Method is not GossipOptions method || method.Is(Traits.Averages) || method.Is(Traits.Dual)) root.Refuse("method", $"{Exact}, on a graph: {experiment.Method.Name} cannot find a price");
-        if (experiment.Clients.Weights is not null) root.Child("clients").Refuse("weights", "no weights: all demands count alike");
-    }
-
     internal static Problem Read(Experiment experiment, SetupOptions? setup)
     {
         Graph graph = Networks.Graphs(experiment)[0].Graph;
@@ -48,12 +40,12 @@ public sealed record Dispatch(IReadOnlyList<NodePrice> Nodes)
     }
 
     /// <summary>That of a state of some nodes, or of all; null for other problems.</summary>
-    internal static Dispatch? Of(GossipSetup setup, StateVectors state, IReadOnlyList<int>? nodes) => !setup.Experiment.Problem.IsDispatch ? null : new([.. Enumerable.Range(0, state.Nodes).Select(k =>
+    internal static Dispatch? Of(Problem problem, Graph graph, StateVectors state, IReadOnlyList<int>? nodes) => problem.Objectives[0] is not Bus ? null : new([.. Enumerable.Range(0, state.Nodes).Select(k =>
     {
         (int node, double[] price) = (nodes?[k] ?? k, new double[Padding.Lanes]);
-        Bus bus = (Bus)setup.Problem.Objectives[node];
+        Bus bus = (Bus)problem.Objectives[node];
         state.Estimate(k, price);
-        return new NodePrice(setup.Schedule.Graphs[0].Graph.NameOf(node), price[0], bus.Output(price[0]), bus.Demand, bus.Cost(price[0]));
+        return new NodePrice(graph.NameOf(node), price[0], bus.Output(price[0]), bus.Demand, bus.Cost(price[0]));
     })]);
 
     internal void Write(RunFolder folder) => folder.Write(RunFolder.Dispatch, TableColumn<NodePrice>.Writer(Nodes,

@@ -15,28 +15,13 @@ namespace Gossip.Experiments.Constraints;
 internal static class Terms
 {
     /// <summary>The key that gives an experiment its terms; null where it has none.</summary>
-    public static string? KeyOf(Experiment experiment) => Given(experiment).Select(at => $"{at.Section}.{at.Key}").FirstOrDefault();
+    public static string? KeyOf(Experiment experiment) => Keys(experiment).FirstOrDefault();
 
     /// <summary>Whether all sets are convex.</summary>
     public static bool AreConvex(Experiment experiment) => experiment.Problem.Domain?.IsConvex != false && !IsLocalAndNotConvex(experiment);
 
     /// <summary>Whether one node alone knows a set that is not convex.</summary>
     public static bool IsLocalAndNotConvex(Experiment experiment) => experiment.Local.Domain?.Values.Any(set => !set.IsConvex) == true;
-
-    /// <summary>Notes what does not go with them.</summary>
-    public static void Refuse(Experiment experiment)
-    {
-        if (Given(experiment).ToArray() is not [.. var others, var (name, key)]) return;
-        Section section = experiment.Source.Root.Child(name);
-        if (experiment.Problem.Network is not null || experiment.Problem.IsDispatch) section.Refuse(key, $"no {key} with loss: {experiment.Problem.Loss}");
-        else if (experiment.Method is LearnerOptions) section.Refuse(key, $"no {key}: online learners have method.domain");
-        else if (experiment.Method is GossipSgd { Outer: not null }) section.Refuse(key, $"no {key} with method.outer, which has no proximal step");
-        else if (!Takes(experiment.Method)) section.Refuse(key, $"no {key}: {experiment.Method.Name} has no proximal step; use one of {string.Join(", ", Catalogue.Of<GossipOptions>().Where(entry => Takes(entry.Make(_ => null))).Select(entry => entry.Name))}");
-        else if (others is [var first, ..]) section.Refuse(key, $"no {key} with {first.Section}.{first.Key}: a node takes one proximal step{(first.Key == key ? "; give each set to another node in local.domain" : "; l1 and elastic-net have positive: true")}");
-        else if (IsLocalAndNotConvex(experiment) && experiment.Local.Domain!.Values.Count(set => set is not AllSpace) > 1) section.Refuse(key, "no other node's set beside one that is not convex: give all equations to one node");
-
-        static bool Takes(object method) => (method as GossipOptions)?.Is(Traits.Proximal) == true;
-    }
 
     /// <summary>The term of each of some nodes, or null. Files of other nodes' sets are not read.</summary>
     public static IProximal?[] Of(Experiment experiment, Graph graph, IEnumerable<int> nodes, FeatureMap? features, int dimension)
@@ -66,8 +51,8 @@ internal static class Terms
     public static IEnumerable<string> Notes(Experiment experiment)
     {
         if (KeyOf(experiment) is not { } key) yield break;
-        if (((GossipOptions)experiment.Method).Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
-        else if (experiment.Method is EventOptions) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
+        if (experiment.Profile.Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
+        else if (experiment.Profile is { IsOnGraph: true, IsInRounds: false }) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
         ConvexSet?[] sets = [experiment.Problem.Domain, .. experiment.Local.Domain?.Values ?? []];
         if (!AreConvex(experiment)) yield return $"{key} is not convex: the run may end at a local optimum or at none, and errors refer to one local optimum";
         if (experiment.Problem is not { Standardise: false, Scale: 1 } && sets.Any(set => set is not (null or AllSpace or Nonnegative or Bounds)))
@@ -77,16 +62,17 @@ internal static class Terms
     /// <summary>A sentence where a run with a term has ended far from its optimum; no forecast tells that.</summary>
     public static IEnumerable<string> Shortfall(Experiment experiment, Summary run)
     {
-        if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || ((GossipOptions)experiment.Method).Is(Traits.Biased)) yield break;
+        if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || experiment.Profile.Is(Traits.Biased)) yield break;
         yield return "not converged: the coefficients and their zeros may be wrong; raise stop.time" + (IsLocalAndNotConvex(experiment) ? ", or take a smaller step: long ones never settle on a set that is not convex"
             : experiment.Problem is { Standardise: false, OfRows: not null } ? ", or set problem.standardise: true"
             : experiment.Method is not Dadao ? ", or try dadao with a small problem.l2" : "");
     }
 
-    private static IEnumerable<(string Section, string Key)> Given(Experiment experiment)
+    /// <summary>All keys that give an experiment terms.</summary>
+    public static IEnumerable<string> Keys(Experiment experiment)
     {
-        if (experiment.Problem.Regulariser is not null) yield return ("problem", "regulariser");
-        if (experiment.Problem.Domain is not (null or AllSpace)) yield return ("problem", "domain");
-        if (experiment.Local.Domain?.Values.Any(set => set is not AllSpace) == true) yield return ("local", "domain");
+        if (experiment.Problem.Regulariser is not null) yield return "problem.regulariser";
+        if (experiment.Problem.Domain is not (null or AllSpace)) yield return "problem.domain";
+        if (experiment.Local.Domain?.Values.Any(set => set is not AllSpace) == true) yield return "local.domain";
     }
 }

@@ -13,11 +13,10 @@ namespace Gossip.Experiments.Trust;
 internal static class Disclosure
 {
     private const string Covered = "Covered by epsilon.", Open = "Not protected: these can reveal rows.";
-    private const string Public = "who takes part, the numbers of their rows, and the names of columns";
 
     public static IEnumerable<ReportEntry> Table(Experiment e, FeatureMap? features)
     {
-        bool hasGraph = e.Graph.Specs.Count > 0, hasServer = e.Method is ServerOptions && !hasGraph, isSecure = e.Exchange.Secure == true;
+        bool hasGraph = e.Graph.Specs.Count > 0, hasServer = e.Profile.HasServer && !hasGraph, isSecure = e.Exchange.Secure == true;
         string covered = e.HasSecretNoise ? Covered : "Covered by epsilon, but only in simulation: the seed gives the noise away.", ofNode = e.ProtectsRows && e.Method is not FedAvg { Protocol: not null } ? covered : Open, ofModel = e.Privacy is null ? Open : covered;
         if (hasGraph) yield return new("neighbours", "the vectors that a node sends", ofNode);
         if (hasServer) yield return new("the server", isSecure ? "the sum of each round's updates" : "each client's update", isSecure && !e.ProtectsRows ? "Single updates are hidden, but a sum can reveal rows." : ofNode);
@@ -35,29 +34,16 @@ internal static class Disclosure
         if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
         if (e.Method is FedAvg { Protocol: not null }) yield return "the server adds the noise, and is trusted: epsilon covers its models, but not the updates that it receives or its checkpoints";
         if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
-        if (TrustRules.StopKeyFromData(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
-        if ((fromRows ?? TrustRules.StepKeyFromData(e)) is { } key)
+        if (KeysFromRows.OfEnd(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";
+        if ((fromRows ?? KeysFromRows.OfSteps(e)) is { } key)
             yield return e.HasSecretNoise ? $"step sizes are not derived from private rows, and assume features of about the size 1; set {key} for others"
                 : $"step sizes are derived from the rows, which epsilon does not cover; set {key}";
         if (e.Scheduled?.Shape is not null) yield return "epsilon does not cover the shape of the step sizes; take it from a run on public rows";
         if (Statistics(e) is [_, ..] keys) yield return $"epsilon does not cover the statistics of all rows behind {string.Join(" and ", keys)}{(e.Problem.Standardise ? "; problem.means and problem.deviations take public numbers" : "")}";
         foreach (string note in NamesFromRows.Of(e, features).Notes) yield return note;
         if (e.Clients.CountsRows) yield return "epsilon does not cover the numbers of rows behind clients.weights: they count as public";
-        if (e is { Method: LearnerOptions, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
+        if (e is { Profile.IsOnline: true, Runtime.Kind: Settings.RuntimeSettings.Cluster }) yield return "every process of a cluster of learners reads all rows, to measure regret";
         if (e.Method is Dadao) yield return "dadao has no step size to average the noise out; a short run of ad-psgd with a small step-size usually ends closer";
-    }
-
-    /// <summary>A model is shared without its folder, so its file says what it promises, what counts as public, and what has passed the noise by.</summary>
-    public static void Stamp(RunFolder folder, Experiment e, double epsilon, bool isSimulated, string? fromRows = null, StopReason? end = null)
-    {
-        if (!File.Exists(folder[RunFolder.Model])) return;
-        JsonNode model = JsonNode.Parse(File.ReadAllText(folder[RunFolder.Model]))!;
-        string?[] ofSimulation = isSimulated ? [fromRows ?? TrustRules.StepKeyFromData(e), TrustRules.StopKeyFromData(e), end == StopReason.Diverged ? "stop" : null] : [];
-        NamesFromRows names = NamesFromRows.Of(e, model);
-        string[] notCovered = [.. ExactStatistics.Keys(e), .. names.Keys, .. ofSimulation.OfType<string>()];
-        model["privacy"] = JsonSerializer.SerializeToNode(new { e.Privacy!.Protects, epsilon, e.Privacy.Delta, isSimulated, Public, notCovered }, Summary.Options);
-        if (names.Text is { } text) model["privacy"]!["names_from_rows"] = text;
-        folder.Write(RunFolder.Model, file => file.WriteLine(model.ToJsonString(Summary.Options)));
     }
 
     private static string[] Statistics(Experiment e) => [.. ExactStatistics.Keys(e)];

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Support;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Trust;
@@ -15,11 +16,15 @@ internal static class ExactStatistics
     /// <exception cref="InputException">The experiment has one.</exception>
     public static void Refuse(Experiment experiment)
     {
-        if (!experiment.HasSecretNoise || experiment.Audit is not null)
-            return;
-        foreach (Mistake mistake in Of(experiment))
-            throw experiment.Refusal(mistake.Key, mistake.Expected);
+        if (Objection(experiment) is { } objection)
+            throw objection.For(experiment);
     }
+
+    /// <summary>The message of <see cref="Refuse"/>; null where the run may begin.</summary>
+    public static Objection? Objection(Experiment experiment) =>
+        experiment is { HasSecretNoise: true, Audit: null }
+            ? Of(experiment).Select(mistake => new Objection(mistake.Key, mistake.Expected)).FirstOrDefault()
+            : null;
 
     private static IEnumerable<Mistake> Of(Experiment experiment)
     {

@@ -8,6 +8,9 @@ namespace Gossip.Experiments.Trust;
 /// <summary>The privacy of a run: the noise of each node, how many releases it may make, and how many it has made.</summary>
 internal sealed class PrivacyAccount(Experiment experiment, int nodes)
 {
+    /// <summary>The warning of a run that <see cref="IsOverdrawn"/>.</summary>
+    public const string Overdrawn = "the privacy budget ran out before the end: the last steps of some nodes used no data";
+
     private readonly Dictionary<(double Q, double Planned), (Accountant, double)> _alike = [];
     private readonly (Accountant Accountant, double Limit)[] _nodes = new (Accountant, double)[nodes];
     private readonly double[] _planned = new double[nodes], _spent = new double[nodes];

@@ -26,10 +26,10 @@ internal static class Liars
 
     public static IEnumerable<string> Notes(Experiment experiment, Graph? graph)
     {
-        if (experiment.Method is ServerOptions { Aggregator: { } rule } method)
+        if (experiment.Profile.Aggregator is { } rule)
         {
             yield return $"{Catalogue.NameOf(rule)} counts all updates alike, and has a bias where clients differ, even without liars";
-            if (method is FedFix or FedAvg { Sampling: SamplingKind.Poisson } || experiment.Runtime.IsReal) yield return $"a round with fewer than {rule.Quorum} updates changes nothing";
+            if (experiment.Method is FedFix or FedAvg { Sampling: SamplingKind.Poisson } || experiment.Runtime.IsReal) yield return $"a round with fewer than {rule.Quorum} updates changes nothing";
             if (experiment.Nodes.Attack?.Nodes.Count > rule.Liars) yield return "more clients attack than method.aggregator.liars allows for";
             if (experiment.ProtectsRows) yield return "the noise of privacy also hides liars from the aggregator";
         }

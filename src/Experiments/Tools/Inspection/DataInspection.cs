@@ -37,6 +37,7 @@ public sealed record DataInspection(string File, int Rows, IReadOnlyList<FileCol
     /// <summary>Of an experiment.</summary>
     public static DataInspection Of(Experiment experiment, ReadOptions reading)
     {
+        reading = reading with { Cache = new() };
         PreparedTables data = Read(experiment, reading);
         DataSource source = DataSource.Find(experiment.Locate(experiment.Problem.Data), experiment.Problem.Table);
         return Of(source, FileFacts.Of(source, experiment.Problem.Table, reading), data, data.Notes);

@@ -65,7 +65,7 @@ public static class Schema
             : key.Type == typeof(int) || key.Type == typeof(ulong) ? Number("integer", within)
             : key.Type == typeof(bool) ? new() { ["type"] = Types("boolean") }
             : key.Type == typeof(string) || key.Type.IsEnum ? key.Options is null ? new() { ["type"] = Types("string", "number", "boolean") } : Names(key)
-            : Settings.Sites.AreNamedIn(key) || key.Type == typeof(IReadOnlyList<KeyValuePair<string?, double>>) ? new() { ["type"] = Types("string", "number", "array", "object") }
+            : Binder.MayNameSites(key) || key.Type == typeof(IReadOnlyList<KeyValuePair<string?, double>>) ? new() { ["type"] = Types("string", "number", "array", "object") }
             : key.Type.Name.StartsWith("IReadOnlyList", StringComparison.Ordinal) ? new() { ["type"] = Types("string", "number", "array") } : [];
         return key.Facts.None is { } none && key.Type == typeof(int) ? Either(new JsonObject { ["enum"] = new JsonArray(none) }, value) : value;
     }

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
 
 namespace Gossip.Experiments.Sweeps;
 
@@ -14,7 +15,7 @@ internal static class CellRun
     public static CellResult Of(Sweep sweep, SweepCell cell, SharedProblems shared, KnownCells? known, CellResult? before, CancellationToken stop)
     {
         Experiment experiment = sweep.Experiment(cell);
-        Runner.RefuseMeasuredCosts(experiment);
+        SupportTable.Require(experiment, RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Problems = shared, Predicts = false, Stop = stop });
         return known?.Of(sweep, setup, () => Run(sweep, setup, before, stop), stop) ?? Run(sweep, setup, before, stop);
     }
@@ -23,7 +24,7 @@ internal static class CellRun
     {
         Experiment experiment = setup.Experiment;
         using Session session = new(setup);
-        if (before?.Rows is { } rows) ((GossipRun)session.Runnable).StartFrom(rows);
+        if (before?.Rows is { } rows) session.Runnable.StartFrom(rows);
         StopReason reason = session.Run(stop);
         if (reason == StopReason.Interrupted) throw new OperationCanceledException();
         Summary summary = Summaries.Of(setup, session.Outcome(reason, stop), "", stop);
@@ -31,6 +32,6 @@ internal static class CellRun
         if (!session.Points.Any(p => double.IsFinite(p[measure.Name])))
             throw InputException.At("measure", $"'{measure.Key}', which this run does not have", $"another of {string.Join(", ", Sweep.Measures.Where(m => m != measure).Select(m => m.Key))}");
         CellResult result = CellResult.Of(summary, measure, sweep.Target ?? (measure.Name == "relative_squared_distance" ? experiment.Stop.Error : experiment.Stop.GoalOf(measure)), [.. session.Points.Select(p => CurvePoint.Of(p, measure))]);
-        return sweep.Penalties?.Add(result, (GossipSetup)setup, (GossipRun)session.Runnable) ?? result;
+        return sweep.Penalties?.Add(result, setup, session.Runnable) ?? result;
     }
 }

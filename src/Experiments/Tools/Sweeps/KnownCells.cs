@@ -57,7 +57,7 @@ internal sealed class KnownCells(string folder, IReadOnlyDictionary<string, stri
         if (trial.Run(stop) == StopReason.Interrupted) throw new OperationCanceledException(stop);
         List<object?> facts = [s_program.Value, sweep.Measure?.Key, sweep.Target, setup.Fingerprint, trial.Runnable.Digest, trial.Points[^1]];
         // the fingerprint has the edges and their rates
-        GraphFile? graph = setup is GossipSetup && experiment.Graph.Specs.Count == 1 ? Networks.Graphs(experiment)[0] : null;
+        GraphFile? graph = experiment.Profile.IsOnGraph && experiment.Graph.Specs.Count == 1 ? Networks.Graphs(experiment)[0] : null;
         if (graph is not null) facts.AddRange([.. graph.Graph.Names, Convert.ToHexString(SHA256.HashData(MemoryMarshal.AsBytes(EdgeTimes.OfExchanges(experiment, graph, setup.Dimension).AsSpan())))]);
         foreach ((string key, string value) in experiment.Settings().Where(each => graph is null || each.Key is not ("graph" or "graph.spec")))
             facts.AddRange([key, inputs.GetValueOrDefault($"{key}: {value}") ?? value, .. SweepInputs.PathsIn(key, value).Select(file => inputs.GetValueOrDefault($"{key}: {file}"))]);

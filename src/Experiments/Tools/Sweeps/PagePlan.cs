@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Support;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Sweeps.Page;
@@ -15,17 +16,17 @@ internal sealed class PagePlan
     public const int MostCurves = 16;
 
     /// <summary>Plans the page.</summary>
-    public PagePlan(SweepReport report)
+    public PagePlan(Sweep sweep, IReadOnlyList<SweepGroup> groups)
     {
-        IReadOnlyList<Axis> axes = report.Sweep.Axes;
-        ByColour = report.Sweep.Pair?.Axis ?? axes.Count - 1;
+        IReadOnlyList<Axis> axes = sweep.Axes;
+        ByColour = sweep.Pair?.Axis ?? axes.Count - 1;
         Others = [.. Enumerable.Range(0, axes.Count).Where(a => a != ByColour)];
-        Pictures = [.. report.Groups.GroupBy(g => g.NameBy(axes, Others)).Select(g => new PictureOf(g.Key, [.. g]))];
+        Pictures = [.. groups.GroupBy(g => g.NameBy(axes, Others)).Select(g => new PictureOf(g.Key, [.. g]))];
         Curves = ByColour < 0 ? ["all runs"] : [.. axes[ByColour].Values.Select(v => v.Label)];
-        Measure = report.Groups.Select(g => g.Measure).FirstOrDefault(m => m is not null) ?? Column.Of("relative_squared_distance");
-        CellResult[] runs = [.. report.Groups.SelectMany(g => g.Runs)];
+        Measure = groups.Select(g => g.Measure).FirstOrDefault(m => m is not null) ?? Column.Of("relative_squared_distance");
+        CellResult[] runs = [.. groups.SelectMany(g => g.Runs)];
         HasTarget = runs.Any(r => !double.IsNaN(r.Target));
-        string[] dual = [.. Catalogue.Of<GossipOptions>().Where(entry => ((GossipOptions)entry.Make(_ => null)).Is(Traits.Dual)).Select(entry => entry.Name)];
+        string[] dual = [.. Catalogue.Of<GossipOptions>().Where(entry => MethodProfile.Of((MethodOptions)entry.Make(_ => null)).Is(Traits.Dual)).Select(entry => entry.Name)];
         DualMethods = [.. runs.Select(r => r.Summary.Method).Distinct().Where(dual.Contains)];
         bool hasExchanges = runs.Any(r => r.Last.Communications > 0), hasOwnWall = runs.Any(r => !double.IsNaN(r.Last.SimulatedTime) && r.Last.SimulatedTime != r.Last.Time);
         Quantities = [.. Quantity.All.Where(q => q.Name switch
@@ -36,7 +37,7 @@ internal sealed class PagePlan
             _ => true,
         })];
         // where messages differ in size within a picture, their number says little
-        bool differsInBytes = Pictures.Any(picture => picture.Groups.Select(g => report.Sweep.Experiments[g.Rows[0].Cell.Group]).OfType<Experiment>().DistinctBy(e => (e.Exchange, e.Messages)).Count() > 1);
+        bool differsInBytes = Pictures.Any(picture => picture.Groups.Select(g => sweep.Experiments[g.Rows[0].Cell.Group]).OfType<Experiment>().DistinctBy(e => (e.Exchange, e.Messages)).Count() > 1);
         Against = Measure.Name == "regret" ? [Of("time")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
             : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
 

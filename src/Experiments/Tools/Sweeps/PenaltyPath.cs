@@ -23,6 +23,6 @@ internal sealed record PenaltyPath(int Axis, bool IsWarm)
     public IEnumerable<SweepCell[]> Through(IEnumerable<SweepCell> cells) => cells.GroupBy(NameOf).Select(path => path.OrderByDescending(WeightOf).ToArray());
 
     /// <summary>A result with the coefficients, and with what the next cell starts from.</summary>
-    public CellResult Add(CellResult result, GossipSetup setup, GossipRun run) => result.Summary.StopReason == StopReason.Diverged ? result
-        : result with { Coefficients = Coefficient.Of(setup, setup.Reported(run.Model)), Rows = IsWarm ? run.Rows() : null };
+    public CellResult Add(CellResult result, Setup setup, Runnable run) => result.Summary.StopReason == StopReason.Diverged ? result
+        : result with { Coefficients = Coefficient.Of(setup.Data!, run.Result), Rows = IsWarm ? run.Rows() : null };
 }

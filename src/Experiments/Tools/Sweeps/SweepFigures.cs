@@ -8,7 +8,7 @@ internal static class SweepFigures
     /// <summary>Writes those that there are.</summary>
     public static void Write(SweepFolder folder, SweepReport report)
     {
-        PagePlan plan = new(report);
+        PagePlan plan = report.Plan;
         SweepPanels panels = new(report, plan);
         WriteOne(SweepFolder.CurvePlot, panels.Curves(), 2, panels.Legend());
         WriteOne(SweepFolder.AccuracyPlot, panels.Accuracies(), 2, panels.Legend());

@@ -29,7 +29,7 @@ internal static class SweepOutput
         SweepSummary summary = Sum(sweep, rows, groups, paired, folder, threads, seconds);
         SweepReport report = new(sweep, summary, rows, groups, paired, resolved);
         // weights are different problems: only a measure that was asked for can rank them
-        if ((sweep.Penalties is null || sweep.Measure is not null) && BestGroup.Of(groups, new PagePlan(report).Effort) is (var best, var why)) report = report with { Summary = summary = summary with { Best = new(summary.Groups[Array.IndexOf(groups, best)].Values, why) } };
+        if ((sweep.Penalties is null || sweep.Measure is not null) && BestGroup.Of(groups, report.Plan.Effort) is (var best, var why)) report = report with { Summary = summary = summary with { Best = new(summary.Groups[Array.IndexOf(groups, best)].Values, why) } };
         SweepPage.Write(folder[RunFolder.Report], report);
         SweepFigures.Write(folder, report);
         folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));

@@ -16,7 +16,7 @@ internal static class SweepPage
     /// <summary>The page.</summary>
     public static string Html(SweepReport report)
     {
-        PagePlan plan = new(report);
+        PagePlan plan = report.Plan;
         SweepPanels panels = new(report, plan);
         Markup page = new();
         PageFrame.Begin(page, report.Summary.Name);

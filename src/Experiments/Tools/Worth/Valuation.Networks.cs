@@ -19,7 +19,7 @@ public static partial class Valuation
         InverseCurvature inverse = experiment.Record.Curvature ?? (InverseCurvature)Catalogue.Of<InverseCurvature>().OrderBy(choice => choice.Type == typeof(IdentityCurvature)).First().Make(_ => null);
         if ((Terms.KeyOf(experiment) ?? (experiment.Problem.Network!.After is null ? null : "problem.after")) is { } key) throw InputException.At(path, key, "a run without it");
         if (experiment.Problem.HeldOut is null && options.Validation is null) throw InputException.At(path, "a network without test rows", "--validation, or a run with problem.test, such as 0.2");
-        SetupOptions how = new() { Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
+        SetupOptions how = new() { Parsed = new(), Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
         using Setup setup = Setup.AsGiven(experiment = experiment.InOneProcess(), how);
         Problem problem = setup.Data!;
         if ((problem.Nodes < 2 ? "several nodes" : inverse.Lacks(problem)) is { } lacking) throw InputException.At(path, $"a run that {Catalogue.NameOf(inverse)} does not cover", lacking);

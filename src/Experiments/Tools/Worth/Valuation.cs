@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Objectives;
@@ -36,7 +37,8 @@ public static partial class Valuation
     {
         bool trainsAgain = experiment.Problem.HeldOut is null && options.Validation is null;
         experiment = Here(trainsAgain ? experiment.With("problem.test", HeldOut) : experiment);
-        SetupOptions how = new() { Folder = folder, Predicts = false, Told = options.Told, Stop = options.Stop };
+        SupportTable.Require(experiment, RunsOn.OneProcess);
+        SetupOptions how = new() { Folder = folder, Parsed = new(), Predicts = false, Told = options.Told, Stop = options.Stop };
         using GossipSetup setup = GossipSetup.Of(experiment, how);
         if (!Influence.Accepts(setup.Problem) || !(setup.Problem.Mu > 0) || setup.Nodes < 2) throw InputException.At(path, $"{setup.Nodes} nodes with mu = {NumberFormat.Number(setup.Problem.Mu)}", "several nodes, and a loss with known Hessians and problem.l2 above zero");
         double[] w = trainsAgain ? Solve(setup, "training without the validation rows", how).Point : ModelOf(setup, path);
@@ -73,9 +75,8 @@ public static partial class Valuation
     private static void Require(Experiment experiment, string path)
     {
         if (experiment.Problem is not { IsOfNodes: false, Program: null, OfRows: not NonlinearLoss }) throw InputException.At(path, $"loss: {experiment.Problem.Loss}", "a linear model of rows; problem.features.gates makes one of a two-layer network");
-        if (experiment.Method is not GossipOptions method || method.Is(Traits.Averages) || method.Is(Traits.Biased)) throw InputException.At(path, $"a run of {experiment.Method.Name}", "an exact method on a graph, such as dadao or extra");
+        if (experiment.Profile is var method && (!method.IsOnGraph || method.Is(Traits.Averages) || method.Is(Traits.Biased))) throw InputException.At(path, $"a run of {experiment.Method.Name}", "an exact method on a graph, such as dadao or extra");
         if (Terms.KeyOf(experiment) is { } key) throw InputException.At(path, key, "a smooth problem: run it with problem.l2 instead");
-        Runner.RefuseMeasuredCosts(experiment);
     }
 
     /// <summary>The same in this process, until it is at least as near its optimum as was asked of the run.</summary>

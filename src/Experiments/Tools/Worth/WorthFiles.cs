@@ -8,20 +8,11 @@ namespace Gossip.Experiments.Worth;
 public static partial class WorthFiles
 {
     /// <summary>The page for all, the same as JSON, and the folder with a page and a table for each node.</summary>
-    public const string Page = "worth.html", Json = "worth.json", Private = "worth";
-
-    /// <summary>Removes them, since they would describe another model.</summary>
-    internal static void Clear(RunFolder folder)
-    {
-        if (!File.Exists(folder[Json])) return;
-        foreach (string file in Directory.Exists(folder[Private]) ? Directory.GetFiles(folder[Private], "rows-of-*") : []) File.Delete(file);
-        File.Delete(folder[Page]);
-        File.Delete(folder[Json]);
-    }
+    public const string Page = RunFolder.WorthPage, Json = RunFolder.WorthJson, Private = RunFolder.WorthOfNodes;
 
     internal static void Write(RunFolder folder, WorthReport report)
     {
-        Clear(folder);
+        folder.ClearWorth();
         folder.Write(Json, text => text.WriteLine(report.ToJson()));
         folder.Write(Page, text => text.Write(WorthPages.ForAll(report)));
         DirectoryInfo own = Directory.CreateDirectory(folder[Private]);

@@ -72,7 +72,7 @@ internal sealed class ReplicatedServerState : IDisposable
     /// <summary>Reads what was written down.</summary>
     public void Read(ReadOnlySpan<double> from)
     {
-        ReadState(State, from);
+        FederationState.ReadServer(State, from);
         for (int i = 0; i < Lines.Length; i++) Lines[i] = LineIn(from, i);
     }
 
@@ -81,13 +81,6 @@ internal sealed class ReplicatedServerState : IDisposable
     {
         int at = _bytes.Length / sizeof(double) + NumbersEach * client;
         return new((long)book[at], (ClientPhase)book[at + 1], book[at + 2]);
-    }
-
-    /// <summary>Reads the server's state alone out of a book.</summary>
-    public static void ReadState(ServerState state, ReadOnlySpan<double> from)
-    {
-        using BinaryReader bytes = new(new MemoryStream(MemoryMarshal.AsBytes(from).ToArray()), Encoding.UTF8);
-        state.Load(bytes);
     }
 
     public void Dispose() => State.Dispose();

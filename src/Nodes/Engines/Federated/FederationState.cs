@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using System.Text;
 using Gossip.Core;
 using Gossip.Methods.Federated;
 
@@ -150,7 +151,7 @@ public sealed class FederationState : IDisposable
     /// <summary>Takes the one server's state over as a process of a run in real time reports it, as of a time.</summary>
     public void Take(ReadOnlySpan<double> book, double time)
     {
-        Live.ReplicatedServerState.ReadState(Server, book);
+        ReadServer(Server, book);
         (Time, IsOpen) = (time, true);
     }
 
@@ -206,4 +207,11 @@ public sealed class FederationState : IDisposable
 
     /// <summary>Liars also look at the updates that have been delivered.</summary>
     private bool NeedsSlot(int client) => Attack is not null || !double.IsNaN(Arrival[client]) && !IsLost[client];
+
+    /// <summary>Reads the server's state alone out of a book.</summary>
+    internal static void ReadServer(ServerState state, ReadOnlySpan<double> from)
+    {
+        using BinaryReader bytes = new(new MemoryStream(MemoryMarshal.AsBytes(from).ToArray()), Encoding.UTF8);
+        state.Load(bytes);
+    }
 }

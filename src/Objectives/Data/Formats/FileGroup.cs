@@ -8,6 +8,29 @@ internal static class FileGroup
     /// <summary>The cells of all files; decisions that could have been meant otherwise go to <paramref name="notes"/>.</summary>
     public static RawData[] Read(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
     {
+        if (reading?.Cache is not { } cache || options is not { All: null, Order: null, IsPart: false })
+            return Parse(paths, options, reading, notes);
+        (RawData[] files, List<string> found) = cache.Get($"{string.Join('\n', paths)}\n{options} {options.IsLegacy}", ParseWithNotes);
+        notes.AddRange(found);
+        // Tables are prepared in place.
+        return Array.ConvertAll(files, Copy);
+
+        (RawData[], List<string>) ParseWithNotes()
+        {
+            List<string> own = [];
+            return (Parse(paths, options, reading, own), own);
+        }
+    }
+
+    private static RawData Copy(RawData file) =>
+        file with
+        {
+            Content = file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width),
+            Labels = file.Labels is { } labels ? Copy(labels) : null,
+        };
+
+    private static RawData[] Parse(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
+    {
         RefuseUnusedKeys(paths, options);
         RawData[] files = [.. paths.Select(path => DataFile.ReadRaw(path, options, reading))];
         int? firstIndex = files.Min(file => file.FirstIndex);

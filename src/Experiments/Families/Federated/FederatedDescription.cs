@@ -1,0 +1,33 @@
+using Gossip.Core;
+using Gossip.Experiments.Report;
+using Gossip.Experiments.Running;
+using Gossip.Methods;
+using Gossip.Methods.Federated;
+
+namespace Gossip.Experiments.Federated;
+
+/// <summary>The sentences and pictures of a run with servers.</summary>
+internal sealed class FederatedDescription(FederatedSetup setup) : RunDescription
+{
+    public override string Ending(Outcome run, Summary summary)
+    {
+        LocalUpdate local = setup.Federation.Method.Local;
+        string cure = $" (a local.step-size below {NumberFormat.Number(local.Rate)} or a smaller server-step-size may help)";
+        string advice = BatchBound.Advice(setup.Problem, local.Optimizer.IsNormalised ? double.NaN : local.Rate, cure);
+        return Endings.Of(run, setup.Experiment.Stop, advice);
+    }
+
+    public override string Subtitle(Summary summary)
+    {
+        IEnumerable<string> ofPlugins = setup
+            .Experiment.Source.Chosen.Where(IsPartOfPlugin)
+            .Select(part => $", with {Catalogue.NameOf(part)}");
+        return $"{setup.Experiment.Problem.Loss ?? "data"} on {summary.Nodes} clients, by {summary.Method}{string.Concat(ofPlugins)}";
+    }
+
+    public override IEnumerable<ReportEntry> Facts(Outcome run, Summary summary) => FederatedReport.Facts(setup, summary);
+
+    public override RunFigures Figures(Outcome run, Summary summary) => FederatedReport.Figures(run.Shown, Summaries.Quality(summary));
+
+    private static bool IsPartOfPlugin(object chosen) => chosen is not MethodOptions && Catalogue.AddedBy(chosen.GetType()) is not null;
+}

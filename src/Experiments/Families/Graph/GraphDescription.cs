@@ -1,0 +1,55 @@
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Report;
+using Gossip.Methods;
+using Gossip.Methods.Linear;
+using Gossip.Methods.Predictions;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>The sentences and pictures of a run on a graph.</summary>
+internal sealed class GraphDescription(GossipSetup setup) : RunDescription
+{
+    private Experiment Experiment => setup.Experiment;
+
+    private GossipOptions Method => setup.Options;
+
+    public override string Ending(Outcome run, Summary summary)
+    {
+        string advice = BatchBound.Advice(setup.Problem, Method.StepSize ?? double.NaN, CureOfDivergence());
+        return Endings.Of(run, Experiment.Stop, advice) + Caveat(run.Last);
+    }
+
+    public override string Subtitle(Summary summary)
+    {
+        string graphs = string.Join(", ", setup.Schedule.Graphs.Select(rated => rated.Graph.Name).Distinct().Take(4));
+        return $"{Experiment.Problem.Loss ?? "data"} on {summary.Nodes} nodes, {graphs}, by {summary.Method}";
+    }
+
+    public override IEnumerable<ReportEntry> Facts(Outcome run, Summary summary) => GossipReport.Facts(setup, summary);
+
+    public override RunFigures Figures(Outcome run, Summary summary) =>
+        ConvergencePlot.Figures(run.Shown, summary.Dispatch?.Facts() ?? Summaries.Quality(summary), summary.ForecastRate);
+
+    public override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
+        setup.Forecast is { Rates.Regime: PredictionAccuracy.Unknown, Notes: var notes } ? notes : [];
+
+    private string CureOfDivergence() =>
+        Method switch
+        {
+            _ when Experiment.Messages is not null => " (finer messages, or exchange.bits instead, may help)",
+            GossipSgd { Kappa: not null } => " (a smaller method.kappa may help)",
+            GossipSgd { Outer: not null } => " (a smaller method.outer.step-size or method.step-size may help)",
+            { StepSize: not null } => " (a smaller method.step-size may help)",
+            _ when Experiment.Problem.L is not null => " (a larger problem.l may help)",
+            _ => "",
+        };
+
+    /// <summary>The method's own measures and its caveat, to follow the result; empty where the method has no caveat.</summary>
+    private string Caveat(Row last)
+    {
+        if (Method.Caveat is not { } caveat)
+            return "";
+        IEnumerable<string> measures = Method.Measures.Select(name => $", {name} {NumberFormat.Number(last[name.Replace('-', '_')])}");
+        return $"{string.Concat(measures)}; {caveat}";
+    }
+}

@@ -1,0 +1,79 @@
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Settings;
+using Gossip.Methods;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>Rules about graphs, ends, records and simulated links that belong to no family and no feature.</summary>
+internal static class CommonRules
+{
+    public static Rule[] All => [.. Rule.At(Moment.Keys, OfKeys()), .. OfPlaces()];
+
+    private static Rule[] OfKeys() =>
+        [
+            new Rule<MethodOptions>("schedule-of-servers-or-learners", Reason.NotBuilt)
+            {
+                Example = Example.Server("graph={ schedule: [ring:4, star:4], every: 1 }"),
+                Check = (e, _) =>
+                    !e.Profile.IsOnGraph && e.Graph.Schedule is not null
+                        ? new(
+                            "graph.schedule",
+                            e.Profile.IsOnline
+                                ? "one graph of learners, or no graph for a single learner"
+                                : "one graph of servers, or no graph for a single server"
+                        )
+                        : null,
+            },
+            new Rule<MethodOptions>("end-that-never-comes", Reason.NoEffect)
+            {
+                Example = Example.Server("stop.consensus=0.1"),
+                Check = (e, _) =>
+                    e.Stop.Goals?.Keys.Select(Column.Of).FirstOrDefault(goal => e.WhyNoEnd(goal) is not null) is { } goal
+                        ? new($"stop.{goal.Key}", $"no {goal.Key}: {e.WhyNoEnd(goal)}")
+                        : null,
+            },
+            new Rule<MethodOptions>("one-process-without-network", Reason.NoEffect)
+            {
+                Example = Example.Graph("record.one-process=true"),
+                Check = (e, _) =>
+                    e.Record.OneProcess is not null && e.Problem.Network is null
+                        ? new("record.one-process", "problem.loss: torch: other runs are compared with their optimum")
+                        : null,
+            },
+            new Rule<MethodOptions>("curvature-without-network", Reason.NoEffect)
+            {
+                Example = Example.Graph("record.curvature=identity"),
+                Check = (e, _) =>
+                    e.Record.Curvature is not null && e.Problem.Network is null
+                        ? new("record.curvature", "problem.loss: torch: the worth of other models needs no approximation")
+                        : null,
+            },
+            new Rule<MethodOptions>("gradient-ms-alone", Reason.NoEffect)
+            {
+                Example = Example.Graph("links.gradient-ms=5"),
+                Check = (e, _) =>
+                    e.Links is { GradientMs: not null, Bandwidth: null, Latencies: not LinkSettings.OfGraph }
+                    && (e.Links.HasDelays || e.Overlaps)
+                        ? new(
+                            "links.gradient-ms",
+                            e.Links.HasDelays
+                                ? "latencies: graph or bandwidth as well: other latencies are in gradients"
+                                : "latencies: graph, bandwidth or nodes.overlap: false as well"
+                        )
+                        : null,
+            },
+        ];
+
+    private static Rule[] OfPlaces() =>
+        [
+            new Rule<MethodOptions>("earlier-task-on-cluster", Reason.NotBuilt)
+            {
+                Where = RunsOn.Processes,
+                Example = Example.Network("problem.after=first"),
+                Check = (e, _) =>
+                    e.Problem.Network?.After is not null
+                        ? new("problem.after", "start.from instead, or 'gossip run': earlier tasks are read in one process")
+                        : null,
+            },
+        ];
+}

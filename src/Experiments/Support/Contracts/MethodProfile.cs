@@ -1,0 +1,82 @@
+using Gossip.Methods;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Online;
+using Gossip.Methods.Rounds;
+using Gossip.Methods.Trust;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>
+/// What code that serves all families may know of a method. It asks for a property here, and not for the method's family,
+/// so a new family adds one case to <see cref="Of"/>.
+/// </summary>
+internal sealed record MethodProfile
+{
+    /// <summary>Whether nodes on a graph minimise the sum of their objectives. Their weights are then part of the objectives.</summary>
+    public bool IsOnGraph { get; private init; }
+
+    /// <summary>Whether clients send their updates to servers.</summary>
+    public bool HasServer { get; private init; }
+
+    /// <summary>Whether nodes learn from streams, and are measured by their regret.</summary>
+    public bool IsOnline { get; private init; }
+
+    /// <summary>Whether every node takes one step and one exchange in each unit of time.</summary>
+    public bool IsInRounds { get; private init; }
+
+    /// <summary>Whether all nodes exchange at once, so that a graph's given rounds of weights apply.</summary>
+    public bool MixesInStep { get; private init; }
+
+    /// <summary>Whether nodes take gradients between their exchanges.</summary>
+    public bool TakesGradients { get; private init; } = true;
+
+    /// <summary>The largest χ₁χ₂ of the edges' rates that the method converges with.</summary>
+    public double LargestChiProduct { get; private init; } = double.PositiveInfinity;
+
+    /// <summary>The given step size of a method on a graph; null where it has none, or derives it.</summary>
+    public double? StepSize { get; private init; }
+
+    /// <summary>How clients train; null without a server.</summary>
+    public LocalOptions? Local { get; private init; }
+
+    /// <summary>The rule by which a server withstands liars; null for none.</summary>
+    public Aggregator? Aggregator { get; private init; }
+
+    /// <summary>The schedule of the step sizes; null where the method has none.</summary>
+    public IScheduled? Scheduled { get; private init; }
+
+    private Traits Traits { get; init; }
+
+    public static MethodProfile Of(MethodOptions method) =>
+        method switch
+        {
+            GossipOptions graph => new()
+            {
+                IsOnGraph = true,
+                IsInRounds = graph is RoundOptions,
+                MixesInStep = graph is RoundOptions,
+                Traits = graph.Traits,
+                TakesGradients = graph.TakesGradients,
+                LargestChiProduct = graph.LargestChiProduct,
+                StepSize = graph.StepSize,
+                Scheduled = graph as IScheduled,
+            },
+            ServerOptions server => new()
+            {
+                HasServer = true,
+                Local = server.Local,
+                Aggregator = server.Aggregator,
+                Scheduled = server.Local,
+            },
+            LearnerOptions learner => new()
+            {
+                IsOnline = true,
+                MixesInStep = learner.Pace != LearnerSchedule.Asynchronous,
+                Scheduled = learner as IScheduled,
+            },
+            _ => new(),
+        };
+
+    /// <summary>Whether the method has some traits. Only methods on a graph have any.</summary>
+    public bool Is(Traits traits) => (Traits & traits) == traits;
+}

@@ -1,0 +1,113 @@
+using Gossip.Core;
+using Gossip.Experiments.Earlier;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Online;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Training;
+using Gossip.Experiments.Yaml;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Messages;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>From a document to an experiment: binds the keys, fills in the defaults that depend on other keys, and asks the <see cref="SupportTable"/>.</summary>
+internal static class ExperimentReader
+{
+    /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
+    /// <exception cref="InputException">A key is wrong, or a rule is broken.</exception>
+    public static Experiment Read(Document document, string path)
+    {
+        if (new NetworkDefaults(document).Changes() is [_, ..] defaults)
+            return Read(document.With(defaults), path) with { Defaults = defaults };
+        Experiment experiment = Bind(document, path);
+        NoteMistakes(experiment);
+        foreach (Objection objection in SupportTable.Objections(experiment, Moment.Keys))
+            document.Refuse(objection.Key, objection.Expected);
+        if (IgnoredKeys.Find(experiment) is { } ignored)
+            return Read(document.Without(ignored), path);
+        document.Check();
+        experiment = Sites.WithOrderedLists(Sites.WithImpliedClients(experiment));
+        return SupportTable.Objections(experiment, Moment.File).FirstOrDefault() is { } first ? throw first.For(experiment) : experiment;
+    }
+
+    /// <summary>The keys of a document with their defaults. Nothing has been checked yet, and wrong values have stand-ins.</summary>
+    public static Experiment Bind(Document document, string path)
+    {
+        Section root = document.Root;
+        string name = Path.GetFileNameWithoutExtension(path);
+        if (!root.Has("name"))
+            root.Fill("name", name);
+        if (root.IsList("method"))
+            throw InputException.At(root.Place("method"), "a list", CureOfList(document));
+        Experiment read = root.Make<Experiment>();
+        if (
+            read.Method is ServerOptions
+            {
+                ServerRate: null,
+                Server: { SlowsWhenStale: false } and not SeaServer { Diameter: not null } and var rule
+            }
+        )
+            root.Child("method").Fill<double>("server-step-size", rule.UsualRate);
+        if (read.Messages is not null && read.Cluster.Float32)
+            root.Child("cluster").Refuse("float32", "only messages, which replaces it");
+        Experiment experiment = read with
+        {
+            Name = read.Name ?? name,
+            Folder = Path.GetFullPath(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, read.Folder)),
+            Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
+            Messages = read.Cluster.Float32 && read.Runtime.IsReal ? new SinglePrecision() : read.Messages,
+            Stop = WithEnd(read, root.Child("stop")),
+            Record = WithUsualOutput(read, root.Child("record")),
+            Source = document,
+            Choices = document.Notes,
+        };
+        return ReadingRules.Apply(experiment, path);
+    }
+
+    private static string CureOfList(Document document) =>
+        document.IsGiven(LearnerComparison.Input)
+            ? "one method: only 'gossip run' compares learners on a live stream"
+            : $"one method; to compare several, use 'gossip sweep' with sweep: {{ method: {YamlText.Flow(document.Given.Children["method"])} }}";
+
+    /// <summary>The section <c>stop</c>, with an end for a run that would have none.</summary>
+    private static StopSettings WithEnd(Experiment experiment, Section section)
+    {
+        StopSettings stop = experiment.Stop;
+        if (experiment.Profile.IsOnline)
+            return stop;
+        Goals? goals = stop.Goals is { Count: 0 } ? null : stop.Goals;
+        if (experiment.Profile.HasServer && stop.Rounds is { } rounds)
+            (goals ??= [])["rounds"] = rounds;
+        // A count is reached some day. Other numbers may never be.
+        bool isSure = experiment.Clocks is not null || goals?.Keys.Any(name => Column.Of(name).IsCount) == true;
+        bool isOpen = !isSure && stop is { Error: null, Time: null };
+        double? error = stop.Error ?? (isOpen && goals is null && experiment.Privacy is null ? StopSettings.Default.Error : null);
+        double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
+        return new(section.Fill("error", error), section.Fill("time", time), null, goals);
+    }
+
+    /// <summary>The section <c>record</c>, with the defaults of the method's family.</summary>
+    private static RecordSettings WithUsualOutput(Experiment experiment, Section section)
+    {
+        (RecordSettings record, MethodProfile method) = (experiment.Record, experiment.Profile);
+        string optimum = record.Optimum ?? (method.HasServer ? RecordSettings.Auto : RecordSettings.Always);
+        return record with
+        {
+            State = section.Fill<bool>("state", record.State ?? (method.HasServer || method.IsOnline)),
+            Optimum = method.IsOnline ? null : section.Fill("optimum", optimum),
+        };
+    }
+
+    /// <summary>Notes values that are wrong, or missing, in the light of other keys.</summary>
+    private static void NoteMistakes(Experiment experiment)
+    {
+        Document document = experiment.Source;
+        RecordLimit.Refuse(experiment);
+        if (experiment.Name.AsSpan().IndexOfAny(Path.GetInvalidFileNameChars()) >= 0 || experiment.Name is "" or "." or "..")
+            document.Refuse("name", "a valid folder name, without slashes");
+        foreach (Mistake mistake in experiment.Profile.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
+            document.Refuse($"{(experiment.Profile.HasServer ? "method.local" : "method")}.{mistake.Key}", mistake.Expected);
+        if (experiment.Profile.IsOnGraph && experiment.Graph.Specs.Count == 0)
+            document.Refuse("graph.spec", "a generator such as ring:16, a graph file, or { schedule: [...], every: ... }");
+    }
+}
