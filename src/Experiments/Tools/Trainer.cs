@@ -1,0 +1,78 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Trust;
+
+namespace Gossip.Experiments;
+
+/// <summary>Runs an experiment in this process and returns its model. The numbers are those of <c>gossip run</c>, bit for bit.</summary>
+/// <example>
+/// <code>
+/// Experiment experiment = Experiment.Read("examples/quickstart.yaml");
+/// TrainingResult result = Trainer.Run(experiment);
+/// Console.WriteLine($"{result.Summary.Outcome}: {result.Parameters.Count} parameters");
+/// </code>
+/// </example>
+public static class Trainer
+{
+    /// <summary>Trains until the experiment's <c>stop</c> ends the run. No file is written without <see cref="TrainingOptions.Folder"/>.</summary>
+    /// <param name="experiment">From <see cref="Experiment.Read(string, IEnumerable{string})"/> or <see cref="Experiment.From"/>.</param>
+    /// <param name="options">The output folder and the receiver of progress.</param>
+    /// <param name="stop">Cancels the run. With a folder, a checkpoint stays there for <c>gossip run --resume</c>.</param>
+    /// <exception cref="InputException">The experiment or its data are wrong, or its runtime is a cluster.</exception>
+    /// <exception cref="RunFailedException">The run diverged, or a program of the user failed.</exception>
+    /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled.</exception>
+    public static TrainingResult Run(Experiment experiment, TrainingOptions? options = null, CancellationToken stop = default)
+    {
+        if (experiment.Source is null)
+            throw new ArgumentException(
+                "an experiment comes from Experiment.Read, Experiment.Parse or Experiment.From",
+                nameof(experiment)
+            );
+        if (experiment.Runtime.Kind == RuntimeSettings.Cluster)
+            throw experiment.Refusal("runtime.kind", "sequential or actors: 'gossip cluster' starts the processes of a cluster");
+        options ??= new();
+        TrainingResult result = options.Folder is { } folder
+            ? InFolder(experiment, folder, options, stop)
+            : InMemory(experiment, options, stop);
+        return result.Summary.StopReason switch
+        {
+            StopReason.Interrupted => throw new OperationCanceledException(stop),
+            StopReason.Diverged => throw new RunFailedException($"{experiment.Name}: {result.Summary.Outcome}"),
+            _ => result,
+        };
+    }
+
+    private static TrainingResult InFolder(Experiment experiment, string folder, TrainingOptions options, CancellationToken stop)
+    {
+        RunOptions how = new()
+        {
+            Folder = folder,
+            Progress = options.Progress is { } progress ? progress.Report : null,
+            Stop = stop,
+        };
+        TrainingResult? result = null;
+        Runner.Run(
+            experiment,
+            how with
+            {
+                Ended = (setup, run, outcome, summary) => result = TrainingResult.Of(setup, run, outcome, summary),
+            }
+        );
+        return result!;
+    }
+
+    private static TrainingResult InMemory(Experiment experiment, TrainingOptions options, CancellationToken stop)
+    {
+        SupportTable.Require(experiment, RunsOn.OneProcess, isNew: true);
+        using Setup setup = Setup.Of(experiment, new() { Predicts = false, Stop = stop });
+        ExactStatistics.Refuse(setup.Experiment);
+        using Session session = new(setup) { Progressed = progress => options.Progress?.Report(progress) };
+        StopReason reason = session.Run(stop);
+        if (reason == StopReason.Interrupted)
+            throw new OperationCanceledException(stop);
+        Outcome outcome = session.Outcome(reason, stop);
+        return TrainingResult.Of(setup, session.Runnable, outcome, Summaries.Of(setup, outcome, "", stop));
+    }
+}
