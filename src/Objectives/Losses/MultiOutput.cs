@@ -138,7 +138,8 @@ public sealed unsafe class MultiOutput : IRowHessians, IRegression, IPrefetchabl
     void IRowHessians.RowFactors(ReadOnlySpan<double> x, int row, Span<double> factors)
     {
         factors[..(Outputs * Dimension)].Clear();
-        for (int c = 0; c < Outputs; c++) _a[row].CopyTo(factors[(c * Dimension + c * Features)..]);
+        // the Hessian of a row is 2aaᵀ for each target
+        for (int c = 0; c < Outputs; c++) RowLoss.Add(Math.Sqrt(2), _a[row], factors[(c * Dimension + c * Features)..]);
     }
 
     private double[] Weights(double scale) => [.. Enumerable.Repeat(2 * scale / Rows, Rows)];
