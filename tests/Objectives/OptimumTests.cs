@@ -86,7 +86,7 @@ public class OptimumTests
             Data = TestData.Of("../../examples/data/digits.csv"), Loss = "softmax", Nodes = 5, L2 = 0.1, Standardise = true,
         }.Build();
         problem.Dimension.ShouldBe(640);
-        problem.Notes.Count.ShouldBe(3);
+        problem.Notes.ShouldHaveSingleItem().ShouldStartWith("3 features are the same in all rows");
         problem.Optimum.Residual.ShouldBeLessThan(1e-13);
     }
 }

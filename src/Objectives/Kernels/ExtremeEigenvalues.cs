@@ -101,7 +101,7 @@ internal static unsafe class ExtremeEigenvalues
     }
 
     /// <summary>The k-th smallest eigenvalue, k = 1, 2, …, of the tridiagonal matrix (α, β), by Sturm's count.</summary>
-    private static double Bisect(double[] alpha, double[] beta, int k)
+    internal static double Bisect(double[] alpha, double[] beta, int k)
     {
         double low = double.PositiveInfinity, high = double.NegativeInfinity;
         for (int i = 0; i < alpha.Length; i++)

@@ -18,20 +18,20 @@ internal static class BatchNoise
     public static double Smoothness(IRowHessians f, int batch, double enough, double ascent = 0)
     {
         double p = 1.0 / batch, bound = (1 - p) * f.L * (1 + ascent * SteepestRow(f, 0)) + p * SteepestRow(f, ascent);
-        return bound <= enough || f.Features.Columns > Largest ? bound : Math.Min(bound, Greatest(f, 1 - p, p, ascent));
+        return bound <= enough || f.Features is not { Columns: <= Largest } ? bound : Math.Min(bound, Greatest(f, 1 - p, p, ascent));
     }
 
     /// <summary>The least N with E (H_B − H)² ≤ N·H; bounds as for <see cref="Smoothness"/>.</summary>
     public static double Variance(IRowHessians f, int batch, double enough)
     {
         double p = 1.0 / batch, bound = p * SteepestRow(f, 0);
-        return bound <= enough || f.Features.Columns > Largest ? bound : Math.Min(bound, Greatest(f, -p, p, 0));
+        return bound <= enough || f.Features is not { Columns: <= Largest } ? bound : Math.Min(bound, Greatest(f, -p, p, 0));
     }
 
     private static double SteepestRow(IRowHessians f, double ascent)
     {
         double most = 0;
-        for (int r = 0; r < f.Rows; r++) most = Math.Max(most, Square(f.Features[r]));
+        for (int r = 0; r < f.Rows; r++) most = Math.Max(most, f.SquareOf(r));
         return Uphill(f.MaxCurvature * most + f.L2, ascent);
     }
 
@@ -41,16 +41,16 @@ internal static class BatchNoise
     /// <summary>The greatest eigenvalue of H^(−½)(a·H² + b·mean H_r²)H^(−½). Outputs have a problem each, and all the same one.</summary>
     private static unsafe double Greatest(IRowHessians f, double a, double b, double ascent)
     {
-        int d = f.Features.Columns, length = Padding.Of(d);
+        int d = f.Width, length = Padding.Of(d);
         double l2 = Uphill(f.L2, ascent);
         double[] once = new double[f.Rows], twice = new double[f.Rows];
         for (int r = 0; r < f.Rows; r++)
         {
             // a row's matrix is c·aaᵀ + l2·I
-            double square = Square(f.Features[r]), c = f.MaxCurvature * (1 + ascent * (f.MaxCurvature * square + 2 * f.L2));
+            double square = f.SquareOf(r), c = f.MaxCurvature * (1 + ascent * (f.MaxCurvature * square + 2 * f.L2));
             (once[r], twice[r]) = (c / f.Rows, c / f.Rows * (c * square + 2 * l2));
         }
-        AlignedMatrix h = Gram.OfColumns(f.Features, once), squares = Gram.OfColumns(f.Features, twice), root = new(d, d, brief: true);
+        AlignedMatrix h = Gram.OfColumns(f.Features!, once), squares = Gram.OfColumns(f.Features!, twice), root = new(d, d, brief: true);
         double trace = 0;
         for (int i = 0; i < d; i++)
         {
@@ -83,12 +83,5 @@ internal static class BatchNoise
                 to[i] = (product - Lanes.Dot(root.Row(i), to, length)) / root.Row(i)[i];
             }
         });
-    }
-
-    private static double Square(ReadOnlySpan<double> row)
-    {
-        double sum = 0;
-        foreach (double a in row) sum += a * a;
-        return sum;
     }
 }

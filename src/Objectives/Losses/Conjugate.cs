@@ -19,6 +19,7 @@ public sealed unsafe class Conjugate : IObjective
         if (!Accepts(f)) throw new ArgumentException("only strongly convex quadratics have a conjugate here", nameof(f));
         _f = f;
         int d = f.Dimension;
+        Capacity.Require(d, d, "the exact dual solve of this method");
         double[] zero = new double[Padding.Of(d)], g = new double[Padding.Of(d)];
         f.Gradient(zero, 0, g);
         Matrix<double> h = Matrix<double>.Build.Dense(d, d);

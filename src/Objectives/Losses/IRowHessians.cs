@@ -3,8 +3,20 @@ namespace Gossip.Objectives;
 /// <summary>A finite sum whose rows have Hessians H_r = Σ uuᵀ + l2·I with few vectors u, so that what a minibatch does is known without drawing any.</summary>
 internal interface IRowHessians : IFiniteSum, ITwiceDifferentiable
 {
-    /// <summary>The rows' features aᵣ.</summary>
-    AlignedMatrix Features { get; }
+    /// <summary>The rows' features aᵣ; null for compressed rows.</summary>
+    AlignedMatrix? Features { get; }
+
+    /// <summary>The number of features.</summary>
+    int Width => Features!.Columns;
+
+    /// <summary>The multiplications of one prediction of all rows, with those of the l2 term.</summary>
+    long NumbersRead => ((long)Rows + 1) * Dimension;
+
+    /// <summary>|aᵣ|².</summary>
+    double SquareOf(int row) => PaddedLayout.Dot(Features![row], Features[row]);
+
+    /// <summary>Writes aᵣ with its zeros.</summary>
+    void CopyRow(int row, Span<double> to) => Features![row].CopyTo(to);
 
     /// <summary>c: H_r − l2·I ≤ c·aᵣaᵣᵀ for each of the model's outputs, everywhere.</summary>
     double MaxCurvature { get; }

@@ -16,7 +16,7 @@ public sealed record LogisticLoss : RowsLoss
     public override Labels Labels => Labels.Signs;
 
     /// <inheritdoc/>
-    public override IFiniteSum Of(Table data, double l2, int classes) => new Logistic(data, l2);
+    public override IFiniteSum Of(Table data, double l2, int classes) => data.Sparse is null ? new Logistic(data, l2) : new SparseSigns<LogisticPointwise>(data, l2, default);
 
     /// <inheritdoc/>
     public override RowLoss OfRow(int classes) => new LogisticRowLoss();

@@ -18,7 +18,7 @@ public sealed record MultiOutputLoss([Key("the number of targets y per live line
     public override IFiniteSum Of(Table data, double l2, int classes)
     {
         Check(data.Outputs);
-        return new MultiOutput(data, l2);
+        return data.Sparse is null ? new MultiOutput(data, l2) : new SparseRegression<SquarePointwise>(data, l2, default, Response.Of);
     }
 
     /// <inheritdoc/>

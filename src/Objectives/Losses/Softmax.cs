@@ -185,39 +185,41 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
         for (int r = 0; r < Rows; r++)
         {
             Predict(r, delta, t);
-            double length = t.Max() - t.Min();
-            if (length > 1)
-            {
-                // log Σ q exp(t) − Σ q t, by the logarithms of q: q itself may be too small for a number
-                Predict(r, y, q);
-                double largest = q.Max(), rest = Math.Log(q.Sum(each => Math.Exp(each - largest))), top = double.NegativeInfinity, exps = 0, mean = 0;
-                for (int c = 0; c < Classes; c++)
-                {
-                    q[c] -= largest + rest;
-                    top = Math.Max(top, q[c] + t[c]);
-                }
-                for (int c = 0; c < Classes; c++)
-                {
-                    exps += Math.Exp(q[c] + t[c] - top);
-                    mean += Math.Exp(q[c]) * t[c];
-                }
-                sum += top + Math.Log(exps) - mean;
-            }
-            else
-            {
-                Predict(r, y, start);
-                sum += Segment.Remainder(length, s =>
-                {
-                    for (int c = 0; c < Classes; c++) q[c] = start[c] + s * t[c];
-                    Normalise(q);
-                    double mean = 0, variance = 0;
-                    for (int c = 0; c < Classes; c++) mean += q[c] * t[c];
-                    for (int c = 0; c < Classes; c++) variance += q[c] * (t[c] - mean) * (t[c] - mean);
-                    return variance;
-                });
-            }
+            Predict(r, y, start);
+            sum += RowDivergence(start, t, q);
         }
         return sum / Rows + L2 / 2 * square;
+    }
+
+    /// <summary>The divergence of one row whose predictions move from <paramref name="start"/> by <paramref name="t"/>; <paramref name="q"/> is room to work in.</summary>
+    internal static double RowDivergence(double[] start, double[] t, double[] q)
+    {
+        double length = t.Max() - t.Min();
+        if (length > 1)
+        {
+            // log Σ q exp(t) − Σ q t, by the logarithms of q: q itself may be too small for a number
+            double largest = start.Max(), rest = Math.Log(start.Sum(each => Math.Exp(each - largest))), top = double.NegativeInfinity, exps = 0, mean = 0;
+            for (int c = 0; c < q.Length; c++)
+            {
+                q[c] = start[c] - (largest + rest);
+                top = Math.Max(top, q[c] + t[c]);
+            }
+            for (int c = 0; c < q.Length; c++)
+            {
+                exps += Math.Exp(q[c] + t[c] - top);
+                mean += Math.Exp(q[c]) * t[c];
+            }
+            return top + Math.Log(exps) - mean;
+        }
+        return Segment.Remainder(length, s =>
+        {
+            for (int c = 0; c < q.Length; c++) q[c] = start[c] + s * t[c];
+            Normalise(q);
+            double mean = 0, variance = 0;
+            for (int c = 0; c < q.Length; c++) mean += q[c] * t[c];
+            for (int c = 0; c < q.Length; c++) variance += q[c] * (t[c] - mean) * (t[c] - mean);
+            return variance;
+        });
     }
 
     /// <summary>A row's gradient is (q − e_b) ⊗ a, whose length is the product of theirs.</summary>
@@ -272,12 +274,12 @@ public sealed unsafe class Softmax : IRowHessians, IClassifier, IClippedRows, IR
     }
 
     /// <summary>From predictions to probabilities.</summary>
-    private void Normalise(Span<double> q)
+    internal static void Normalise(Span<double> q)
     {
         double max = double.NegativeInfinity, sum = 0;
-        for (int c = 0; c < Classes; c++) max = Math.Max(max, q[c]);
-        for (int c = 0; c < Classes; c++) sum += q[c] = Math.Exp(q[c] - max);
-        for (int c = 0; c < Classes; c++) q[c] /= sum;
+        for (int c = 0; c < q.Length; c++) max = Math.Max(max, q[c]);
+        for (int c = 0; c < q.Length; c++) sum += q[c] = Math.Exp(q[c] - max);
+        for (int c = 0; c < q.Length; c++) q[c] /= sum;
     }
 
     /// <summary>Eight rows at a time; no rows named means all of them.</summary>

@@ -29,7 +29,15 @@ internal sealed class WeightedRows(IRowHessians rows, double weight) : IRowHessi
 
     public int RowsAtOnce => rows.RowsAtOnce;
 
-    AlignedMatrix IRowHessians.Features => rows.Features;
+    AlignedMatrix? IRowHessians.Features => rows.Features;
+
+    int IRowHessians.Width => rows.Width;
+
+    long IRowHessians.NumbersRead => rows.NumbersRead;
+
+    double IRowHessians.SquareOf(int row) => rows.SquareOf(row);
+
+    void IRowHessians.CopyRow(int row, Span<double> to) => rows.CopyRow(row, to);
 
     double IRowHessians.MaxCurvature => weight * rows.MaxCurvature;
 

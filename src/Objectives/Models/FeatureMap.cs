@@ -54,6 +54,7 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Rows of a file as the model is given them; targets stay as they are.</summary>
     public Table Prepare(Table rows)
     {
+        if (rows.Sparse is not null && rows.Take([.. Enumerable.Range(0, rows.Rows)]) is var copy && SparseScaling.TryApply(copy, Shifts, Factors)) return Widen(copy);
         Table prepared = rows.With(Columns, 0);
         for (int r = 0; r < prepared.Rows; r++)
         {

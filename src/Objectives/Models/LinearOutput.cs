@@ -13,4 +13,13 @@ public sealed record LinearOutput(string Name, double Intercept, IReadOnlyList<d
         for (int k = 0; k < row.Length; k++) sum += Coefficients[k] * row[k];
         return sum;
     }
+
+    /// <summary>The number for a row of a table. Compressed rows stay compressed.</summary>
+    internal double Of(Table rows, int row)
+    {
+        if (rows.Sparse is not { } sparse) return Of(rows[row]);
+        double sum = Intercept;
+        for (int e = sparse.Starts[row]; e < sparse.Starts[row + 1]; e++) sum += Coefficients[sparse.Columns[e]] * sparse.Values[e];
+        return sum;
+    }
 }

@@ -33,7 +33,7 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
     }
 
     /// <summary>The places of x1, x2, …, as columns without names are called; null if other names are among them.</summary>
-    private static int[]? NumbersOf(string[] names)
+    public static int[]? NumbersOf(string[] names)
     {
         int[] places = [.. names.Select(name => name.StartsWith('x') && int.TryParse(name.AsSpan(1), NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number - 1 : -1)];
         return places.Contains(-1) ? null : places;

@@ -25,8 +25,10 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     private static ModelRows Of(RawData data, IPredictor model, ColumnOptions given)
     {
         if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample a line");
-        ModelColumns columns = ModelColumns.Of(data, model);
         FeatureMap map = model.Features;
+        if (data.Content is SparseRows && map.Columns.Count > SparseRows.MostDenseColumns && map.Categories.Count + map.Fills.Count == 0) return OfSparse(data, model);
+        if (data.Content is SparseRows) data = data with { Content = new Numbers<double>(data.Values) };
+        ModelColumns columns = ModelColumns.Of(data, model);
         // None is a category where it was one in training
         foreach ((string source, int at) in map.Sources.Zip(columns.Features))
             if (at >= 0 && map.Categories.TryGetValue(source, out IReadOnlyList<string>? texts)) data = GapWords.AsTexts(data, at, texts.Except([FeatureMap.Gap]));
@@ -44,8 +46,23 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         return new(whole, places.Length > 0, notes);
     }
 
+    /// <summary>Compressed rows, which have no texts or gaps. Their columns are found by the numbers in the features' names.</summary>
+    private static ModelRows OfSparse(RawData data, IPredictor model)
+    {
+        IReadOnlyList<string> names = model.Features.Columns;
+        int[] places = ModelColumns.NumbersOf([.. names]) ?? [.. Enumerable.Range(0, names.Count)];
+        List<string> notes = [];
+        data = SparseFiles.Fitted(data, places.Max() + 1, notes);
+        if (data.Width <= places.Max()) throw InputException.At(data.Source, $"{data.Width} features", $"{places.Max() + 1} as in training");
+        int[] columns = data.Labels is null ? ModelColumns.Of(data, model).Targets : [];
+        RawData? labels = data.Labels ?? (columns.Length == 0 ? null : new(data.Source, null, columns.Length, new Numbers<double>(((SparseRows)data.Content).Select(columns).Wide()), null));
+        double[] targets = labels is null ? new double[data.Rows] : model.IsClassifier ? Classes(labels, 0, model) : labels.Values;
+        return new(new(data.Source, names, ((SparseRows)data.Content).Select(places), targets, data.Lines, labels?.Width ?? 1), labels is not null, notes);
+    }
+
     private static double[] Features(RawData data, RawData dated, FeatureMap map, int[] places, List<string> notes, bool dropsGaps)
     {
+        Capacity.Require(data.Rows, map.Columns.Count, data.Source);
         double[] features = new double[(long)data.Rows * map.Columns.Count];
         double[] plain = data.Values, asDated = ReferenceEquals(dated, data) ? plain : dated.Values;
         Dictionary<string, int> place = map.Sources.Zip(places).ToDictionary();

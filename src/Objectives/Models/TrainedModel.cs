@@ -57,7 +57,7 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         for (int r = 0; r < found.Length; r++)
         {
             found[r] = new double[Terms.Count];
-            for (int o = 0; o < Terms.Count; o++) found[r][o] = Terms[o].Of(rows[r]);
+            for (int o = 0; o < Terms.Count; o++) found[r][o] = Terms[o].Of(rows, r);
             foreach (GatedUnit unit in Units)
                 if (unit.Gate.Of(rows[r]) >= 0)
                     for (int o = 0; o < Terms.Count; o++) found[r][o] += unit.Terms[o].Of(rows[r]);

@@ -39,6 +39,9 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
         (IReadOnlyList<Table> tables, Table? test) = (read.Tables, read.Test);
+        // networks, gates and attacks fill the rows
+        if (loss is null or NonlinearLoss || options.Gates is not null || options.Perturbation is not null)
+            foreach (Table table in test is null ? tables : [.. tables, test]) table.MakeDense();
         if (!isOneFile && isAll) options.CheckNodes(tables.Count, source.PerNode ? "files" : "clients");
         List<string> notes = [.. read.Notes];
         if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && source.Sites[0] != named[0] && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
@@ -54,7 +57,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
-            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(all, sums.Standard(features, options.Scale));
+            : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale), tables[0]));
         notes.AddRange(standard?.Notes ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
         if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));

@@ -28,11 +28,15 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
         Table table = Gaps.WithTargets(tables[0]);
         Dictionary<string, ColumnSums> columns = [];
         FeatureMap features = new(table.Columns, [], [], [], false, []) { Categories = read.Categories };
-        foreach ((int k, (string column, string? text)) in features.Origins.Index())
+        SparseMoments? sparse = table.Sparse is { } rows ? new([rows]) : null;
+        // a site with a sparse file tells only what standardising needs: the columns in which it has entries
+        bool isBrief = options.Table.Shape is not null;
+        foreach ((int k, (string column, string? text)) in isBrief && !options.Standardise ? [] : features.Origins.Index())
         {
+            if (isBrief && sparse?.EntriesOf(k) == 0) continue;
             IEnumerable<double> values = Enumerable.Range(0, table.Rows).Select(row => table[row][k]);
-            if (text is null) columns[column] = ColumnSums.Of(values);
-            else if (text != FeatureMap.Gap && values.LongCount(value => value == 1) is var count)
+            if (text is null) columns[column] = sparse?[k] ?? ColumnSums.Of(values);
+            else if (text != FeatureMap.Gap && (sparse?.EntriesOf(k) ?? values.LongCount(value => value == 1)) is var count)
                 columns[column] = new ColumnSums(count, 0, 0, new Dictionary<string, long> { [text] = count }) is var one && columns.TryGetValue(column, out ColumnSums? others) ? others.With(one) : one;
         }
         double[] labels = table.Outputs > 1 ? [] : [.. table.Targets.Distinct().Order().Take(ClassLabels.MostClasses + 1)];

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Gossip.Core;
 
 namespace Gossip.Objectives.Shares;
@@ -9,12 +10,27 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
 {
     private static readonly StringComparer s_names = StringComparer.OrdinalIgnoreCase;
 
+    /// <summary>The size of a sparse file, which stands for the names of its columns; null for other files.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SparseShape? Shape { get; init; }
+
     private IEnumerable<string> All => Features.Concat(Targets);
 
     public static SiteColumns Of(RawData file, ColumnOptions options)
     {
+        if (SparseShape.Of(file) is { } shape)
+            return new([], []) { Shape = shape };
         ColumnRoles roles = ColumnRoles.Of(file, options, []);
         return new([.. roles.Features.Select(file.FeatureOf)], [.. roles.Targets.Select(file.FeatureOf)]);
+    }
+
+    /// <summary>How all these sites read their files: in the first site's order, or in the width of all sparse files.</summary>
+    public static ColumnOptions Agreed(IReadOnlyList<SiteColumns> sites, ColumnOptions options)
+    {
+        if (sites[0].Shape is null)
+            return options with { Order = sites[0].Features };
+        SparseShape all = SparseShape.Together([.. sites.Select(site => site.Shape!)]);
+        return options with { Shape = all, FirstIndex = all.FirstIndex };
     }
 
     /// <summary>The sites whose columns are not those of most sites. In a tie, the first site's columns count.</summary>
@@ -30,8 +46,15 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
                 );
     }
 
+    private string Kind() =>
+        Shape is null ? "a table"
+        : Shape.FirstIndex is null ? $"a sparse matrix of {Shape.Width} columns"
+        : "a LIBSVM file";
+
     private string[] Differences(SiteColumns usual)
     {
+        if (Kind() != usual.Kind())
+            return [Kind()];
         string[] missing = [.. usual.All.Except(All, s_names).Select(name => $"'{name}'")];
         string[] extra = [.. All.Except(usual.All, s_names).Select(name => $"'{name}'")];
         return

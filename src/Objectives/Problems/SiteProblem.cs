@@ -22,8 +22,8 @@ internal static class SiteProblem
     /// <summary>Reads one of a site's files, and refuses what only a process with all files could prepare.</summary>
     public static RawData Read(ProblemOptions options, string file, ReadOptions? reading)
     {
-        if (DataFile.IsSparse(file))
-            throw InputException.At(file, "a sparse file", "a table with all its columns: sites match their columns by name");
+        if (options.IsPrivate && DataFile.IsSparse(file))
+            throw InputException.At(file, "a sparse file", "a table with all its columns: with privacy, a site cannot tell its width");
         if (options.Table.Missing == MissingValues.Median)
             throw InputException.At("problem.missing", "'median'", "mean, indicator or drop: a median needs the rows of all sites");
         if (options.ClientColumn is { } column)
@@ -36,14 +36,18 @@ internal static class SiteProblem
     {
         ISites sites = options.Sites!;
         Dictionary<int, string> files = sites.Own.Zip(mine.Files).ToDictionary();
-        SiteColumns columns = sites
-            .Gather("columns", node => SiteColumns.Of(Read(options, files[node], reading), options.Table), SiteColumns.Misfits)[0]
-            .Value;
-        options = options with { Table = options.Table with { Order = columns.Features } };
+        IReadOnlyList<NodeShare<SiteColumns>> told = sites.Gather(
+            "columns",
+            node => SiteColumns.Of(Read(options, files[node], reading), options.Table),
+            SiteColumns.Misfits
+        );
+        SiteColumns columns = told[0].Value;
+        options = options with { Table = SiteColumns.Agreed([.. told.Select(share => share.Value)], options.Table) };
         AllSums? all = options.IsPrivate
             ? null
             : SiteRows.Together(
-                sites.Gather("rows", node => SiteRows.Of(options, Read(options, files[node], reading), node, reading), SiteRows.Misfits)
+                sites.Gather("rows", node => SiteRows.Of(options, Read(options, files[node], reading), node, reading), SiteRows.Misfits),
+                omitsZeros: columns.Shape is not null
             );
         PreparedTables tables = Prepare(options with { Table = options.Table with { All = all } }, mine, sites.Own, reading);
         return (columns.Targets.Count > 0 ? tables with { Features = tables.Features with { Targets = columns.Targets } } : tables, all);

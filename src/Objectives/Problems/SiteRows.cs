@@ -52,9 +52,10 @@ internal sealed record SiteRows(
         );
 
     /// <summary>What is known of the rows of all these sites.</summary>
-    public static AllSums Together(IReadOnlyList<NodeShare<SiteRows>> shares) =>
+    public static AllSums Together(IReadOnlyList<NodeShare<SiteRows>> shares, bool omitsZeros = false) =>
         new([.. shares.Select(share => new RowSums("", share.Value.Rows, share.Value.Columns, share.Value.Labels))])
         {
+            OmitsZeros = omitsZeros,
             Gapped = shares.SelectMany(share => share.Value.Gaps).ToHashSet(),
             RowsByNode = shares.ToDictionary(share => share.Node, share => share.Value.Rows),
         };

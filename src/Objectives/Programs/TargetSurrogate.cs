@@ -40,11 +40,12 @@ public readonly struct TargetSurrogate(IObjective f)
         }
         // ∇f(x) + (mean aaᵀ/η + l2)(w − x), for each output
         (IRowHessians rows, Minibatch? batch) = (Linear!, f as Minibatch);
-        int count = batch?.Batch ?? rows.Rows, p = rows.Features.Columns;
+        int count = batch?.Batch ?? rows.Rows, p = rows.Width;
+        double[] a = new double[p];
         for (int k = 0; k < w.Length; k++) gradient[k] = anchor[w.Length + k] + rows.L2 * (w[k] - anchor[k]);
         for (int r = 0; r < count; r++)
         {
-            Span<double> a = rows.Features[batch?.Row(draw, r) ?? r];
+            rows.CopyRow(batch?.Row(draw, r) ?? r, a);
             for (int first = 0; first < f.Dimension; first += p)
             {
                 double moved = 0;

@@ -28,7 +28,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
     }
 
     /// <summary>G for models of |x| up to <paramref name="reach"/>, over all rows.</summary>
-    public double GradientBound(double reach) => Enumerable.Range(0, Table.Rows).Max(r => Loss.GradientBound(Size(Table[r]), Size(Table.Target(r)), reach));
+    public double GradientBound(double reach) => Enumerable.Range(0, Table.Rows).Max(r => Loss.GradientBound(Size(Table.EntriesOf(r)), Size(Table.Target(r)), reach));
 
     /// <summary>L of the largest row: of losses that come in an order nobody drew.</summary>
     public double Smoothness => Loss.Smoothness(Math.Pow(LargestSize, 2));
@@ -40,11 +40,12 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
     /// <summary>α over all rows.</summary>
     public double ExpConcavity(double reach) => Loss.ExpConcavity(LargestSize, Enumerable.Range(0, Table.Rows).Max(r => Size(Table.Target(r))), reach);
 
-    private double LargestSize => Enumerable.Range(0, Table.Rows).Max(r => Size(Table[r]));
+    private double LargestSize => Enumerable.Range(0, Table.Rows).Max(r => Size(Table.EntriesOf(r)));
 
     /// <summary>λ_max of the mean of a aᵀ over some rows.</summary>
     private double LargestEigenvalue(int[] rows)
     {
+        if (Table.Sparse is { } sparse) return sparse.Take(rows, sparse.Width).GreatestOfGram() / rows.Length;
         double[][] lower = [.. Enumerable.Range(1, Table.Width).Select(length => new double[length])];
         foreach (int row in rows)
         {

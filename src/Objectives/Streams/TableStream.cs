@@ -25,7 +25,7 @@ public sealed class TableStream : RowStream
         _starts = new int[Rounds + 1];
         for (int t = 0; t < Rounds; t++) _starts[t + 1] = checked(_starts[t] + options.Batches[t % options.Batches.Count]);
         _rows = options.LabelPeriods > 0 ? Shifted() : Ordered();
-        _turned = new double[options.Turns > 0 ? options.Batches.Max() * table.Width : 0];
+        _turned = new double[IsCopied ? checked(options.Batches.Max() * table.Width) : 0];
     }
 
     private TableStream(TableStream other) : base(other.Loss, other._table.Width)
@@ -39,11 +39,14 @@ public sealed class TableStream : RowStream
 
     private long Rounds { get; }
 
+    /// <summary>Whether a round's rows are copies: turned, or with the zeros that compression leaves out.</summary>
+    private bool IsCopied => _options.Turns > 0 || _table.Sparse is not null;
+
     /// <inheritdoc/>
     public override int Batch => _starts[Round] - _starts[Round - 1];
 
     /// <inheritdoc/>
-    public override ReadOnlySpan<double> Row(int k) => _options.Turns > 0 ? _turned.AsSpan(k * Features, Features) : _table[Index(k)];
+    public override ReadOnlySpan<double> Row(int k) => IsCopied ? _turned.AsSpan(k * Features, Features) : _table[Index(k)];
 
     /// <inheritdoc/>
     public override ReadOnlySpan<double> Target(int k) => _table.Target(Index(k));
@@ -84,14 +87,14 @@ public sealed class TableStream : RowStream
     /// <summary>Rotates features 1 and 2, 3 and 4, … of the present rows by the round's angle.</summary>
     private void Turn()
     {
-        if (_options.Turns <= 0) return;
+        if (!IsCopied) return;
         (double sin, double cos) = Math.SinCos(2 * Math.PI * _options.Turns * (Round - 1) / Rounds);
         for (int b = 0; b < Batch; b++)
         {
-            ReadOnlySpan<double> from = _table[Index(b)];
             Span<double> to = _turned.AsSpan(b * Features, Features);
-            from.CopyTo(to);
-            for (int k = 0; k + 1 < Features; k += 2) (to[k], to[k + 1]) = (cos * from[k] - sin * from[k + 1], sin * from[k] + cos * from[k + 1]);
+            if (_table.Sparse is { } sparse) sparse.CopyRow(Index(b), to);
+            else _table[Index(b)].CopyTo(to);
+            for (int k = 0; k + 1 < Features && _options.Turns > 0; k += 2) (to[k], to[k + 1]) = (cos * to[k] - sin * to[k + 1], sin * to[k] + cos * to[k + 1]);
         }
     }
 

@@ -25,7 +25,7 @@ internal static class SiteTable
         RawData file = SiteProblem.Read(options, data, reading);
         SiteColumns columns = SiteColumns.Of(file, options.Table);
         if (!options.IsPrivate)
-            return (columns, SiteRows.Of(options, file, 0, reading));
+            return (columns, SiteRows.Of(options with { Table = SiteColumns.Agreed([columns], options.Table) }, file, 0, reading));
         SiteProblem.Prepare(options, new([data], PerNode: true, ""), [0], reading);
         return (columns, null);
     }
@@ -56,8 +56,13 @@ internal static class SiteTable
         yield return $"  name: {name}, with its address and ports";
         if (table is var (columns, rows))
         {
-            yield return $"  feature columns: {string.Join(", ", columns.Features)}";
-            yield return $"  target: {string.Join(", ", columns.Targets)}";
+            if (columns.Shape is { } shape)
+                yield return $"  the size of its sparse file: {shape.Rows} rows, {shape.Width} columns, {shape.Entries} entries";
+            else
+            {
+                yield return $"  feature columns: {string.Join(", ", columns.Features)}";
+                yield return $"  target: {string.Join(", ", columns.Targets)}";
+            }
             foreach (string line in rows is null ? [] : Sums(rows))
                 yield return $"  {line}";
         }

@@ -43,7 +43,7 @@ public static class DataFile
                 FileKind.Idx => IdxFile.Read(path, reading),
                 FileKind.Numpy when options.Target is null && LabelFileLocator.Of(path) is { } labels => NumpyFile.Read(path, reading).With(NumpyFile.Read(labels, reading)),
                 FileKind.Numpy => NumpyFile.Read(path, reading),
-                FileKind.Zipped => NumpyArchive.Read(path, reading),
+                FileKind.Zipped => NumpyArchive.Read(path, options, reading),
                 FileKind.Parquet => ParquetFile.Read(path, options, reading),
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
                 _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/add-a-method.md shows how to add one"),
@@ -63,7 +63,7 @@ public static class DataFile
     /// <summary>Whether a file holds samples by its name, and is not the labels to another file's samples.</summary>
     internal static bool IsFeatureFile(string path) => FileKind.OfName(path) is not null && !LabelFileLocator.IsLabels(path);
 
-    internal static bool IsSparse(string path) => FileKind.Of(path) == FileKind.Libsvm;
+    internal static bool IsSparse(string path) => FileKind.Of(path) is var kind && (kind == FileKind.Libsvm || kind == FileKind.Zipped && NumpyArchive.IsSparse(path));
 
     internal static Stream Open(string path, ReadOptions? reading) => InputFile.Open(path, "data", reading);
 

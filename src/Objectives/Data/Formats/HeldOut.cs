@@ -50,7 +50,7 @@ internal static class HeldOut
     internal static Table Joined(IReadOnlyList<Table> parts) => parts.Count == 1 ? parts[0] : new(
         parts[0].Source,
         parts[0].Columns,
-        [.. parts.SelectMany(part => part.Features)],
+        parts.All(part => part.Sparse is not null) ? SparseRows.Joined([.. parts.Select(part => part.Sparse!)]) : new Numbers<double>([.. parts.SelectMany(part => part.Features)]),
         [.. parts.SelectMany(part => part.Targets)],
         parts.All(part => part.Lines is not null) ? [.. parts.SelectMany(part => part.Lines!)] : null,
         parts[0].Outputs)

@@ -16,7 +16,7 @@ internal static class IdxFile
         (int width, Numbers features) = Array(path, reading);
         (int each, Numbers targets) = Array(labelsPath, reading);
         if (each != 1) throw InputException.At(labelsPath, $"{each} numbers per record", "one label");
-        int rows = features.Length / width;
+        int rows = (int)(features.Length / width);
         if (targets.Length != rows) throw InputException.At(labelsPath, $"{targets.Length} labels", $"{rows} as in {Path.GetFileName(path)}");
         return new RawData(path, null, width, features, null) { HasGaps = features.HasGaps, Labels = new(labelsPath, null, 1, targets, null) };
     }

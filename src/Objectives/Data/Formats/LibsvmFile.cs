@@ -13,38 +13,47 @@ internal static class LibsvmFile
     {
         using StreamReader reader = DataFile.OpenText(path, reading);
         var targets = new List<double>();
-        var entries = new List<(int Row, int Column, double Value)>();
+        var entries = new SparseBuilder(0);
         var lines = new List<int>();
         int greatest = 0, from = first ?? 1;
-        for (int number = 1; reader.ReadLine() is { } line; number++)
+        for (int number = 1; reader.ReadLine() is { } text; number++)
         {
-            if (line.IndexOf('#') is >= 0 and int comment) line = line[..comment];
-            string[] words = line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
-            if (words.Length == 0) continue;
+            ReadOnlySpan<char> line = text.IndexOf('#') is >= 0 and int comment ? text.AsSpan(0, comment) : text;
+            ReadOnlySpan<char> target = NextWord(ref line);
+            if (target.IsEmpty) continue;
             string place = $"{path}, line {number}";
             int last = -1;
-            foreach (string word in words.AsSpan(1))
+            for (ReadOnlySpan<char> word = NextWord(ref line); !word.IsEmpty; word = NextWord(ref line))
             {
                 int colon = word.IndexOf(':');
                 if (word.StartsWith("qid:", StringComparison.Ordinal)) continue;
-                if (colon < 0 || !int.TryParse(word.AsSpan(0, colon), NumberStyles.None, CultureInfo.InvariantCulture, out int index))
+                if (colon < 0 || !int.TryParse(word[..colon], NumberStyles.None, CultureInfo.InvariantCulture, out int index))
                     throw InputException.At(place, $"'{word}'", "index:value");
                 if (index <= last) throw InputException.At(place, $"index {index}", $"more than {last}, the previous one");
-                entries.Add((targets.Count, index, Number(word.AsSpan(colon + 1), place)));
+                entries.Add(index, Number(word[(colon + 1)..], place));
                 (last, from) = (index, Math.Min(from, index));
             }
-            Capacity.Require(entries.Count, EntryWidth, place);
-            targets.Add(Number(words[0], place));
+            Capacity.Require(entries.Entries, EntryWidth, place);
+            entries.EndRow();
+            targets.Add(Number(target, place));
             lines.Add(number);
             greatest = Math.Max(greatest, last);
         }
         if (targets.Count == 0) throw InputException.At(path, "no rows", "one sample per line");
-        int width = greatest + 1 - from;
-        if (entries.Count == 0) throw InputException.At(path, "no features", "index:value after the target");
-        Capacity.Require(targets.Count, width, path);
-        var features = new double[targets.Count * width];
-        foreach ((int row, int column, double value) in entries) features[row * width + column - from] = value;
-        return new RawData(path, null, width, new Numbers<double>(features), [.. lines]) { FirstIndex = from, Labels = new(path, null, 1, new Numbers<double>([.. targets]), null) };
+        if (entries.Entries == 0) throw InputException.At(path, "no features", "index:value after the target");
+        SparseRows rows = entries.Build(SparseFiles.CheckedWidth(targets.Count, greatest + 1L - from, path));
+        foreach (ref int index in rows.Columns.AsSpan()) index -= from;
+        return new RawData(path, null, rows.Width, rows, [.. lines]) { FirstIndex = from, Labels = new(path, null, 1, new Numbers<double>([.. targets]), null) };
+    }
+
+    /// <summary>Takes the first word off a line; empty at its end.</summary>
+    private static ReadOnlySpan<char> NextWord(scoped ref ReadOnlySpan<char> line)
+    {
+        ReadOnlySpan<char> rest = line.TrimStart();
+        int end = 0;
+        while (end < rest.Length && !char.IsWhiteSpace(rest[end])) end++;
+        line = rest[end..];
+        return rest[..end];
     }
 
     private static double Number(ReadOnlySpan<char> text, string place)

@@ -63,20 +63,20 @@ internal sealed class TableMaker
         if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles);
         if (roles.Client >= 0) data.RequireValues(roles.Client);
         bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
-        double[] values = isWhole ? [] : data.Values;
         bool isNumbered = data.Names is null && _isPlain && roles.Features[^1] == roles.Features.Length - 1;
-        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : new Numbers<double>(Features(data, roles, values)),
-            data.Labels?.Values ?? Targets(data, roles, values), data.Lines, data.Labels?.Width ?? roles.Targets.Length)
+        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles),
+            data.Labels?.Values ?? Targets(data, roles), data.Lines, data.Labels?.Width ?? roles.Targets.Length)
         { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps };
         if (roles.Client < 0) return [table];
         if (!_options.IsLegacy) ClientNames.RequireExact(data.CellsOf(roles.Client).Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already
         string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
         int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
+        double[] cells = [.. data.CellsOf(roles.Client)];
         return
         [
             .. from row in Enumerable.Range(0, data.Rows)
-               let cell = values[row * data.Width + roles.Client]
+               let cell = cells[row]
                group row by places?[(int)cell] ?? cell into rows
                orderby rows.Key
                select table.Take([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
@@ -88,11 +88,14 @@ internal sealed class TableMaker
         files.SelectMany(file => file.Notes.Select(note => (Note: note, File: Path.GetFileName(file.Source)))).GroupBy(each => each.Note, each => each.File)
             .Select(same => same.Count() == files.Count ? same.Key : $"{WordList.Of([.. same.Distinct()], 3)}: {same.Key}");
 
-    private double[] Features(RawData data, ColumnRoles roles, double[] values)
+    private Numbers Features(RawData data, ColumnRoles roles)
     {
         int[] columns = roles.Features;
+        if (data.Content is SparseRows sparse) return sparse.Select(columns);
+        double[] values = data.Values;
         int[]?[] places = [.. _features.Select((texts, p) => texts?.Places(data, columns[p]))];
         int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
+        if (!_isPlain && !_options.IsLegacy && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0))) return Indicators(data, columns, places, width);
         Capacity.Require(data.Rows, width, data.Source);
         double[] features = new double[data.Rows * width];
         for (int r = 0, at = 0; r < data.Rows; r++)
@@ -109,19 +112,37 @@ internal sealed class TableMaker
                 }
             }
         }
-        return features;
+        return new Numbers<double>(features);
     }
 
-    private double[] Targets(RawData data, ColumnRoles roles, double[] values)
+    /// <summary>Compressed rows with an entry for each column of the file: its number, or 1 at the indicator of its text.</summary>
+    private SparseRows Indicators(RawData data, int[] columns, int[]?[] places, int width)
+    {
+        double[] values = data.Values;
+        int[] firsts = new int[columns.Length];
+        for (int p = 1; p < columns.Length; p++) firsts[p] = firsts[p - 1] + (_features[p - 1]?.Width ?? 1);
+        SparseBuilder rows = new(data.Rows * columns.Length);
+        for (int r = 0; r < data.Rows; r++)
+        {
+            for (int p = 0; p < columns.Length; p++)
+            {
+                double value = values[r * data.Width + columns[p]];
+                if (_features[p] is not { } texts) rows.Add(firsts[p], value);
+                else if (texts.Width > 0 && texts.EntryOf(double.IsNaN(value) ? -1 : places[p]![(int)value]) is var (feature, number)) rows.Add(firsts[p] + feature, number);
+            }
+            rows.EndRow();
+        }
+        return rows.Build(width, [.. firsts.Where((_, p) => _features[p] is null or { IsFlag: true })]);
+    }
+
+    private double[] Targets(RawData data, ColumnRoles roles)
     {
         int[] columns = roles.Targets;
         int[]? places = _target?.Places(data, columns[0]);
         double[] targets = new double[data.Rows * columns.Length];
-        for (int k = 0; k < targets.Length; k++)
-        {
-            double value = values[k / columns.Length * data.Width + columns[k % columns.Length]];
-            targets[k] = places is null || double.IsNaN(value) ? value : places[(int)value];
-        }
+        for (int k = 0; k < columns.Length; k++)
+            foreach ((int row, double value) in data.CellsOf(columns[k]).Index())
+                targets[row * columns.Length + k] = places is null || double.IsNaN(value) ? value : places[(int)value];
         return targets;
     }
 

@@ -36,6 +36,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     /// <summary>The tables of files, of which the first <paramref name="count"/> are learnt from.</summary>
     private static TableSet Of(RawData[] files, int count, ColumnOptions options, List<string> notes)
     {
+        files = SparseFiles.Settle(files, count, options, notes);
         TableMaker maker = new(files, options, notes);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.Make)];
         int width = made.Take(count).Max(tables => tables[0].Width);
@@ -43,7 +44,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
         {
             if (files[k].FirstIndex is not null && made[k][0].Width < width) made[k] = [.. made[k].Select(table => table.WidenedTo(width))];
             if (made[k][0].Width != made[0][0].Width) throw InputException.At(files[k].Source, $"{made[k][0].Width} features", $"{made[0][0].Width} as in {Path.GetFileName(files[0].Source)}");
-            if (k > 0 && k < count && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
+            if (k > 0 && k < count && (made[k][0].Columns, made[0][0].Columns) is not (NumberedNames, NumberedNames) && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
         return new([.. made.Take(count).SelectMany(tables => tables)], count == files.Length ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
         { FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };

@@ -74,8 +74,13 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     public void Write(int place, Span<double> features)
     {
         if (features.IsEmpty) return;
-        if (place >= 0) features[IsFlag ? 0 : place] = !IsFlag || Texts[place][0] is 't' or 'T' ? 1 : 0;
-        else if (GapIsText && !IsFlag) features[^1] = 1;
-        else features.Fill(double.NaN);
+        (int feature, double value) = EntryOf(place);
+        if (double.IsNaN(value)) features.Fill(value);
+        else features[feature] = value;
     }
+
+    /// <summary>The one feature that a cell sets, and its value; NaN for a gap without a feature of its own.</summary>
+    public (int Feature, double Value) EntryOf(int place) =>
+        place >= 0 ? IsFlag ? (0, Texts[place][0] is 't' or 'T' ? 1 : 0) : (place, 1)
+        : GapIsText && !IsFlag ? (Width - 1, 1) : (0, double.NaN);
 }

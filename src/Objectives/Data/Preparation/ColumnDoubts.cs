@@ -19,6 +19,7 @@ internal static class ColumnDoubts
     {
         // features without names are pixels, words and the like
         if (tables[0].Columns is NumberedNames && tables[0].Lines is null || tables.Sum(table => table.Rows) < FewRows) yield break;
+        IEnumerable<int> candidates = tables[0].Sparse is null ? Enumerable.Range(0, tables[0].Width) : Frequent(tables);
         // standardising tells of constants itself
         string[] constant = isStandardised ? [] : Where(column => column.First().X is not (0 or 1) and var first && column.All(pair => pair.X == first));
         if (constant.Length > 0) yield return $"constant features: {WordList.Of(constant, Few)}; problem.drop removes them";
@@ -27,13 +28,21 @@ internal static class ColumnDoubts
         string[] telling = tables[0].Outputs > 1 ? [] : Where(column => isOfClasses ? IsRenamed(column) : IsLine(column));
         if (telling.Length > 0) yield return $"features that determine the target one to one: {WordList.Of(telling, Few)}; problem.drop removes them";
 
-        string[] Where(Func<IEnumerable<(double X, double Y)>, bool> holds) => [.. Enumerable.Range(0, tables[0].Width).Where(k => holds(Column(k))).Select(k => tables[0].Columns[k])];
+        string[] Where(Func<IEnumerable<(double X, double Y)>, bool> holds) => [.. candidates.Where(k => holds(Column(k))).Select(k => tables[0].Columns[k])];
 
         IEnumerable<(double X, double Y)> Column(int k)
         {
             foreach (Table table in tables)
-                for (int r = 0; r < table.Rows; r++) yield return (table[r][k], table.Targets[r]);
+                for (int r = 0; r < table.Rows; r++) yield return (table.At(r, k), table.Targets[r]);
         }
+    }
+
+    /// <summary>The columns of compressed rows with entries in a tenth of the rows. There are few, so each can be read whole.</summary>
+    private static int[] Frequent(IReadOnlyList<Table> tables)
+    {
+        SparseMoments moments = new([.. tables.Select(table => table.Sparse!)]);
+        long rows = tables.Sum(table => (long)table.Rows);
+        return [.. Enumerable.Range(0, tables[0].Width).Where(k => 10 * moments.EntriesOf(k) >= rows)];
     }
 
     /// <summary>Whether every value has a class of its own, and every class a value.</summary>

@@ -25,11 +25,29 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
     /// <summary>All columns of a file.</summary>
     internal static IReadOnlyList<FileColumn> Of(RawData data, ColumnRoles roles)
     {
-        double[] values = data.Values;
-        List<FileColumn> columns = [.. Enumerable.Range(0, data.Width).Select(k => Column(data, values, k,
-            k == roles.Client ? "client" : roles.Targets.Contains(k) ? "target" : Array.BinarySearch(roles.Features, k) >= 0 ? "feature" : "unused"))];
+        bool isSparse = SparseShape.Of(data)?.StaysSparse() == true;
+        double[] values = isSparse ? [] : data.Values;
+        List<FileColumn> columns = isSparse ? OfSparse(data, RoleOf) : [.. Enumerable.Range(0, data.Width).Select(k => Column(data, values, k, RoleOf(k)))];
         if (data.Labels is { } labels) columns.InsertRange(0, Enumerable.Range(0, labels.Width).Select(k => Column(labels, labels.Values, k, "target") with { Name = "labels" }));
         return columns;
+
+        string RoleOf(int k) => k == roles.Client ? "client" : roles.Targets.Contains(k) ? "target" : Array.BinarySearch(roles.Features, k) >= 0 ? "feature" : "unused";
+    }
+
+    /// <summary>The columns of compressed rows, in one pass over the entries. Only a target or a client column is read whole.</summary>
+    private static List<FileColumn> OfSparse(RawData data, Func<int, string> roleOf)
+    {
+        var rows = (SparseRows)data.Content;
+        (double Least, double Most, int Entries)[] ranges = new (double, double, int)[data.Width];
+        foreach ((int k, double value) in rows.Columns.Zip(rows.Values))
+            ranges[k] = ranges[k] is { Entries: > 0 } seen ? (Math.Min(seen.Least, value), Math.Max(seen.Most, value), seen.Entries + 1) : (value, value, 1);
+        return [.. ranges.Select((range, k) =>
+        {
+            if (roleOf(k) is "target" or "client" && data.CellsOf(k).ToArray() is var cells)
+                return Column(new(data.Source, [data.FeatureOf(k)], 1, new Numbers<double>(cells), null), cells, 0, roleOf(k));
+            (double least, double most) = range.Entries == data.Rows ? (range.Least, range.Most) : (Math.Min(0, range.Least), Math.Max(0, range.Most));
+            return new FileColumn(data.FeatureOf(k), roleOf(k), "numbers", 0, $"{Number(least)} to {Number(most)}", [.. data.CellsOf(k).Take(Rows).Select(cell => cell == 0 ? "0" : Number(cell))]);
+        })];
     }
 
     private static FileColumn Column(RawData data, double[] values, int column, string role)

@@ -20,7 +20,8 @@ internal static class Gaps
         if (how == MissingValues.Drop) return fills;
         IReadOnlyList<Table> known = tables, all = test is null ? tables : [.. tables, test];
         List<(int Column, double Value, bool IsTold)> gaps = [];
-        for (int k = 0; k < known[0].Width; k++)
+        // in compressed rows, only the full columns can have gaps
+        foreach (int k in known[0].Sparse?.FullColumns ?? Enumerable.Range(0, known[0].Width))
         {
             string name = known[0].Columns[k];
             if (sums is not null)
@@ -29,7 +30,7 @@ internal static class Gaps
                 continue;
             }
             if (!all.Any(table => HasGap(table, k))) continue;
-            double[] values = [.. known.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table[r][k])).Where(value => !double.IsNaN(value))];
+            double[] values = [.. known.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table.At(r, k))).Where(value => !double.IsNaN(value))];
             if (values.Length == 0) throw InputException.At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column");
             gaps.Add((k, fills[name] = how == MissingValues.Median ? Median(values) : values.Average(), how == MissingValues.Indicator && known.Any(table => HasGap(table, k))));
         }
@@ -48,6 +49,7 @@ internal static class Gaps
     {
         int at = table.Width;
         string[] more = [.. gaps.Where(gap => gap.IsTold).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}")];
+        if (table.Sparse is { } sparse) return gaps.Count == 0 ? table : table.With([.. table.Columns, .. more], Filled(sparse, gaps));
         if (more.Length > 0) table = table.With([.. table.Columns, .. more], 0);
         foreach ((int column, double value, bool isTold) in gaps)
         {
@@ -62,9 +64,24 @@ internal static class Gaps
         return table;
     }
 
+    private static SparseRows Filled(SparseRows rows, List<(int Column, double Value, bool IsTold)> gaps)
+    {
+        int[] told = [.. gaps.Where(gap => gap.IsTold).Select(gap => gap.Column)];
+        Dictionary<int, double> fills = gaps.ToDictionary(gap => gap.Column, gap => gap.Value);
+        SparseBuilder filled = new(rows.Values.Length);
+        for (int r = 0; r < rows.Rows; r++)
+        {
+            for (int e = rows.Starts[r]; e < rows.Starts[r + 1]; e++) filled.Add(rows.Columns[e], double.IsNaN(rows.Values[e]) ? fills[rows.Columns[e]] : rows.Values[e]);
+            for (int k = 0; k < told.Length; k++)
+                if (double.IsNaN(rows[r, told[k]])) filled.Add(rows.Width + k, 1);
+            filled.EndRow();
+        }
+        return filled.Build(rows.Width + told.Length, rows.FullColumns);
+    }
+
     private static Table Whole(Table table, bool isFeatureNeeded)
     {
-        int[] rows = [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && !(isFeatureNeeded && HasNaN(table[r])))];
+        int[] rows = [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
         return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Take(rows)
             : throw InputException.At(table.Owner is { } owner ? $"{table.Source}, client {owner}" : table.Source, "a missing value in every row", "complete rows; problem.missing: mean, median or indicator fills them");
     }
@@ -72,7 +89,7 @@ internal static class Gaps
     private static bool HasGap(Table table, int column)
     {
         for (int r = 0; r < table.Rows; r++)
-            if (double.IsNaN(table[r][column])) return true;
+            if (double.IsNaN(table.At(r, column))) return true;
         return false;
     }
 

@@ -11,6 +11,8 @@ internal static class Preparation
     /// </summary>
     public static Standardisation Standardise(IReadOnlyList<Table> tables, Table? test = null)
     {
+        IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
+        if (tables[0].Sparse is not null) return Standardise(all, SparseScaling.Uncentred(SparseScaling.MomentsOf(tables), tables[0]));
         int width = tables[0].Width;
         double rows = tables.Sum(table => (double)table.Rows);
         double[] mean = new double[width], square = new double[width], scale = new double[width], largest = new double[width];
@@ -26,22 +28,32 @@ internal static class Preparation
                 largest[k] = Math.Max(largest[k], Math.Abs(row[k]));
             }
         });
-        var notes = new List<string>();
         for (int k = 0; k < width; k++)
         {
             double deviation = Math.Sqrt(square[k] / rows);
             // below this the mean's own rounding is all there is
             bool constant = deviation <= 1e-13 * largest[k];
             scale[k] = constant ? 0 : 1 / deviation;
-            if (constant) notes.Add($"feature '{tables[0].Columns[k]}' is the same in all rows and becomes 0 when standardised");
         }
-        return Standardise(test is null ? tables : [.. tables, test], new Standardisation(mean, scale, notes));
+        return Standardise(all, new Standardisation(mean, scale, ConstantsNote(tables[0].Columns, scale)));
+    }
+
+    /// <summary>One sentence for all features whose factor is 0, if there are any.</summary>
+    public static IReadOnlyList<string> ConstantsNote(IReadOnlyList<string> features, double[] factors)
+    {
+        const int Named = 5;
+        int count = factors.Count(factor => factor == 0);
+        string first = string.Join(", ", Enumerable.Range(0, factors.Length).Where(k => factors[k] == 0).Take(Named).Select(k => $"'{features[k]}'"));
+        return count == 0 ? []
+            : count == 1 ? [$"feature {first} is the same in all rows and becomes 0 when standardised"]
+            : [FormattableString.Invariant($"{count:N0} features are the same in all rows and become 0 when standardised: {first}{(count > Named ? ", …" : "")}")];
     }
 
     /// <summary>The same by moments that are known already.</summary>
     public static Standardisation Standardise(IReadOnlyList<Table> tables, Standardisation known)
     {
-        ForEachRow(tables, row =>
+        Table[] dense = [.. tables.Where(table => !SparseScaling.TryApply(table, known.Means, known.Factors))];
+        ForEachRow(dense, row =>
         {
             for (int k = 0; k < row.Length; k++) row[k] = (row[k] - known.Means[k]) * known.Factors[k];
         });
@@ -55,7 +67,8 @@ internal static class Preparation
     }
 
     /// <summary>The table with one more feature, always 1.</summary>
-    public static Table WithBias(Table table) => table.With([.. table.Columns, "bias"], 1);
+    public static Table WithBias(Table table) =>
+        table.Sparse is { } sparse ? table.With(new NamesWithLast(table.Columns, "bias"), sparse.WithColumn(1)) : table.With([.. table.Columns, "bias"], 1);
 
     /// <summary>
     /// Makes targets what a loss wants, in place; returns how many classes they are, or how many numbers of a row where these may be several, 0

@@ -16,7 +16,14 @@ internal static class Sizes
         double[] largest = new double[width];
         foreach (Table table in tables)
             for (int r = 0; r < table.Rows; r += step)
-                foreach ((int k, double value) in table.CopyOf(r).Index()) largest[k] = Math.Max(largest[k], Math.Abs(value));
+            {
+                ReadOnlySpan<double> values = table.Sparse is null ? table.CopyOf(r) : table.EntriesOf(r);
+                for (int e = 0; e < values.Length; e++)
+                {
+                    int k = table.Sparse is { } sparse ? sparse.ColumnsOf(r)[e] : e;
+                    largest[k] = Math.Max(largest[k], Math.Abs(values[e]));
+                }
+            }
         double[] sizes = [.. largest.Where(size => size > 0).Order()];
         if (sizes.Length > 1 && sizes[^1] > Much * sizes[(sizes.Length - 1) / 2])
             yield return FormattableString.Invariant($"some features are {sizes[^1] / sizes[(sizes.Length - 1) / 2]:G2} times as large as others, which slows every method down: problem.standardise: true scales them");

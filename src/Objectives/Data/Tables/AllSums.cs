@@ -41,6 +41,9 @@ public sealed class AllSums
     /// <summary>The rows of each node that has told them; null where the nodes are not known by number.</summary>
     internal IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
 
+    /// <summary>Whether the sums are of sparse files: a node leaves out the columns in which it has only zeros, and nothing is missing.</summary>
+    internal bool OmitsZeros { get; init; }
+
     /// <summary>Whether some column has texts.</summary>
     public bool HasTexts => _columns.Values.Any(column => column.Texts is not null) || Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _));
 
@@ -48,7 +51,7 @@ public sealed class AllSums
     public IEnumerable<string> TextsOf(string column) => _columns.GetValueOrDefault(column)?.Texts?.Keys ?? [];
 
     /// <summary>Whether some row has no value in a column.</summary>
-    public bool HasGaps(string column) => _columns.TryGetValue(column, out ColumnSums? sums) && (sums.Count < Rows || Gapped.Contains(column));
+    public bool HasGaps(string column) => !OmitsZeros && _columns.TryGetValue(column, out ColumnSums? sums) && (sums.Count < Rows || Gapped.Contains(column));
 
     /// <summary>The mean of a column of numbers.</summary>
     public double MeanOf(string column) => _columns[column].Mean;
@@ -58,11 +61,14 @@ public sealed class AllSums
     {
         (double Mean, double Deviation)[] moments = [.. features.Origins.Select(origin =>
         {
-            ColumnSums column = _columns[origin.Column];
+            ColumnSums column = OmitsZeros ? WithZeros(origin.Column) : _columns[origin.Column];
             if (origin.Text is null) return (column.Mean, Math.Sqrt(column.Squares / Rows));
             double share = (double)(origin.Text == FeatureMap.Gap ? Rows - column.Count : column.Texts!.GetValueOrDefault(origin.Text)) / Rows;
             return (share, Math.Sqrt(share * (1 - share)));
         })];
         return new([.. moments.Select(each => each.Mean / scale)], [.. moments.Select(each => each.Deviation > 1e-13 * Math.Abs(each.Mean) ? scale / each.Deviation : 0)], []);
     }
+
+    private ColumnSums WithZeros(string column) =>
+        _columns.TryGetValue(column, out ColumnSums? told) ? told.With(new(Rows - told.Count, 0, 0, null)) : new(Rows, 0, 0, null);
 }

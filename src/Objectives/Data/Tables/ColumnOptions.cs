@@ -54,6 +54,9 @@ public sealed record ColumnOptions
     /// <summary>The index of the first feature of files that leave out what is 0; null: the least in the file.</summary>
     internal int? FirstIndex { get; init; }
 
+    /// <summary>The shape of all sites' sparse files; null where all files are here.</summary>
+    internal SparseShape? Shape { get; init; }
+
     /// <summary>The names of the feature columns, in the order in which every file's are taken; null: the order of the first file.</summary>
     internal IReadOnlyList<string>? Order { get; init; }
 

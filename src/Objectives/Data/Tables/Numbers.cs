@@ -7,7 +7,7 @@ namespace Gossip.Objectives;
 internal abstract class Numbers
 {
     /// <summary>How many.</summary>
-    public abstract int Length { get; }
+    public abstract long Length { get; }
 
     /// <summary>Whether some are NaN.</summary>
     public abstract bool HasGaps { get; }
@@ -24,6 +24,9 @@ internal abstract class Numbers
     /// <summary>Copies those from <paramref name="start"/> on, as many as there is room for.</summary>
     public abstract void CopyTo(int start, Span<double> to);
 
-    /// <summary>The same, rounded to 32 bits.</summary>
+    /// <summary>Copies a row, which is as long as <paramref name="to"/>.</summary>
+    public virtual void CopyRow(int row, Span<double> to) => CopyTo(row * to.Length, to);
+
+    /// <summary>Copies those from <paramref name="start"/> on, rounded to 32 bits.</summary>
     public abstract void CopyTo(int start, Span<float> to);
 }

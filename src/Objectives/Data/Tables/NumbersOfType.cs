@@ -5,7 +5,7 @@ namespace Gossip.Objectives;
 /// <summary>Numbers of one type; narrow ones are divided when they are asked for.</summary>
 internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where T : unmanaged, INumberBase<T>
 {
-    public override int Length => values.Length;
+    public override long Length => values.Length;
 
     public override bool HasGaps => (object)values is double[] or float[] && Array.Exists(values, T.IsNaN);
 

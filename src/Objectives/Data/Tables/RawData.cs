@@ -11,7 +11,7 @@ namespace Gossip.Objectives;
 /// <param name="Lines">The line of each row, or null for binary files.</param>
 internal sealed record RawData(string Source, string[]? Names, int Width, Numbers Content, int[]? Lines)
 {
-    public int Rows => Width == 0 ? 0 : Content.Length / Width;
+    public int Rows => Width == 0 ? 0 : (int)(Content.Length / Width);
 
     /// <summary>All numbers as 64-bit ones: made anew at every call where the file has others.</summary>
     public double[] Values => Content.Wide();
@@ -63,8 +63,9 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>The cells of a column.</summary>
     public IEnumerable<double> CellsOf(int column)
     {
+        if (Content is SparseRows sparse) return Enumerable.Range(0, Rows).Select(row => sparse[row, column]);
         double[] values = Values;
-        for (int at = column; at < values.Length; at += Width) yield return values[at];
+        return Enumerable.Range(0, Rows).Select(row => values[row * Width + column]);
     }
 
     /// <summary>The text or the word for a gap that a cell of a column stands for; null for numbers and empty cells.</summary>

@@ -42,6 +42,9 @@ public sealed class Table
         }
     }
 
+    /// <summary>The compressed rows; null for dense ones. <see cref="Features"/> and the indexer make them dense.</summary>
+    internal SparseRows? Sparse => _features as SparseRows;
+
     /// <summary>What is to be predicted, row after row.</summary>
     public double[] Targets { get; }
 
@@ -106,9 +109,27 @@ public sealed class Table
     internal double[] CopyOf(int row)
     {
         double[] features = new double[Width];
-        _features.CopyTo(row * Width, features);
+        _features.CopyRow(row, features);
         return features;
     }
+
+    /// <summary>One feature of a row. Compressed rows stay compressed.</summary>
+    internal double At(int row, int column) => Sparse is { } sparse ? sparse[row, column] : this[row][column];
+
+    /// <summary>The features of a row without those that compression leaves out.</summary>
+    internal ReadOnlySpan<double> EntriesOf(int row) => Sparse is { } sparse ? sparse.ValuesOf(row) : this[row];
+
+    /// <summary>Gives compressed rows their zeros, in place.</summary>
+    internal void MakeDense()
+    {
+        if (Sparse is not { } sparse) return;
+        Capacity.Require(Rows, Width, Source);
+        _features = new Numbers<double>(sparse.Wide());
+    }
+
+    /// <summary>The same rows with other features.</summary>
+    internal Table With(IReadOnlyList<string> columns, Numbers features) =>
+        new(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps };
 
     /// <summary>Divides every feature by a number, in place.</summary>
     internal void Divide(double by) => _features = _features.DividedBy(by);
@@ -123,14 +144,15 @@ public sealed class Table
         Capacity.Require(Rows, width, Source);
         var features = new double[Rows * width];
         if (value != 0) Array.Fill(features, value);
-        for (int r = 0; r < Rows; r++) _features.CopyTo(r * Width, features.AsSpan(r * width, Width));
-        return new Table(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps };
+        for (int r = 0; r < Rows; r++) _features.CopyRow(r, features.AsSpan(r * width, Width));
+        return With(columns, new Numbers<double>(features));
     }
 
     internal AlignedMatrix ToMatrix()
     {
+        if (Sparse is not null) Capacity.Require(Rows, Width, Source);
         var matrix = new AlignedMatrix(Rows, Width);
-        for (int r = 0; r < Rows; r++) _features.CopyTo(r * Width, matrix[r][..Width]);
+        for (int r = 0; r < Rows; r++) _features.CopyRow(r, matrix[r][..Width]);
         return matrix;
     }
 }

@@ -1,0 +1,82 @@
+using System.Buffers;
+using System.Runtime.CompilerServices;
+
+namespace Gossip.Objectives;
+
+/// <summary>Products of compressed rows with dense vectors. Sums have one fixed order, so their bits do not depend on the processor.</summary>
+internal static unsafe class SparseKernels
+{
+    /// <summary>aᵣᵀx, for x with a number for each column. Four sums hide the latency of the scattered loads.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static double Dot(this SparseRows a, int row, ReadOnlySpan<double> x)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(x.Length, a.Width);
+        (nint e, nint end) = (a.Starts[row], a.Starts[row + 1]);
+        fixed (int* columns = a.Columns)
+        fixed (
+            double* values = a.Values,
+                from = x
+        )
+        {
+            (double s0, double s1, double s2, double s3) = (0, 0, 0, 0);
+            for (; e + 4 <= end; e += 4)
+            {
+                s0 = Math.FusedMultiplyAdd(values[e], from[(uint)columns[e]], s0);
+                s1 = Math.FusedMultiplyAdd(values[e + 1], from[(uint)columns[e + 1]], s1);
+                s2 = Math.FusedMultiplyAdd(values[e + 2], from[(uint)columns[e + 2]], s2);
+                s3 = Math.FusedMultiplyAdd(values[e + 3], from[(uint)columns[e + 3]], s3);
+            }
+            for (; e < end; e++)
+                s0 = Math.FusedMultiplyAdd(values[e], from[(uint)columns[e]], s0);
+            return s0 + s1 + (s2 + s3);
+        }
+    }
+
+    /// <summary>y ← y + c·aᵣ, for y with a number for each column.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public static void AddTo(this SparseRows a, int row, double c, Span<double> y)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(y.Length, a.Width);
+        (nint e, nint end) = (a.Starts[row], a.Starts[row + 1]);
+        fixed (int* columns = a.Columns)
+        fixed (
+            double* values = a.Values,
+                to = y
+        )
+        {
+            for (; e + 2 <= end; e += 2)
+            {
+                // The columns of a row differ, so both loads may precede both stores.
+                double* first = to + (uint)columns[e];
+                double* second = to + (uint)columns[e + 1];
+                (*first, *second) = (Math.FusedMultiplyAdd(c, values[e], *first), Math.FusedMultiplyAdd(c, values[e + 1], *second));
+            }
+            if (e < end)
+                to[columns[e]] = Math.FusedMultiplyAdd(c, values[e], to[columns[e]]);
+        }
+    }
+
+    /// <summary>
+    /// λ_max(AᵀA), from above: Lanczos' value with a margin, but no more than the trace. It works on AAᵀ, whose vectors have a number for
+    /// each row, and keeps three of them.
+    /// </summary>
+    public static double GreatestOfGram(this SparseRows a)
+    {
+        double trace = PaddedLayout.Dot(a.Values, a.Values);
+        if (!double.IsFinite(trace))
+            return double.NaN;
+        double[] sum = ArrayPool<double>.Shared.Rent(a.Width);
+        double greatest = ShortLanczos.Greatest(a.Rows, Multiply);
+        ArrayPool<double>.Shared.Return(sum);
+        return Math.Min(trace, greatest);
+
+        void Multiply(double[] v, double[] product)
+        {
+            Array.Clear(sum, 0, a.Width);
+            for (int r = 0; r < a.Rows; r++)
+                a.AddTo(r, v[r], sum);
+            for (int r = 0; r < a.Rows; r++)
+                product[r] = a.Dot(r, sum);
+        }
+    }
+}
