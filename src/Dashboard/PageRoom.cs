@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net.ServerSentEvents;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
@@ -16,6 +17,7 @@ namespace Gossip.Dashboard;
 /// The page, its two files, what it shows as a snapshot and as events, and the orders it gives. The files are parts of the program:
 /// no path of a request reaches a disk.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PageRoom(DashboardState board) : IEndpointModule
 {
     private static readonly TimeSpan Beat = TimeSpan.FromSeconds(15), Rest = TimeSpan.FromMilliseconds(400);

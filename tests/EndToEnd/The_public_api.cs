@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Reflection;
 using PublicApiGenerator;
 
@@ -24,6 +25,16 @@ public class The_public_api
         bool approves = Environment.GetEnvironmentVariable("GOSSIP_APPROVE") == "1";
         string[] unapproved = Compare(frozen, Repository.Data("api", $"{package}.added.txt"), now, approves);
         if (Effort.IsLong) unapproved.ShouldBeEmpty($"{package} has this in addition. {Approve}");
+    }
+
+    [Fact]
+    public void Hides_its_plumbing_from_editors_and_from_the_site()
+    {
+        string[] plumbing = ["Nodes.Wire", "Nodes.Live", "Nodes.Vitals", "Nodes.Federated.Live", "Dashboard", "Experiments.Processes", "Experiments.Outside", "Experiments.Yaml"];
+        Type[] types = [.. ((string[])["Nodes", "Experiments", "Dashboard"]).SelectMany(package => Assembly.Load($"Gossip.{package}").GetExportedTypes())
+            .Where(type => !type.IsNested && plumbing.Any(name => $"{type.Namespace}.".StartsWith($"Gossip.{name}.", StringComparison.Ordinal)))];
+        types.ShouldNotBeEmpty();
+        types.Where(type => type.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never).ShouldBeEmpty();
     }
 
     [Theory]

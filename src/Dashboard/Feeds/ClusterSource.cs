@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
@@ -12,6 +13,7 @@ namespace Gossip.Dashboard.Feeds;
 /// Looks at a running cluster through the lanes of some of its processes, and gives it orders. Processes answer with all their nodes'
 /// estimates, so while nobody looks at the page they are asked a tenth as often.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterSource : IAsyncDisposable
 {
     private static readonly TimeSpan Late = TimeSpan.FromSeconds(2.5), Every = TimeSpan.FromMilliseconds(500), EveryUnwatched = TimeSpan.FromSeconds(5);

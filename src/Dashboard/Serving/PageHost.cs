@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
@@ -17,6 +18,7 @@ namespace Gossip.Dashboard.Serving;
 /// A small web site inside any process: rooms behind one <see cref="AccessPolicy"/>. It reads no settings but its own, writes no logs and
 /// leaves signals to its process.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PageHost : IAsyncDisposable
 {
     private const int LargestRequest = 8 << 20;

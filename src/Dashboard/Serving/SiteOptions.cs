@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Gossip.Dashboard.Serving;
 
 /// <summary>Where a site listens and who may see it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record SiteOptions
 {
     /// <summary>Where a site listens unless it is told otherwise.</summary>

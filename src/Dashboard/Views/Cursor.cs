@@ -1,4 +1,7 @@
+using System.ComponentModel;
+
 namespace Gossip.Dashboard.Views;
 
 /// <summary>How far a page has read a <see cref="DashboardState"/>.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Cursor(long Edition, int Points, int Notices);

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Gossip.Dashboard.Views;
 
 /// <summary>Where a run stands now.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record RunStatus
 {
     /// <summary>Before anything is known.</summary>

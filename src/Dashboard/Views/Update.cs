@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -7,6 +8,7 @@ namespace Gossip.Dashboard.Views;
 /// What a page is told: first the whole, then again and again what is present, with what has been added since. Texts are for people
 /// and may hold anything; a page shows them as text.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Update
 {
     private static readonly JsonSerializerOptions Options = new(JsonSerializerDefaults.Web)

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
@@ -14,6 +15,7 @@ namespace Gossip.Experiments.Processes;
 /// A hash of what all processes of a cluster must agree on: seed, plug-ins, problem, method, start, graph, rates, μ, L and d. Paths,
 /// outputs and what executes the run are left out, and so are the data: each node knows its own alone.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDigest
 {
     private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "privacy.", "stop.epsilon", "clients.", "start.kind", "nodes.overlap", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];

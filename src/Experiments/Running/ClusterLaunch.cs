@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Gossip.Experiments.Processes;
 
 /// <summary>How the processes of a cluster on this machine are started.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterLaunch
 {
     /// <summary>The program and the arguments that make it <c>gossip</c>.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Experiments.Measures;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
@@ -6,6 +7,7 @@ namespace Gossip.Experiments.Processes;
 
 /// <summary>A running cluster as somebody saw it at one moment.</summary>
 /// <param name="Reports">What its processes said lately.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterSnapshot(IReadOnlyList<ProcessReport> Reports)
 {
     /// <summary>What was measured; null where nobody measures, or nothing has begun.</summary>

@@ -1,9 +1,11 @@
+using System.ComponentModel;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Outside;
 
 /// <summary>What a running cluster has at a moment, as the files that a run leaves; it runs on.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterExport
 {
     /// <summary>

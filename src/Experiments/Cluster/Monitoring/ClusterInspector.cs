@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Processes;
@@ -9,6 +10,7 @@ using Gossip.Topology;
 namespace Gossip.Experiments.Outside;
 
 /// <summary>A running cluster as somebody sees it who comes to look, to take away what it has, or to end it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterInspector : IAsyncDisposable
 {
     private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(5), OrderPatience = TimeSpan.FromSeconds(15), EndPatience = TimeSpan.FromSeconds(60), AskPatience = TimeSpan.FromSeconds(2), SilencePatience = TimeSpan.FromSeconds(10), Pause = TimeSpan.FromMilliseconds(300);

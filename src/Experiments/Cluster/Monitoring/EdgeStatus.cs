@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Experiments.Outside;
 
 /// <summary>An edge of a running cluster.</summary>
@@ -10,6 +12,7 @@ namespace Gossip.Experiments.Outside;
 /// <param name="LatencySeconds">How long one takes, smoothed; NaN before the first.</param>
 /// <param name="DeadlineSeconds">How long an offer waits before it is sent again.</param>
 /// <param name="Backlog">Ticks of the clock that wait.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record EdgeStatus(int I, int J, double PlannedRate, double RealisedRate, long Exchanges, double Expected, double LatencySeconds, double DeadlineSeconds, int Backlog)
 {
     /// <summary>Whether it falls short of half its plan by more than chance explains: four standard deviations of a Poisson count.</summary>

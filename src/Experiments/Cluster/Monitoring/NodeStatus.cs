@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Experiments.Outside;
 
 /// <summary>A node of a running cluster, or a client.</summary>
@@ -8,4 +10,5 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Resends">Offers sent again.</param>
 /// <param name="GradientSeconds">How long a gradient takes, smoothed.</param>
 /// <param name="Staleness">Units of time since its last event.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeStatus(int Node, string Process, long Gradients, long Exchanges, long Resends, double GradientSeconds, double Staleness);

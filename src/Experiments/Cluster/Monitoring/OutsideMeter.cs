@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
@@ -7,6 +8,7 @@ using Gossip.Nodes.Live;
 namespace Gossip.Experiments.Outside;
 
 /// <summary>Measures a running cluster against the optimum, for whoever has the experiment and all of its data.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class OutsideMeter
 {
     private readonly Setup _setup;

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Experiments.Outside;
@@ -12,4 +13,5 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Margin">The unit over the shortest that is safe.</param>
 /// <param name="BytesSent">Bytes sent to other processes' nodes.</param>
 /// <param name="CheckpointAgeSeconds">Seconds since the oldest of its nodes' last checkpoints; NaN where none are kept.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProcessStatus(string Name, int Pid, string Nodes, [property: JsonPropertyName("membership")] string Epoch, string State, double UnitSeconds, [property: JsonPropertyName("stability_margin")] double Margin, long BytesSent, double CheckpointAgeSeconds);

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Experiments.Outside;
 
 /// <summary>The server of a federated run.</summary>
@@ -6,4 +8,5 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Rounds">Rounds that have ended.</param>
 /// <param name="Updates">Updates taken in.</param>
 /// <param name="Absent">Clients that are not there, as 0-3,7.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ServerStatus(string Process, ulong Term, long Rounds, long Updates, string Absent);

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Wire;
@@ -5,6 +6,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>What lets a process into a cluster: a secret, a certificate, both or neither.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certificate)
 {
     /// <summary>Whether the secret was made for one run, so that nobody else has it.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json;
 using Gossip.Nodes.Wire;
 
@@ -8,6 +9,7 @@ namespace Gossip.Experiments.Processes;
 /// <param name="Pid">Its number on its machine.</param>
 /// <param name="Address">What others give as a seed.</param>
 /// <param name="Endpoint">Where it takes vectors, and can be asked for its state.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReady(string Name, int Pid, string Address, string Endpoint)
 {
     /// <summary>The endpoint under its old name.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
@@ -27,6 +28,7 @@ namespace Gossip.Experiments.Processes;
 /// An experiment made ready for one process of a cluster: what all agree on, and the objectives and starts of its own nodes.
 /// The data of other nodes are read only where something that all must know has to be computed from them.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NodeSetup
 {
     private NodeSetup(LiveRun? live, VirtualRun? @virtual, IReadOnlyList<HostedNode> own, IReadOnlyList<string> warnings) =>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
@@ -5,6 +6,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>What a process knows of itself and the others from its name, where all are named alike with a number at the end, as a StatefulSet's pods are.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class PodIdentity
 {
     /// <summary>3, of <c>3</c> or of <c>gossip-3</c>.</summary>

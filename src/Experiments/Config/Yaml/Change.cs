@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Core;
 
 namespace Gossip.Experiments.Yaml;
@@ -6,6 +7,7 @@ namespace Gossip.Experiments.Yaml;
 /// <param name="Path">The key: <c>problem.l2</c>.</param>
 /// <param name="Value">YAML.</param>
 /// <param name="Place">Where the change was asked for, for messages.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Change(string Path, string Value, string Place)
 {
     /// <summary>The key by its name of today.</summary>

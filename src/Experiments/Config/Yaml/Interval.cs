@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 
@@ -8,6 +9,7 @@ namespace Gossip.Experiments.Yaml;
 /// <param name="Open">Whether the lower end is left out.</param>
 /// <param name="Words">The words.</param>
 /// <param name="Below">What they are below.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct Interval(double Least, bool Open, string Words, double Below = double.PositiveInfinity)
 {
     /// <summary>Any finite number.</summary>

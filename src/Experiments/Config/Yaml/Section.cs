@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Gossip.Core;
 using YamlDotNet.Core;
@@ -10,6 +11,7 @@ namespace Gossip.Experiments.Yaml;
 /// A section of an experiment file. Each reader takes one key, notes it as known, writes what it understood to the
 /// resolved file and returns it; a key that is absent or null has its default.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class Section
 {
     /// <summary>The keys that one word in the place of a section stands for.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 
 namespace Gossip.Nodes.Vitals;
 
@@ -6,4 +7,5 @@ namespace Gossip.Nodes.Vitals;
 /// <param name="IsOk">Whether all is well, as far as the probe looks.</param>
 /// <param name="Why">Why not, a sentence each; empty where all is well.</param>
 /// <param name="Notes">What a person should know all the same.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HealthCheckResult(bool IsOk, ImmutableArray<string> Why, ImmutableArray<string> Notes);

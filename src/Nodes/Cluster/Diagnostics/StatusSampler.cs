@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Nodes.Live;
 
@@ -7,6 +8,7 @@ namespace Gossip.Nodes.Vitals;
 /// Feels the pulse of a process once a second: asks its nodes where they stand, through their mailboxes as everybody does, and
 /// keeps the last answer. Health and metrics are read off it, so they cost the nodes nothing more, however often they are asked for.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class StatusSampler : IDisposable
 {
     private const int Looks = 30;

@@ -1,10 +1,12 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Gossip.Methods.Linear;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>What all processes of a cluster agree on; the objectives are each node's own.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LiveRun
 {
     /// <summary>The graph when everybody is there.</summary>

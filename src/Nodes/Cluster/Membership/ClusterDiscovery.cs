@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
@@ -9,6 +10,7 @@ namespace Gossip.Nodes.Live;
 /// The way to a running cluster for somebody who knows the addresses that its processes give each other as seeds: asks them what they
 /// run and where they can be asked for their state. Whoever asks has the cluster's secret or certificate, and does not become a member.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDiscovery
 {
     private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(3), Pause = TimeSpan.FromMilliseconds(500);

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Diagnostics;
 using Akka.Actor;
 using Akka.Actor.Setup;
@@ -12,6 +13,7 @@ namespace Gossip.Nodes.Live;
 /// A process of a cluster: its lane, its way into the membership and out of it, and back when the rest of the cluster has gone on without it. What it
 /// does as a member is said by who derives from it.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ClusterHost : ICandidate, IAsyncDisposable
 {
     private static readonly TimeSpan LeavePatience = TimeSpan.FromSeconds(8), EndPatience = TimeSpan.FromSeconds(0.5), Glance = TimeSpan.FromMilliseconds(50);

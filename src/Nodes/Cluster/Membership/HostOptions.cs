@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;
@@ -5,6 +6,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Live;
 
 /// <summary>Where a process of the cluster listens, whom it knows, and how patient it is.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record HostOptions
 {
     /// <summary>Name of this process in messages.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Actor;
 using Akka.Cluster.Serialization;
 
@@ -7,6 +8,7 @@ namespace Gossip.Nodes.Live;
 /// What members of the cluster tell each other, and nothing else that Akka's serialiser of that name reads: no orders that somebody is to leave or
 /// is down, and no routers.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class MembershipSerializer(ExtendedActorSystem system) : ClusterMessageSerializer(system)
 {
     private static readonly HashSet<string> Known =

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -7,6 +9,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Replica">The process's number, from 0.</param>
 /// <param name="Replicas">How many processes there are.</param>
 /// <param name="Since">When the layout began, in seconds since 1970.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeAssignment(int Replica, int Replicas, uint Since)
 {
     /// <summary>The process's nodes; none where its number is beyond the layout.</summary>

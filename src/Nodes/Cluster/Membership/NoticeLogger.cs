@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Actor;
 using Akka.Dispatch;
 using Akka.Event;
@@ -5,6 +6,7 @@ using Akka.Event;
 namespace Gossip.Nodes.Live;
 
 /// <summary>Hands Akka's errors to the process's notices; its warnings are about what the cluster mends by itself.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
 {
     /// <inheritdoc/>

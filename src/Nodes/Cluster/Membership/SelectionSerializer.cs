@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Actor;
 using Akka.Remote.Serialization;
 using Akka.Serialization;
@@ -5,6 +6,7 @@ using Akka.Serialization;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A message to an actor that is named by its path. One inside another is refused: thousands of them would use up the stack.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SelectionSerializer(ExtendedActorSystem system) : SerializerWithStringManifest(system)
 {
     [ThreadStatic]

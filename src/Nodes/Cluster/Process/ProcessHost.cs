@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
@@ -9,6 +10,7 @@ using Gossip.Objectives.Programs;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A process of a cluster in real time, with its clock, its checkpoints and the orders in force. What its nodes do is said by who derives from it.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ProcessHost : ClusterHost
 {
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2);

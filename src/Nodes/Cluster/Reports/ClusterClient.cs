@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 
@@ -8,6 +9,7 @@ namespace Gossip.Nodes.Live;
 /// Looks at a cluster from outside, through the lane of any of its processes, with the same secret or certificate as they.
 /// It takes no part.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(0.5), Again = TimeSpan.FromSeconds(1);

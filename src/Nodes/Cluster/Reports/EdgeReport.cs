@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Gossip.Nodes.Live;
@@ -9,6 +10,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="RoundTrip">How long one takes, smoothed, seconds.</param>
 /// <param name="Waiting">Ticks of the clock that wait because an exchange is under way.</param>
 [JsonConverter(typeof(EdgeReportJson))]
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct EdgeReport(int Peer, double Rate, long Exchanges, double RoundTrip, int Waiting)
 {
     /// <summary>How long an offer waits for its answer before it is sent again, seconds.</summary>

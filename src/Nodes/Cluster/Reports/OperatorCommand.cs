@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -5,6 +7,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 /// <param name="Word">pause, resume, stop, rates or exclude.</param>
 /// <param name="Rates">Of rates: which, as <see cref="RateOrder"/> writes them; empty for the experiment's own.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record OperatorCommand(string Word, string Rates = "")
 {
     /// <summary>Clocks stand still at all processes, at those that come later too; the state stays.</summary>

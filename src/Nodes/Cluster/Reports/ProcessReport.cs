@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -15,6 +16,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="BytesSent">Bytes sent to other processes' nodes.</param>
 /// <param name="Others">The lanes of the other members.</param>
 /// <param name="Nodes">Its nodes.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ProcessReport(
     string Name, int ProcessId, ulong Epoch, int Members, string Paused, double Time, double Unit, double Margin, long BytesSent,
     ImmutableArray<PeerAddress> Others, ImmutableArray<NodeReport> Nodes)

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Gossip.Nodes.Federated.Live;
 
@@ -10,6 +11,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Rounds">Rounds that have ended.</param>
 /// <param name="Updates">Updates taken in.</param>
 /// <param name="Absent">Clients whose processes are not there.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ServerReport(ulong Term, long Version, long Rounds, long Updates, ImmutableArray<int> Absent)
 {
     /// <summary>The most releases that a protected client has cost; 0 without privacy.</summary>

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Live;
 
 /// <summary>
@@ -11,6 +13,7 @@ namespace Gossip.Nodes.Live;
 /// </remarks>
 /// <param name="stored">What the process's disk knows.</param>
 /// <param name="store">Writes the whole table to disk; its first argument is the process's first node.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class SharedSpending(IReadOnlyDictionary<int, Spending> stored, Action<int, IReadOnlyDictionary<int, Spending>> store)
 {
     private readonly object _gate = new();

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>
@@ -8,4 +10,5 @@ namespace Gossip.Nodes.Federated.Live;
 /// <param name="Version">The version of its book that is the first with the update.</param>
 /// <param name="LocalRound">The client's local round.</param>
 /// <param name="Update">The update.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct UpdateRecord(ulong Term, long Version, long LocalRound, ClientUpdate Update);

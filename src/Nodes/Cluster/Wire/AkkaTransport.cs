@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Akka.Actor;
 
 namespace Gossip.Nodes.Wire;
@@ -6,6 +7,7 @@ namespace Gossip.Nodes.Wire;
 /// The same transport over Akka.Remote, in packets of at most 60 kB with credits, for where a second port is not to be had.
 /// The greeting with its secret and digest is the same; TLS is that of the actor system.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class AkkaTransport
 {
     /// <summary>What the settings of the actor system must hold besides, so that packets are sent by a serialiser of their own.</summary>

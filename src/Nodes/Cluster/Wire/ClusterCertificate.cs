@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Gossip.Core;
@@ -8,6 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// This process's certificate with its key, and the one authority whose certificates the cluster accepts. The system's
 /// store is never asked, names in certificates are not compared: to hold a certificate of the authority is to be a member.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterCertificate : IDisposable
 {
     private readonly X509Certificate2Collection _others;

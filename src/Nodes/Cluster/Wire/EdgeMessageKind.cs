@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>What a message on an edge says.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public enum EdgeMessageKind : byte
 {
     /// <summary>The initiator's vector m of one exchange in real time.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -8,6 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// 2^-24 of itself; smaller ones err by at most 2^-150, larger ones become infinite. Both ends of an exchange must apply
 /// the same numbers, or the sum of z drifts: what is sent and also applied at home goes through <see cref="Methods.Messages.SinglePrecision.Round"/> first.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class Float32
 {
     internal static void Narrow(ReadOnlySpan<double> from, Span<byte> to)

@@ -1,9 +1,13 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Called for every message with a vector, on the transport's threads; <paramref name="vector"/> is valid only during the call.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public delegate void EdgeReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector);
 
 /// <summary>Called for every control message, on the transport's threads; <paramref name="bytes"/> is valid only during the call.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public delegate void ControlReceiver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes);
 
 /// <summary>
@@ -11,6 +15,7 @@ public delegate void ControlReceiver(PeerAddress from, in EdgeHeader header, Rea
 /// the protocol above sends again what it still needs. A receiver that takes its time holds back its senders, whose
 /// queues are bounded.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public interface ITransport : IAsyncDisposable
 {
     /// <summary>Where peers reach this process.</summary>

@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Two processes that do not talk, and why.</summary>
@@ -5,4 +7,5 @@ namespace Gossip.Nodes.Wire;
 /// <param name="Line">One line for people: who, and what differs.</param>
 /// <param name="Peer">The peer, where it is known.</param>
 /// <param name="ByPeer">Whether the peer turned this process away, and not the other way round.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Refusal(RefusalCause Cause, string Line, PeerAddress? Peer, bool ByPeer);

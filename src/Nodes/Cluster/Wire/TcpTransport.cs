@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Gossip.Core;
 
 namespace Gossip.Nodes.Wire;
 
 /// <summary>The lane for vectors over TCP: one connection for each pair of processes, TLS where there is a certificate.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class TcpTransport
 {
     /// <summary>Listens, and dials a peer when something is first sent to it.</summary>

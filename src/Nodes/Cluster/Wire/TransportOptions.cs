@@ -1,8 +1,10 @@
+using System.ComponentModel;
 using Gossip.Core;
 
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Who this process is, whom it trusts, and how much it takes.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransportOptions
 {
     internal const int UsualMaxVector = 1 << 24;

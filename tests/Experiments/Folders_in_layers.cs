@@ -1,0 +1,182 @@
+using System.ComponentModel;
+using System.Reflection;
+using System.Text.RegularExpressions;
+using Gossip.Experiments.Running;
+using Gossip.Methods;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>The order of the folders in the three large projects. docs/architecture.md says what each folder holds.</summary>
+public partial class Folders_in_layers
+{
+    /// <summary>A folder may use the folders before it.</summary>
+    private static readonly Dictionary<string, string[]> s_layers = new()
+    {
+        ["Objectives"] =
+        [
+            "Contracts",
+            "Kernels",
+            "Data/Tables",
+            "Data/Formats",
+            "Losses",
+            "Data/Preparation",
+            "Models",
+            "Programs",
+            "Terms",
+            "Privacy",
+            "Problems",
+            "Measures",
+            "Dispatch",
+            "Streams",
+            "Worth",
+        ],
+        ["Nodes"] =
+        [
+            "Engines/Machines",
+            "Engines/Clocks",
+            "Engines/State",
+            "Engines/Events",
+            "Engines/Rounds",
+            "Engines/Timing",
+            "Engines/Federated/Secure",
+            "Engines/Federated",
+            "Engines/Online",
+            "Cluster/Wire",
+            "Cluster/Sums",
+            "Cluster/Studies",
+            "Cluster/Reports",
+            "Cluster/Node",
+            "Cluster/Membership",
+            "Cluster/Pacing",
+            "Cluster/Process",
+            "Cluster/Gossip",
+            "Cluster/Server",
+            "Cluster/VirtualTime",
+            "Cluster/Diagnostics",
+        ],
+        ["Experiments"] =
+        [
+            "Cache",
+            "Config/Columns",
+            "Config/Yaml",
+            "Config",
+            "Support/Contracts",
+            "Config/Earlier",
+            "Drawing",
+            "Results",
+            "Inputs",
+            "Features/Privacy",
+            "Features/Robustness",
+            "Features/Constraints",
+            "Support",
+            "Building",
+            "Reports",
+            "Running",
+            "Families/Graph",
+            "Families/Federated",
+            "Families/Online",
+            "Cluster/Node",
+            "Cluster/Sites",
+            "Cluster/Monitoring",
+            "Cluster/Launch",
+            "Tools",
+            "Tools/Sweeps",
+            "Tools/Listing",
+            "Tools/Figures",
+            "Tools/Worth",
+            "Tools/Designs",
+            "Tools/Inspection",
+        ],
+    };
+
+    /// <summary>The only uses of later folders.</summary>
+    private static readonly string[] s_exceptions =
+    [
+        // Entry points hand over to the reader, and to the method's family.
+        "Experiment: ExperimentReader MethodProfile",
+        "Setup: FederatedSetup GossipSetup OnlineSetup",
+        // The experiment lists the keys of the features, and the summary lists their results.
+        "Experiment: AuditOptions LocalSettings PrivacySettings",
+        "Summary: Dispatch OneProcess PrivacyFacts Sparsity",
+        // These look at the properties of the two records.
+        "KnownKey: Experiment",
+        "Column: Summary",
+        // Public signatures that a release has had.
+        "SetupOptions: Ledger",
+        "PrivacyFacts: Setup",
+        "Fingerprint: GossipSetup",
+        "NodeStates: NodeReport",
+        "ILayered: Minibatch Problem",
+        "Minibatch: PrivateGradient",
+        // An edge knows its remote end without an interface call in the loop of events.
+        "EdgeEnd: RemoteEdge",
+        // The options of a table carry the sums of all sites.
+        "AllSums: FeatureMap RowSums",
+    ];
+
+    public static TheoryData<string> Projects => [.. s_layers.Keys];
+
+    [Theory]
+    [MemberData(nameof(Projects))]
+    public void Use_only_the_folders_before_them(string project)
+    {
+        Dictionary<string, string> folders = FoldersOfTypes(project);
+        folders.Values.Distinct().ShouldBe(s_layers[project], ignoreOrder: true, "every folder has its place in the list");
+        string[] upward =
+        [
+            .. from use in TypeUses.Of(Assembly.Load($"Gossip.{project}"))
+            where Layer(use.User) >= 0 && Layer(use.User) < Layer(use.Used)
+            select $"{NameOf(use.User)}: {NameOf(use.Used)}",
+        ];
+        HashSet<string> names = [.. folders.Keys.Select(type => type.Split('.')[^1])];
+        string[] allowed = [.. Pairs().Where(pair => names.Contains(pair.User)).Select(pair => $"{pair.User}: {pair.Used}")];
+        upward.Except(allowed).ShouldBeEmpty("these use a later folder");
+        allowed.Except(upward).ShouldBeEmpty("these exceptions are no longer needed");
+
+        int Layer(Type type) => Array.IndexOf(s_layers[project], folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}"));
+    }
+
+    [Fact]
+    public void Leave_the_question_for_a_family_to_the_rules_the_families_and_the_entry_points()
+    {
+        Dictionary<string, string> folders = FoldersOfTypes("Experiments");
+        IEnumerable<string> askers =
+            from test in TypeUses.Tests(typeof(Experiment).Assembly)
+            where test.Tested.IsSubclassOf(typeof(Setup)) || (test.Tested.IsAbstract && test.Tested.IsSubclassOf(typeof(MethodOptions)))
+            let folder = folders.GetValueOrDefault($"{test.User.Namespace}.{NameOf(test.User)}")
+            where folder is not null && folder.Split('/')[0] is not ("Support" or "Families")
+            select NameOf(test.User);
+        askers.Distinct().ShouldBe(["Setup", "NodeSetup"], ignoreOrder: true);
+    }
+
+    private static IEnumerable<(string User, string Used)> Pairs() =>
+        from line in s_exceptions
+        let parts = line.Split(": ")
+        from used in parts[1].Split(' ')
+        select (parts[0], used);
+
+    private static string NameOf(Type type) => type.Name.Split('`')[0];
+
+    /// <summary>The folder of each type by its full name, without the forwarders of earlier names.</summary>
+    private static Dictionary<string, string> FoldersOfTypes(string project)
+    {
+        string root = Path.Combine(Repository.Root, "src", project);
+        Dictionary<string, string> folders = [];
+        foreach (string file in Directory.EnumerateFiles(root, "*.cs", SearchOption.AllDirectories))
+        {
+            string folder = Path.GetRelativePath(root, Path.GetDirectoryName(file)!).Replace('\\', '/');
+            if (folder.Split('/')[0] is "obj" or "bin" or "Forwarders")
+                continue;
+            string text = File.ReadAllText(file);
+            foreach (Match type in Declaration().Matches(text))
+                folders[$"{Namespace().Match(text).Groups[1]}.{type.Groups[1]}"] = folder;
+        }
+        return folders;
+    }
+
+    [GeneratedRegex(@"^namespace ([\w.]+);", RegexOptions.Multiline)]
+    private static partial Regex Namespace();
+
+    [GeneratedRegex(@"^(?:public|internal)[a-z ]* (?:class |record |struct |interface |enum |delegate \S+ )(\w+)", RegexOptions.Multiline)]
+    private static partial Regex Declaration();
+}
