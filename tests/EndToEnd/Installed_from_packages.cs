@@ -38,8 +38,8 @@ public sealed class Installed_from_packages : IDisposable
 
         _shell.Write("program.csproj", Project);
         string lines = File.ReadAllText(Repository.PathOf("README.md")).Split("```csharp\n")[1].Split("```")[0];
-        _shell.Write("Program.cs", $"using Gossip.Core;\nusing Gossip.Methods.Linear;\nusing Gossip.Nodes;\nusing Gossip.Nodes.Virtual;\nusing Gossip.Objectives;\nusing Gossip.Topology;\n{lines}");
-        Do("dotnet", "run").ShouldContain("node 0 is ");
+        _shell.Write("Program.cs", $"using Gossip.Experiments;\n{lines}");
+        Do("dotnet", "run").ShouldContain("reached error ");
 
         // networks, which need what is in no package
         string[] network = ["run", "examples/neural-network.yaml", "--set", "problem.model=mlp", "--set", "stop.time=2"];

@@ -32,6 +32,16 @@ public sealed class The_samples_of_the_docs : IDisposable
     public void The_run_reaches_the_optimum() => Here(Run).ShouldBeInRange(0, 1e-9);
 
     [Fact]
+    public void The_trainer_reaches_the_optimum() => Here(Trained).Summary.Error.ShouldBeLessThanOrEqualTo(1e-8);
+
+    [Fact]
+    public void The_experiment_from_an_object_leaves_its_model()
+    {
+        Here(FromObject).Summary.Accuracy!.Value.ShouldBeGreaterThan(0.95);
+        File.Exists(_shell["runs/cancer/model.json"]).ShouldBeTrue();
+    }
+
+    [Fact]
     public void The_plan_has_the_known_gain_and_holds()
     {
         Plan plan = Here(Planned);
@@ -85,6 +95,32 @@ public sealed class The_samples_of_the_docs : IDisposable
         Console.WriteLine($"after {run.Gradients} gradients and {run.Exchanges} exchanges node 0 is {suboptimality} above the optimum");
         // sample ends
         return suboptimality;
+    }
+
+    private static TrainingResult Trained()
+    {
+        // sample begins
+        Experiment experiment = Experiment.Read("examples/quickstart.yaml");
+        TrainingResult result = Trainer.Run(experiment);
+        Console.WriteLine($"{result.Summary.Outcome}: {result.Parameters.Count} parameters");
+        // sample ends
+        return result;
+    }
+
+    private static TrainingResult FromObject()
+    {
+        // sample begins
+        Experiment experiment = Experiment.From(new
+        {
+            problem = new { data = "examples/data/breast_cancer.csv", loss = "logistic", l2 = 0.1, standardise = true, bias = true },
+            graph = "ring:8",
+        });
+        using CancellationTokenSource stop = new(TimeSpan.FromMinutes(5));
+        Progress<Progress> progress = new(now => Console.WriteLine($"time {now.Time}: error {now.Value}"));
+        TrainingResult result = Trainer.Run(experiment, new() { Folder = "runs/cancer", Progress = progress }, stop.Token);
+        Console.WriteLine($"intercept {result.Model!.Terms[0].Intercept}");
+        // sample ends
+        return result;
     }
 
     private static Plan Planned()
