@@ -104,22 +104,15 @@ internal static class StressLayout
                     for (int j = 0; j < n; j++) next[i] += gram[i, j] * axes[a][j];
                 if (a == 1)
                 {
-                    double along = Dot(next, axes[0]);
+                    double along = InOrder.Dot(next, axes[0]);
                     for (int i = 0; i < n; i++) next[i] -= along * axes[0][i];
                 }
-                size[a] = Math.Sqrt(Dot(next, next));
+                size[a] = Math.Sqrt(InOrder.Dot(next, next));
                 for (int i = 0; i < n; i++) axes[a][i] = size[a] > 1e-12 ? next[i] / size[a] : draws.Uniform() - 0.5;
             }
         // a path has one axis only: a little noise lets the second unfold where it helps
         return Enumerable.Range(0, n)
             .Select(i => new Point(Math.Sqrt(size[0]) * axes[0][i], Math.Sqrt(size[1]) * axes[1][i] + 1e-3 * (draws.Uniform() - 0.5)))
             .ToArray();
-    }
-
-    private static double Dot(double[] a, double[] b)
-    {
-        double sum = 0;
-        for (int i = 0; i < a.Length; i++) sum += a[i] * b[i];
-        return sum;
     }
 }

@@ -8,12 +8,7 @@ namespace Gossip.Objectives;
 internal static unsafe class PaddedLayout
 {
     /// <summary>⟨a, b⟩, entry by entry.</summary>
-    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b)
-    {
-        double sum = 0;
-        for (int k = 0; k < a.Length; k++) sum += a[k] * b[k];
-        return sum;
-    }
+    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b) => InOrder.Dot(a, b);
 
     /// <summary>The padded length of a vector of d numbers.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

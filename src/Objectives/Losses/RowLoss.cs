@@ -41,12 +41,7 @@ public abstract class RowLoss
     public abstract double? Target(double given);
 
     /// <summary>⟨x, a⟩.</summary>
-    protected static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> a)
-    {
-        double sum = 0;
-        for (int k = 0; k < a.Length; k++) sum += x[k] * a[k];
-        return sum;
-    }
+    protected static double Dot(ReadOnlySpan<double> x, ReadOnlySpan<double> a) => Core.InOrder.Dot(a, x);
 
     /// <summary>Adds a multiple of <paramref name="a"/>.</summary>
     public static void Add(double factor, ReadOnlySpan<double> a, Span<double> to)

@@ -27,7 +27,7 @@ internal sealed partial class Dimacs : GraphFormat
                 default: throw file.Wrong(line, $"'{text.Trim()}'", "e i j, or a i j length");
             }
 
-            int Node(string cell) => file.Whole32(line, cell, "a node's number") is var number && number >= 1 && number <= to.Ids.Count ? number - 1 : throw file.Wrong(line, $"node {cell}", $"1 to {to.Ids.Count}");
+            int Node(string cell) => file.NodeIndex(line, cell, to.Ids.Count);
         }
     }
 

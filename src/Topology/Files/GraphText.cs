@@ -87,6 +87,10 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>A number of the file; NaN where it is none.</summary>
     public static double Number(ReadOnlySpan<char> text) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double value) ? value : double.NaN;
 
+    /// <summary>The index from 0 of a node that the file numbers from 1 to <paramref name="count"/>.</summary>
+    internal int NodeIndex(int line, string cell, int count) =>
+        Whole32(line, cell, "a node's number") is var number && number >= 1 && number <= count ? number - 1 : throw Wrong(line, $"node {cell}", $"1 to {count}");
+
     /// <summary>A whole number from 0 on.</summary>
     public int Whole32(int line, string text, string expected) =>
         int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int value) ? value : throw Wrong(line, $"'{text}'", expected);

@@ -44,7 +44,7 @@ internal sealed partial class Pajek : GraphFormat
                     break;
             }
 
-            int Node(string cell) => file.Whole32(line, cell, "a node's number") is var number && number >= 1 && number <= to.Ids.Count ? number - 1 : throw file.Wrong(line, $"node {cell}", $"1 to {to.Ids.Count}");
+            int Node(string cell) => file.NodeIndex(line, cell, to.Ids.Count);
         }
     }
 

@@ -16,7 +16,7 @@ internal static class WorthPages
             ("nodes", Display.Count(report.Nodes.Count)), ("rows for training", Display.Count(report.Nodes.Sum(node => node.Rows))), ("validation rows", Display.Count(report.ValidationRows)));
         NodeWorth[] shown = [.. report.Nodes.OrderByDescending(node => Math.Abs(node.Worth)).Take(MostBars).OrderByDescending(node => node.Worth)];
         BarPanel bars = new("Change of the loss without the node", "← harms · per cent · helps →",
-            [.. shown.Select(node => new BarPanel.Bar(node.Node, node.Worth < 0 ? "c1" : "c0", new(Math.Round(100 * node.Worth / Math.Abs(report.ValidationLoss), 2), double.NaN, double.NaN), " %"))]);
+            [.. shown.Select(node => new BarPanel.Bar(node.Node, node.Worth < 0 ? "c1" : "c0", new(Math.Round(report.InPercent(node.Worth), 2), double.NaN, double.NaN), " %"))]);
         page.Add($"<section aria-labelledby=\"nodes\"><h2 id=\"nodes\">What if a node had not taken part?</h2><p>A node is one owner of data, such as a hospital. {Loss}</p>");
         page.Add($"<p>A bar to the right means that the model would be worse without this node. The bars sum to zero, so some always point to the left. Only a long one is a reason to act.</p>");
         page.Add($"<figure class=\"plots\">{Picture.ForPage(BarPanel.Width, bars.Height, bars.Description, bars.Draw())}");

@@ -55,7 +55,10 @@ public sealed record WorthReport(string Name, double ValidationLoss, int Validat
         : $"A {(Hypergradient > 0 ? "smaller" : "larger")} problem.l2 than {Key.Text(L2)} would do better: a tenth {(Hypergradient > 0 ? "less" : "more")} changes the loss by about {Percent(-0.1 * Math.Abs(Hypergradient))}.";
 
     /// <summary>A change of V as a share of it, such as +1.25 %.</summary>
-    public string Percent(double change) => (100 * (LossAfter(change) - ValidationLoss) / Math.Abs(ValidationLoss)).ToString("+0.00;-0.00;0.00", CultureInfo.InvariantCulture) + " %";
+    public string Percent(double change) => InPercent(change).ToString("+0.00;-0.00;0.00", CultureInfo.InvariantCulture) + " %";
+
+    /// <summary>The number of <see cref="Percent"/>.</summary>
+    internal double InPercent(double change) => 100 * (LossAfter(change) - ValidationLoss) / Math.Abs(ValidationLoss);
 
     /// <summary>The nodes as lines of cells, the most helpful first, below a line of heads.</summary>
     public IEnumerable<string[]> Table() => Nodes.OrderByDescending(node => node.Worth)

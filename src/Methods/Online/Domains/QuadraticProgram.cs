@@ -61,7 +61,7 @@ public sealed class QuadraticProgram
     private double Step(double[] x, double weight)
     {
         int d = _dimension;
-        for (int i = 0; i < d; i++) _slope[i] = _g[i] + Dot(_h.AsSpan(i * d, d), x);
+        for (int i = 0; i < d; i++) _slope[i] = _g[i] + InOrder.Dot(_h.AsSpan(i * d, d), x);
         double[] slope = [.. _slope];
         // by shares of its own diagonal a singular matrix becomes regular, whatever the units of its coordinates
         for (double ridge = 1e-14; ; ridge *= 100)
@@ -84,13 +84,13 @@ public sealed class QuadraticProgram
             double rest = _step.Sum() / d;
             for (int i = 0; i < d; i++) _step[i] -= rest;
         }
-        return -Dot(_slope, _step);
+        return -InOrder.Dot(_slope, _step);
     }
 
     private double Value(double[] x, double weight)
     {
         double sum = weight * _domain.Barrier(x, 0, [], [], _dimension);
-        for (int i = 0; i < _dimension; i++) sum += x[i] * (_g[i] + Dot(_h.AsSpan(i * _dimension, _dimension), x) / 2);
+        for (int i = 0; i < _dimension; i++) sum += x[i] * (_g[i] + InOrder.Dot(_h.AsSpan(i * _dimension, _dimension), x) / 2);
         return sum;
     }
 
@@ -115,8 +115,8 @@ public sealed class QuadraticProgram
         for (int i = 0; i < d; i++)
         {
             Span<double> row = _factor.AsSpan(i * d, d);
-            for (int j = 0; j < i; j++) row[j] = (row[j] - Dot(row[..j], _factor.AsSpan(j * d, j))) / _factor[j * d + j];
-            double pivot = row[i] - Dot(row[..i], row[..i]);
+            for (int j = 0; j < i; j++) row[j] = (row[j] - InOrder.Dot(row[..j], _factor.AsSpan(j * d, j))) / _factor[j * d + j];
+            double pivot = row[i] - InOrder.Dot(row[..i], row[..i]);
             if (!(pivot > 0)) return false;
             row[i] = Math.Sqrt(pivot);
         }
@@ -126,18 +126,11 @@ public sealed class QuadraticProgram
     private void Solve(double[] b)
     {
         int d = _dimension;
-        for (int i = 0; i < d; i++) b[i] = (b[i] - Dot(_factor.AsSpan(i * d, i), b)) / _factor[i * d + i];
+        for (int i = 0; i < d; i++) b[i] = (b[i] - InOrder.Dot(_factor.AsSpan(i * d, i), b)) / _factor[i * d + i];
         for (int i = d - 1; i >= 0; i--)
         {
             b[i] /= _factor[i * d + i];
             for (int j = 0; j < i; j++) b[j] -= b[i] * _factor[i * d + j];
         }
-    }
-
-    private static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b)
-    {
-        double sum = 0;
-        for (int k = 0; k < a.Length; k++) sum += a[k] * b[k];
-        return sum;
     }
 }

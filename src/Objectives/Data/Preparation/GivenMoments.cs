@@ -7,6 +7,12 @@ namespace Gossip.Objectives;
 /// <param name="Deviations">What is divided by then, above 0; 1 for other features.</param>
 public sealed record GivenMoments(IReadOnlyList<KeyValuePair<string?, double>> Means, IReadOnlyList<KeyValuePair<string?, double>> Deviations)
 {
+    /// <summary>Moments are equal where their numbers are, so that the cells of a sweep share one problem.</summary>
+    public bool Equals(GivenMoments? other) => other is not null && Means.SequenceEqual(other.Means) && Deviations.SequenceEqual(other.Deviations);
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => HashCode.Combine(Means.Count, Deviations.Count);
+
     internal Standardisation For(IReadOnlyList<string> features) => new(Of(Means, "means", 0, features), [.. Of(Deviations, "deviations", 1, features).Select(deviation => 1 / deviation)], []);
 
     private static double[] Of(IReadOnlyList<KeyValuePair<string?, double>> given, string key, double otherwise, IReadOnlyList<string> features)
