@@ -195,7 +195,7 @@ public sealed record Experiment
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([NetworkDefaults.Change(Source, key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit };
+    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit };
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give

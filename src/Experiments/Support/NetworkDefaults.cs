@@ -18,11 +18,8 @@ internal sealed class NetworkDefaults(Document file)
     {
         if (Word(At("problem.loss")) != ProblemOptions.Network || Choice("method", "name") is { } named && !Section.IsNull(named) || Word(At("problem.l")) is not null) return [];
         bool hasServer = file.Root.Has("clients") && !file.Root.Has("graph");
-        return [Change(file, "method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => Change(file, usual.Key, usual.Value))];
+        return [file.Default("method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
     }
-
-    /// <summary>A value that the user has not written.</summary>
-    public static Change Change(Document file, string key, object value) => new(key, Key.Text(value), $"{file.Name}: the default of {key}");
 
     private IEnumerable<(string Key, object Value)> OnGraph()
     {

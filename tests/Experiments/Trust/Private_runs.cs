@@ -223,7 +223,6 @@ public sealed class Private_runs : IDisposable
     [InlineData("stop={ error: 0.1 }", "length of the run")]
     [InlineData("stop.loss=0.3;privacy.generator=system", "measured on the rows")]
     [InlineData("stop.error=0.3;privacy.generator=system", "measured on the rows")]
-    [InlineData(Clients + "method=fedavg;exchange.secure=true;privacy.clip=1e-5", "rounding would take away")]
     [InlineData("problem={ loss: least-squares, data: rows.csv }", "with clipped rows")]
     [InlineData("exchange.secure=true", "knows the other")]
     [InlineData(Server + "method=fedavg;exchange.secure=true", "gossip cluster")]
@@ -231,6 +230,13 @@ public sealed class Private_runs : IDisposable
     [InlineData(Clients + "method={ name: fedavg, sampling: multinomial, sample: 2 }", "twice")]
     [InlineData(Clients + "method=fedavg;privacy.adaptive-clip=true", "drown")]
     public void Are_refused_with_the_reason(string changes, string reason) => Should.Throw<InputException>(() => _bench.Run(changes.Split(';'))).Message.ShouldContain(reason);
+
+    [Fact]
+    public void Are_refused_where_secure_sums_would_round_the_updates_away()
+    {
+        Experiment experiment = _bench.Read($"{Clients}method=fedavg;exchange.secure=true;privacy.clip=1e-5;runtime=cluster".Split(';'));
+        Should.Throw<InputException>(() => Setup.Of(experiment)).Message.ShouldContain("rounding would take away");
+    }
 
     [Theory]
     [InlineData("problem.standardise=true", "exact means")]

@@ -113,6 +113,9 @@ public sealed partial class Document
     /// <summary>Whether the user gave a key a value; else it has its default.</summary>
     internal bool IsGiven(string path) => Find(_tree, path) is not null;
 
+    /// <summary>A value that the user has not written.</summary>
+    internal Change Default(string key, object value) => new(key, Key.Text(value), $"{Name}: the default of {key}");
+
     /// <summary>Whether a key has a value that is not null.</summary>
     internal bool Has(string path) => Find(_tree, path) is { } value && !Section.IsBlank(value);
 

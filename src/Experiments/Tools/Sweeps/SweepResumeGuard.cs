@@ -23,7 +23,7 @@ internal static class SweepResumeGuard
             string? now = inputs.GetValueOrDefault(key), then = read?.GetValueOrDefault(key);
             if (now == then) continue;
             bool isFile = key.Contains(": ", StringComparison.Ordinal);
-            throw InputException.At(key, isFile ? "different contents" : now ?? "nothing", isFile ? $"the contents from the sweep in {folder.Path} (--fresh starts again)" : $"{then ?? "nothing"}, as in the sweep in {folder.Path} (--fresh starts again)");
+            throw InputException.At(PortablePaths.Restore(key, home), isFile ? "different contents" : now ?? "nothing", isFile ? $"the contents from the sweep in {folder.Path} (--fresh starts again)" : $"{then ?? "nothing"}, as in the sweep in {folder.Path} (--fresh starts again)");
         }
 
         void Compare(IReadOnlyDictionary<string, string> now, IReadOnlyDictionary<string, string> then)
