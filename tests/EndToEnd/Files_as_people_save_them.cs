@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Gossip.Experiments;
+using Gossip.Experiments.Running;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -101,6 +103,33 @@ public sealed class Files_as_people_save_them : IDisposable
         Run(Sites + "graph: net.edges\nedge-rates: optimal\nstop: { time: 2 }").Code.ShouldBe(0);
         _shell.Inside("graph", "net.edges", "--svg", "o/graph.svg").Code.ShouldBe(0);
         Directory.GetFiles(_shell["o"]).Where(file => File.ReadAllText(file).Contains(_shell.Folder)).ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void A_run_of_absolute_paths_stores_none_and_is_resumed_and_replayed_after_a_move()
+    {
+        string rows = _shell[_shell.Write("one/rows.csv", "a,y\n1,2\n2,3\n3,5\n4,6\n")];
+        string file = _shell.Write(
+            "one/run.yaml",
+            "problem: { loss: least-squares, l2: 1 }\ngraph: path:2\nstop: { time: 200000 }\nrecord: { every: 1000 }"
+        );
+        Experiment experiment = Experiment.Read(_shell[file], [$"problem.data={rows}", $"problem.test={rows}"]);
+        using CancellationTokenSource stop = new();
+        RunOptions interrupted = new()
+        {
+            Folder = _shell["one/o"],
+            Stop = stop.Token,
+            Progress = _ => stop.Cancel(),
+        };
+        Runner.Run(experiment, interrupted).Summary.StopReason.ShouldBe(StopReason.Interrupted);
+        Directory.GetFiles(_shell["one/o"]).Where(each => File.ReadAllText(each).Contains(_shell.Folder)).ShouldBeEmpty();
+        // the processes of a cluster read the stored file, and have to agree with whoever wrote it
+        Experiment.Read(_shell["one/o/experiment.yaml"]).Settings().ShouldBe(experiment.Settings());
+
+        Directory.Move(_shell["one"], _shell["two"]);
+
+        _shell.Inside("run", "--resume", "two/o").Code.ShouldBe(0);
+        _shell.Inside("replay", "two/o").Code.ShouldBe(0);
     }
 
     [Fact]
