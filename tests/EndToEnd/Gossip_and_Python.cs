@@ -152,6 +152,36 @@ public sealed class Gossip_and_Python : IDisposable
         more.Error.ShouldContain("stop.time"); // what a run goes on to is part of it
     }
 
+    [FullFact]
+    public void Ctrl_C_ends_a_script_with_processes_which_is_resumed_with_its_model()
+    {
+        const string Script = """
+            import gossip, numpy, sys
+            class Mean:
+                mu = l = 1
+                def __init__(self, node): self.centre = 1 + 2 * node
+                def start(self): return numpy.zeros(2)
+                def gradient(self, x, draw): return x - self.centre
+                def measure(self, x): return ((x - self.centre) ** 2).sum() / 2
+            gossip.serve(Mean)
+            problem = {"loss": "process", "command": [sys.executable, __file__]}
+            experiment = {"name": "long", "problem": problem, "graph": "path:2", "stop": {"time": 1e9}, "record": {"every": 1}}
+            try:
+                gossip.run(experiment, processes=2)
+            except KeyboardInterrupt:
+                reached = float(open("runs/long/metrics.csv").readlines()[-1].split(",")[0])
+                run = gossip.run(resume="runs/long", processes=2, set={"stop.time": reached + 20})
+                print(run.stop_reason, run.metrics["time"][0], run.time > reached, run.cluster.processes)
+            """;
+        Process process = Start(Script, "numpy");
+        Shell.Until(() => _shell.HasLines("runs/long/metrics.csv", 20) || process.HasExited, "the run does not begin");
+        Shell.Signal(process, Interrupt);
+        Finished finished = Shell.Wait(process);
+        finished.Out.ShouldBe("time 0.0 True 2\n", finished.Error);
+        finished.Error.ShouldMatch("node 1 resumes from its checkpoint after [1-9]");
+        _shell.Read("runs/long/experiment.yaml").ShouldNotContain(_shell.Folder);
+    }
+
     /// <summary>Keys of a terminal reach all its programs, and a run still needs its own to save and measure.</summary>
     [Fact]
     public void Ctrl_C_in_a_terminal_leaves_the_program_of_a_run_alive()
