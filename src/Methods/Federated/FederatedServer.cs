@@ -35,7 +35,7 @@ public sealed partial class FederatedServer(
     private Noise Noise => field ??= method.Privacy?.Secret?.For([Number]) ?? new SeededNoise(seed, ~Number);
 
     private RoundSum Sum => field ??= method.Privacy is { } privacy ? new PrivateSum(state, privacy, Noise, weights.Max(), _cohort?.Sampling ?? default)
-        : method.Aggregator is { } rule && state.Dimension > 0 ? new RobustSum(state, rule) : new RoundSum(state);
+        : method.Aggregator is { } rule && state.Dimension > 0 ? new RobustSum(state, rule, () => method.Detour?.Invoke(state.Rounds) ?? _importance) : new RoundSum(state);
 
     /// <summary>Where it stands.</summary>
     public ServerState State => state;

@@ -290,6 +290,7 @@ public sealed class FederatedSetup : Setup
         if (Experiment.HasSimulatedMachines && (Federation.Times.IsRandom || Federation.Method.Trigger is not CohortTrigger { Sampling.Kind: SamplingKind.All }))
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
+        if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
             yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";

@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Processes;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Trust;
 using Gossip.Objectives;
 using Gossip.Topology;
 
@@ -24,11 +25,23 @@ internal static class Liars
     /// <summary>How many times as long a node takes.</summary>
     public static double Slowness(Experiment experiment, int node) => experiment.Nodes.Attack is { } attack && attack.Has(node) ? attack.Slowness : 1;
 
+    /// <summary>A sentence where an aggregator cuts the given weights in rounds of so many updates; null where it does not.</summary>
+    public static string? NoteOnWeights(Aggregator? rule, IReadOnlyList<double> importance, int updates)
+    {
+        if (rule is null) return null;
+        // the worst round has the heaviest clients, and beside them the lightest
+        double[] ascending = [.. importance.Order()];
+        double heaviest = ascending.TakeLast(rule.Liars).Sum(), share = heaviest / (heaviest + ascending.Take(updates - rule.Liars).Sum());
+        double most = Aggregator.MostWeightOfLiars(rule.Liars, updates);
+        return share <= most * (1 + 1e-9) ? null : FormattableString.Invariant($"the aggregator cuts the largest weights, so that liars have at most {most:0%} of a round's weight; they could have {share:0%}");
+    }
+
     public static IEnumerable<string> Notes(Experiment experiment, Graph? graph)
     {
         if (experiment.Profile.Aggregator is { } rule)
         {
-            yield return $"{Catalogue.NameOf(rule)} counts all updates alike, and has a bias where clients differ, even without liars";
+            bool hasWeights = experiment.Clients is { Given: not null } or { CountsRows: true };
+            yield return $"{Catalogue.NameOf(rule)} {(hasWeights ? "weighs updates by clients.weights" : "counts all updates alike")}, and has a bias where clients differ, even without liars";
             if (experiment.Method is FedFix or FedAvg { Sampling: SamplingKind.Poisson } || experiment.Runtime.IsReal) yield return $"a round with fewer than {rule.Quorum} updates changes nothing";
             if (experiment.Nodes.Attack?.Nodes.Count > rule.Liars) yield return "more clients attack than method.aggregator.liars allows for";
             if (experiment.ProtectsRows) yield return "the noise of privacy also hides liars from the aggregator";

@@ -56,16 +56,12 @@ internal static class RobustnessRules
                         ? new($"method.local.{key}", "none with an aggregator: it sends further numbers, which nothing checks")
                         : null,
             },
-            new Rule<ServerOptions>("aggregator-with-weights", Reason.NotBuilt)
+            new Rule<ServerOptions>("aggregator-with-given-shares", Reason.NotBuilt)
             {
-                Example = Example.Server("method.aggregator={ kind: median, liars: 1 }", "clients.weights=samples"),
-                Check = (e, method) =>
-                    method.Aggregator is not null
-                    && (method.Weights is GivenWeights || e.Clients is { Given: not null } or { CountsRows: true })
-                        ? new(
-                            method.Weights is GivenWeights ? "method.aggregation-weights" : "clients.weights",
-                            "no weights: an aggregator counts all updates alike"
-                        )
+                Example = Example.Server("method.aggregator={ kind: median, liars: 1 }", "method.aggregation-weights=[0.4, 0.2, 0.2, 0.2]"),
+                Check = (_, method) =>
+                    method is { Aggregator: not null, Weights: GivenWeights }
+                        ? new("method.aggregation-weights", "unbiased: an aggregator takes its weights from clients.weights")
                         : null,
             },
         ];

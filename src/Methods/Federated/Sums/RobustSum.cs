@@ -3,7 +3,7 @@ using Gossip.Methods.Trust;
 namespace Gossip.Methods.Federated;
 
 /// <summary>(Σω)·rule(δ). It keeps the last result, the updates of the open round, and the number of rounds below the rule's quorum, which change nothing.</summary>
-internal sealed class RobustSum(ServerState state, Aggregator rule) : RoundSum(state)
+internal sealed class RobustSum(ServerState state, Aggregator rule, Func<double[]> importance) : RoundSum(state)
 {
     private readonly Updates _updates = new(state.Kept.AsMemory(state.Sum.Length), state.Sum.Length);
 
@@ -25,6 +25,7 @@ internal sealed class RobustSum(ServerState state, Aggregator rule) : RoundSum(s
             return false;
         }
         Span<double> result = State.Kept.AsSpan(0, State.Sum.Length);
+        _updates.Weigh(State.Next.AsSpan(0, State.Gathered), importance(), now.Liars);
         now.Apply(_updates, result);
         double weight = 0;
         foreach (int client in State.Next.AsSpan(0, State.Gathered)) weight += State.Pending[client];

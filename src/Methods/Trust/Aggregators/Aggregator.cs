@@ -2,7 +2,7 @@ using Gossip.Core;
 
 namespace Gossip.Methods.Trust;
 
-/// <summary>A mean of a round's updates that a few of them cannot move far. All updates count alike, and the result has a bias where clients differ.</summary>
+/// <summary>A mean of a round's updates that a few of them cannot move far. The result has a bias where clients differ.</summary>
 public abstract record Aggregator
 {
     /// <summary>f.</summary>
@@ -15,6 +15,12 @@ public abstract record Aggregator
 
     /// <summary>The least n that it takes.</summary>
     public virtual int Quorum => 2 * Liars + 1;
+
+    /// <summary>Whether <see cref="Fold"/> heeds <see cref="Updates.Weight"/>; else all clients need the same weight.</summary>
+    public virtual bool TakesWeights => false;
+
+    /// <summary>The share of all weight that the heaviest <paramref name="liars"/> of so many updates may have; larger weights are cut.</summary>
+    public static double MostWeightOfLiars(int liars, int updates) => Math.Max(1.0 / 3, (double)liars / updates);
 
     /// <summary>Mixes where that is asked for, and folds. Overwrites the updates; <paramref name="result"/> is as for <see cref="Fold"/>.</summary>
     public void Apply(Updates updates, Span<double> result)

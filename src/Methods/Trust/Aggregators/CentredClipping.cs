@@ -11,6 +11,9 @@ public sealed record CentredClipping : Aggregator
     public required double Clip { get; init; }
 
     /// <inheritdoc/>
+    public override bool TakesWeights => true;
+
+    /// <inheritdoc/>
     protected override void Fold(Updates v, Span<double> result)
     {
         for (int i = 0; i < v.Count; i++)
@@ -18,6 +21,7 @@ public sealed record CentredClipping : Aggregator
             Vectors.Add(-1, result, v[i]);
             Clipping.Shorten(v[i], Clip);
         }
-        for (int i = 0; i < v.Count; i++) Vectors.Add(1.0 / v.Count, v[i], result);
+        double total = v.TotalWeight;
+        for (int i = 0; i < v.Count; i++) Vectors.Add(v.Weight(i) / total, v[i], result);
     }
 }

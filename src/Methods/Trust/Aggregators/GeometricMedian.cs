@@ -2,10 +2,13 @@ using Gossip.Core;
 
 namespace Gossip.Methods.Trust;
 
-/// <summary>argmin Σ|z − vᵢ|, by Weiszfeld's iteration from the median of each coordinate.</summary>
+/// <summary>argmin Σ wᵢ|z − vᵢ|, by Weiszfeld's iteration from the median of each coordinate.</summary>
 [Choice("geometric", "the point with the least sum of distances to the updates (Pillutla et al., 2022)")]
 public sealed record GeometricMedian : Aggregator
 {
+    /// <inheritdoc/>
+    public override bool TakesWeights => true;
+
     /// <inheritdoc/>
     protected override void Fold(Updates v, Span<double> result)
     {
@@ -15,13 +18,15 @@ public sealed record GeometricMedian : Aggregator
         for (int i = 0; i < v.Count; i++) spread = Math.Max(spread, Math.Sqrt(v.Around(i)[^1].Value));
         // distances have a floor. By the spread alone, a liar could raise it above all honest distances
         double floor = Math.Max(1e-12 * Math.Min(spread, 1e6 * usual), 1e-150), moved = spread;
+        // weights of about 1 keep the sums far from overflow
+        double all = v.TotalWeight / v.Count;
         for (int step = 0; step < 20_000 && moved > 1e-14 * usual; step++)
         {
             double total = 0;
             next.Clear();
             for (int i = 0; i < v.Count; i++)
             {
-                double weight = 1 / Math.Max(floor, Math.Sqrt(Vectors.SquaredDistance(v[i], z)));
+                double weight = v.Weight(i) / all / Math.Max(floor, Math.Sqrt(Vectors.SquaredDistance(v[i], z)));
                 Vectors.Add(weight, v[i], next);
                 total += weight;
             }

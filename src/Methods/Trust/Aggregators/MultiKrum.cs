@@ -10,5 +10,8 @@ public sealed record MultiKrum : Aggregator
     public override int Quorum => 2 * Liars + 3;
 
     /// <inheritdoc/>
+    public override bool TakesWeights => true;
+
+    /// <inheritdoc/>
     protected override void Fold(Updates v, Span<double> result) => v.Mean(Krum.Ranked(v, Liars)[..^Liars], result);
 }
