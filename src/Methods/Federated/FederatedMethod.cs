@@ -36,6 +36,12 @@ public sealed record FederatedMethod
     /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
     public Aggregator? Aggregator { get; init; }
 
+    /// <summary>
+    /// A penalty or a set r that all clients know; null for none. Clients take proximal steps but send only the sum of their gradient steps,
+    /// and a round ends with x ← prox_tr(x + η_g Σ ωᵢδᵢ), t = η_g Σ ωᵢ η_l Kᵢ. Only for plain steps of clients and server.
+    /// </summary>
+    public IProximal? Term { get; init; }
+
     /// <summary>What hides clients in the server's models; null for nothing. Not with an aggregator.</summary>
     public ClientPrivacy? Privacy { get; init; }
 

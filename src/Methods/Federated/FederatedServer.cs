@@ -52,12 +52,16 @@ public sealed partial class FederatedServer(
     }
 
     /// <summary>Takes client i's difference δ = x_K − x_base (padded) into the open round and returns ω, what it counts.</summary>
-    public double Receive(int client, ReadOnlySpan<double> difference)
+    public double Receive(int client, ReadOnlySpan<double> difference) => Receive(client, difference, method.Local.Rate * method.Local.StepsOf(client));
+
+    /// <summary>The same for a difference whose step sizes sum to <paramref name="stride"/>, which the proximal step of a term needs.</summary>
+    public double Receive(int client, ReadOnlySpan<double> difference, double stride)
     {
         double ω = Weigh(client);
         if (!_countsDraws && ω > 0 && method.Detour?.Invoke(state.Rounds) is { } shares) ω *= shares[client] / _importance[client];
         ω = Protocol?.Receive(client, ω) ?? ω;
         Sum.Add(client, ω, difference);
+        if (method.Term is not null) state.Stride[0] += ω * stride;
         state.Updates[client]++;
         state.AllUpdates++;
         state.Pending[client] += ω;
@@ -85,8 +89,10 @@ public sealed partial class FederatedServer(
         {
             Protocol?.Close(state.Model, state.Sum);
             _step.Take(state.Sum, state.Model);
+            if (state.Dimension > 0) method.Term?.Prox(state.Model, method.ServerRate * state.Stride[0]);
         }
         state.Sum.Clear();
+        Array.Clear(state.Stride);
         ReadOnlySpan<int> gathered = state.Next.AsSpan(0, state.Gathered);
         foreach (int client in gathered)
         {

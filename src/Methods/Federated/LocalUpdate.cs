@@ -20,6 +20,9 @@ public sealed record LocalUpdate
     /// <summary>The factor on η_l, taken when a client receives its model; null for constant steps.</summary>
     public StepSchedule? Schedule { get; init; }
 
+    /// <summary>η_l in a local round that begins at a time, and usually lasts so long.</summary>
+    public double RateAt(double time, double duration) => Rate * (Schedule?.Over(time, duration) ?? 1);
+
     /// <summary>How batches grow; null where they do not. Only for minibatches and cohorts of one server, in virtual time.</summary>
     public BatchGrowth? Growth { get; init; }
 

@@ -68,6 +68,9 @@ public sealed class ServerState : IDisposable
     /// <summary>What a private or robust sum keeps.</summary>
     internal double[] Kept { get; private set; } = [];
 
+    /// <summary>Σ ωᵢ η_l Kᵢ of the open round, as one number; none without a <see cref="FederatedMethod.Term"/>.</summary>
+    internal double[] Stride { get; private set; } = [];
+
     /// <summary>The releases that each client has cost, where clients are protected.</summary>
     public ReadOnlySpan<double> Releases => Kept.AsSpan(0, Clients);
 
@@ -81,6 +84,7 @@ public sealed class ServerState : IDisposable
     public ServerState For(FederatedMethod method)
     {
         if (Kept.Length == 0) Kept = new double[method.KeptNumbers(Clients, Dimension)];
+        if (Stride.Length == 0 && method.Term is not null) Stride = [0];
         return this;
     }
 
@@ -120,6 +124,7 @@ public sealed class ServerState : IDisposable
         to.Write(MemoryMarshal.AsBytes<int>(Times));
         to.Write(MemoryMarshal.AsBytes<int>(Next));
         to.Write(MemoryMarshal.AsBytes<double>(Kept));
+        to.Write(MemoryMarshal.AsBytes<double>(Stride));
         _step?.Save(to);
     }
 
@@ -137,6 +142,7 @@ public sealed class ServerState : IDisposable
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Times.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Next.AsSpan()));
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Kept.AsSpan()));
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Stride.AsSpan()));
         _step?.Load(from);
     }
 

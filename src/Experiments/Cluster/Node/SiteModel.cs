@@ -66,10 +66,12 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
             Features = all.Features,
             OfRows = all.OfRows,
             Test = testCounts ? all.Test : null,
+            Term = all.Term,
         };
         return new(setup.Experiment, setup.Nodes, own, setup.Dimension, (folder, x) => folder.WriteModel(mine, x))
         {
             Problem = mine,
+            Term = all.Term,
             Weights = [.. own.Select(all.Weight)],
             Starts = setup.Point is { } start ? [.. own.Select(_ => start)] : null,
         };

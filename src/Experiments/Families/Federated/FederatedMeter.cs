@@ -14,12 +14,10 @@ namespace Gossip.Experiments.Federated;
 internal sealed class FederatedMeter : ClusterMeter
 {
     private readonly FederatedSetup _setup;
-    private readonly Recorder _all;
-    private readonly Dictionary<string, Recorder> _recorders = [];
+    private readonly PresentClients _present;
     private readonly FederationState _state;
     /// <summary>Gradients of an update; null where clients differ in that.</summary>
     private readonly int? _gradientsEach;
-    private Recorder _last;
     private ulong _term;
     private double _releases;
     private string? _standstill;
@@ -28,11 +26,11 @@ internal sealed class FederatedMeter : ClusterMeter
     public FederatedMeter(FederatedSetup setup)
     {
         _setup = setup;
-        _all = _last = _recorders[""] = setup.Measuring(setup.Problem);
+        _present = new(setup);
         _state = FederationState.Start(setup.Federation, setup.Point);
         LocalUpdate local = setup.Federation.Method.Local;
         _gradientsEach = local.StepsEach is null ? local.Steps * local.GradientsEach : null;
-        Start = _all.Measure(1, (_, x) => _state.Server.Model.CopyTo(x), 0, default, ("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0));
+        Start = _present.OfAll.Measure(1, (_, x) => _state.Server.Model.CopyTo(x), 0, default, ("rounds", 0), ("updates", 0), ("gradients", 0), ("bytes", 0));
     }
 
     public override Row Start { get; }
@@ -52,9 +50,9 @@ internal sealed class FederatedMeter : ClusterMeter
         int[] members = [.. Enumerable.Range(0, clients).Except(server.Absent)];
         if (members.Length == 0) return null;
         (_releases, _standstill) = (Math.Max(_releases, server.Releases), server.Standstill);
-        _last = Of(server.Absent, members);
-        Row point = MeasureBy(_last);
-        double ofAll = _last == _all ? point["relative_squared_distance"] : MeasureBy(_all)["relative_squared_distance"];
+        _present.Are(members);
+        Row point = MeasureBy(_present.Recorder);
+        double ofAll = members.Length == clients ? point["relative_squared_distance"] : MeasureBy(_present.OfAll)["relative_squared_distance"];
         string paused = reports.All(r => r.Paused.Length > 0) ? holder.Paused : "";
         ClusterState state = new(members.Length, clients, reports.Count, ofAll, reports.Max(r => r.Unit), reports.Min(r => r.Margin), paused);
         return new(point, state, members, server.Term, true) { Events = server.Updates, Largest = Divergence.Of(node.Rows.AsSpan(0, _setup.Dimension)) };
@@ -79,11 +77,11 @@ internal sealed class FederatedMeter : ClusterMeter
 
     public override void Leave(RunFolder folder)
     {
-        if (HasModel) _setup.Leave(_state, folder);
+        if (HasModel) _setup.Leave(_state, folder, _present.Problem);
     }
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        _setup.Add(summary with { SlowdownCauses = _standstill is null ? null : [_standstill] }, run, _state, _last.Score(stop));
+        _setup.Add(summary with { SlowdownCauses = _standstill is null ? null : [_standstill] }, run, _state, _present.Recorder.Score(stop), _present.Problem);
 
     public override void Dispose()
     {
@@ -98,18 +96,5 @@ internal sealed class FederatedMeter : ClusterMeter
         if (holder is null || holder.Server!.Term < _term) return null;
         _term = holder.Server.Term;
         return holder;
-    }
-
-    private Recorder Of(IReadOnlyList<int> absent, int[] members)
-    {
-        string key = NodeList.Text(absent);
-        if (_recorders.TryGetValue(key, out Recorder? known)) return known;
-        IReadOnlyList<double> importance = [.. Enumerable.Range(0, _setup.Nodes).Select(_setup.Problem.Weight)];
-        double sum = members.Sum(i => importance[i]);
-        double[] weights = new double[importance.Count];
-        foreach (int i in members) weights[i] = importance[i] / sum;
-        Recorder recorder = _setup.Measuring(_setup.Problem.Weighted(weights));
-        recorder.Origin = _all.Origin;
-        return _recorders[key] = recorder;
     }
 }

@@ -34,6 +34,8 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override double[] Model => State.MeanModel();
 
+    public override double[] Result => setup.Reported(setup.Problem, Model);
+
     public override double Releases(int node) => Trust.Protection.OfClient(runtime.Federation.Method, State, node);
 
     public override void Advance(double until) => runtime.Advance(until);

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
@@ -34,7 +35,7 @@ public sealed class FederatedSetup : Setup
     {
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
-        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Disclosure.Notes(experiment, problem.Features), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
+        Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Constraints.Terms.Notes(experiment), .. Disclosure.Notes(experiment, problem.Features), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
         _fingerprint = new(FingerprintOf);
     }
 
@@ -109,11 +110,12 @@ public sealed class FederatedSetup : Setup
     {
         Graph? graph = network?.Graph;
         if (own is null) Problems.RequireEnd(experiment, problem);
+        problem = problem.With(Constraints.Terms.Common(experiment, problem.Features, problem.Dimension));
         IReadOnlyList<double>? importance = Clients.Importance(experiment, problem);
         Func<long, double[]?>? detour = Clients.Reweigh(experiment, ref importance);
         if (importance is not null) problem = problem.Weighted(importance);
         ClientDurations times = Clients.Times(experiment, problem.Nodes);
-        FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph) with { Detour = detour };
+        FederatedMethod method = FederatedMethods.Of(experiment, problem.Nodes, times, graph) with { Detour = detour, Term = problem.Term };
         method = method with { Server = method.Server.ForProblem(problem, experiment.Seed) };
         double horizon = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
         Federation federation = Federation.ForHorizon(method, problem.Objectives, times, horizon, experiment.Seed, importance, graph, options.Shares("estimating participation", horizon));
@@ -159,7 +161,7 @@ public sealed class FederatedSetup : Setup
     }
 
     /// <inheritdoc/>
-    internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => folder.WriteModel(Problem, x);
+    internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => WriteReported(folder, Reported(Problem, x));
 
     /// <inheritdoc/>
     internal override RunDescription Description => new FederatedDescription(this);
@@ -174,33 +176,57 @@ public sealed class FederatedSetup : Setup
             ? Math.Floor(time / Federation.Times.Nominal.Max()) * nodes.Sum(Federation.Method.Local.StepsOf)
             : 0;
 
+    /// <summary>The model that is reported for a mean of models; see <see cref="Problem.Snap"/>. Length d.</summary>
+    internal double[] Reported(Problem problem, ReadOnlySpan<double> mean)
+    {
+        double[] x = LongVectors.New(Padding.Of(Dimension));
+        mean[..Dimension].CopyTo(x);
+        Snap(problem, x);
+        return x[..Dimension];
+    }
+
+    /// <summary>Writes a reported model, and its coefficients where the problem has a term.</summary>
+    internal void WriteReported(RunFolder folder, double[] x)
+    {
+        folder.WriteModel(Problem, x);
+        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(Problem, x), each => each));
+    }
+
     /// <summary>What measures a server's model, or the mean of many: by F in any case.</summary>
     internal Recorder Measuring(Problem problem) => new(this, problem, Theory.None) { IsScored = true, IsOfMean = true };
 
-    /// <summary>Writes the servers' models.</summary>
-    internal void Leave(FederationState state, RunFolder folder)
+    /// <summary>Writes the servers' models; <paramref name="problem"/> is that of the clients that take part, where some do not.</summary>
+    internal void Leave(FederationState state, RunFolder folder, Problem? problem = null)
     {
         if (Experiment.Record.State == true) folder.Write(RunFolder.State, text => ServerFile.Write(text, state, Federation.Graph));
-        WriteModel(folder, state.MeanModel());
+        WriteReported(folder, Reported(problem ?? Problem, state.MeanModel()));
     }
 
-    /// <summary>Adds to a summary what only servers have.</summary>
-    internal Summary Add(Summary summary, Outcome run, FederationState state, ModelMetrics score)
+    /// <summary>Adds to a summary what all runs with servers have, for the mean of their models and the problem of the clients that take part.</summary>
+    internal Summary Add(Summary summary, Outcome run, ModelMetrics score, Problem problem, Func<double[]> model) => summary with
+    {
+        Edges = Federation.Graph?.Edges.Length ?? Federation.Clients,
+        Events = run.Last.Count("updates"),
+        Mu = Problem.Mu,
+        L = Problem.L,
+        OptimumResidual = KnowsOptimum ? Problem.Optimum.Residual : double.NaN,
+        Rounds = run.Last.Count("rounds"),
+        Updates = run.Last.Count("updates"),
+        R2 = Summary.Known(score.R2),
+        ConfusionMatrix = score.Confusion,
+        Sparsity = Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(Problem, Reported(problem, model()))),
+        SlowdownCauses = Constraints.Terms.Shortfall(Experiment, summary).ToArray() is [_, ..] unfinished ? [.. summary.SlowdownCauses ?? [], .. unfinished] : summary.SlowdownCauses,
+    };
+
+    /// <summary>The same, and what only the servers' whole state tells.</summary>
+    internal Summary Add(Summary summary, Outcome run, FederationState state, ModelMetrics score, Problem? problem = null)
     {
         double[] surrogate = Federation.RealisedSurrogate(state);
         long rounds = run.Last.Count("rounds"), updates = run.Last.Count("updates");
+        summary = Add(summary, run, score, problem ?? Problem, state.MeanModel);
         return summary with
         {
-            Edges = Federation.Graph?.Edges.Length ?? Federation.Clients,
             BytesSent = run.BytesSent ?? BytesSent(state, rounds, updates),
-            Events = updates,
-            Mu = Problem.Mu,
-            L = Problem.L,
-            OptimumResidual = KnowsOptimum ? Problem.Optimum.Residual : double.NaN,
-            Rounds = rounds,
-            Updates = updates,
-            R2 = Summary.Known(score.R2),
-            ConfusionMatrix = score.Confusion,
             EffectiveClientWeights = surrogate,
             // the weights of a detour that is over leave no bias
             SurrogateOptimumDistance = Federation.Method.Detour is { } detour && detour(rounds - 1) is null ? null : Summary.Known(SurrogateDistance(surrogate)),

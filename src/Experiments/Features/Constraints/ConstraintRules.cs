@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Support;
 using Gossip.Methods;
+using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 
@@ -38,8 +39,22 @@ internal static class ConstraintRules
             {
                 Example = Example.Graph("method=gradient-tracking", "problem.regulariser={ l1: 0.1 }"),
                 Check = (e, method) =>
-                    !e.Profile.Is(Traits.Proximal) && LastKey(e) is { } key
+                    !TakesTerms(e.Profile) && LastKey(e) is { } key
                         ? new(key, $"no {NameOf(key)}: {method.Name} has no proximal step; use one of {ProximalMethods()}")
+                        : null,
+            },
+            new Rule<ServerOptions>("local-set-with-server", Reason.NotBuilt)
+            {
+                Example = Example.Server("local.domain={ 0: nonnegative }"),
+                Check = (e, _) =>
+                    Terms.Keys(e).Contains("local.domain") ? new("local.domain", "problem.domain: the server has to know the set") : null,
+            },
+            new Rule<ServerOptions>("term-with-rescaled-updates", Reason.Unsound)
+            {
+                Example = Example.Server("problem.regulariser={ l1: 0.1 }", "method.server=momentum"),
+                Check = (e, method) =>
+                    LastKey(e) is { } key && Rescaling(e, method) is var (other, plain)
+                        ? new(other, $"{plain} with {key}: the server's proximal step has to match a plain sum of gradient steps")
                         : null,
             },
             new Rule<MethodOptions>("two-terms", Reason.NotBuilt)
@@ -76,6 +91,21 @@ internal static class ConstraintRules
             },
         ];
 
+    private static bool TakesTerms(MethodProfile method) => method.Is(Traits.Proximal) || method.HasServer;
+
+    /// <summary>A key by which a server's update is no plain sum of gradient steps, and its plain value; null where there is none.</summary>
+    private static (string Key, string Plain)? Rescaling(Experiment e, ServerOptions method) =>
+        method switch
+        {
+            { Server: not PlainServer } => ("method.server.kind", "plain"),
+            { Local.Optimizer: not Sgd } => ("method.local.optimizer", "sgd"),
+            { Local.Correction: not (NoCorrection or FedProx or Scaffold) } => ("method.local.correction", "none, fedprox or scaffold"),
+            { Local.Clip: not null } => ("method.local.clip", "no clip"),
+            { Local.BatchNoise: not null } => ("method.local.batch-noise", "no batch-noise"),
+            FedAvg { Protocol: not null } => ("method.protocol.kind", "no protocol"),
+            _ => e.Privacy is { IsOfRows: false } ? ("privacy.protects", "rows") : null,
+        };
+
     private static string? LastKey(Experiment e) => Terms.Keys(e).LastOrDefault();
 
     private static string NameOf(string key) => key.Split('.')[^1];
@@ -86,6 +116,6 @@ internal static class ConstraintRules
     private static string ProximalMethods()
     {
         IEnumerable<MethodOptions> methods = Catalogue.Of<MethodOptions>().Select(entry => (MethodOptions)entry.Make(_ => null));
-        return string.Join(", ", methods.Where(method => MethodProfile.Of(method).Is(Traits.Proximal)).Select(method => method.Name));
+        return string.Join(", ", methods.Where(method => TakesTerms(MethodProfile.Of(method))).Select(method => method.Name));
     }
 }

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
+using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Proximal;
@@ -23,15 +24,19 @@ internal static class Terms
     /// <summary>Whether one node alone knows a set that is not convex.</summary>
     public static bool IsLocalAndNotConvex(Experiment experiment) => experiment.Local.Domain?.Values.Any(set => !set.IsConvex) == true;
 
-    /// <summary>The term of each of some nodes, or null. Files of other nodes' sets are not read.</summary>
-    public static IProximal?[] Of(Experiment experiment, Graph graph, IEnumerable<int> nodes, FeatureMap? features, int dimension)
+    /// <summary>The term that all nodes know; null for none.</summary>
+    public static IProximal? Common(Experiment experiment, FeatureMap? features, int dimension) =>
+        KeyOf(experiment) is null ? null : Of(experiment, null, [0], features, dimension)[0];
+
+    /// <summary>The term of each of some nodes, or null. Files of other nodes' sets are not read, and only such sets need the graph.</summary>
+    public static IProximal?[] Of(Experiment experiment, Graph? graph, IEnumerable<int> nodes, FeatureMap? features, int dimension)
     {
         if (KeyOf(experiment) is not { } key) return [.. nodes.Select(_ => (IProximal?)null)];
         Coefficients coefficients = CoefficientsOf(experiment, features, dimension);
         IProximal? common = Free(experiment.Problem.Regulariser?.On(coefficients) ?? Projection(experiment.Problem.Domain, key));
         Dictionary<int, string> names = [];
-        foreach (string name in experiment.Local.Domain?.Keys ?? [])
-            if (!names.TryAdd(Networks.Node(graph, name, graph.Find(name), coefficients.Place), name)) throw InputException.At(coefficients.Place, $"node {name} twice", "one set per node");
+        foreach (string name in graph is null ? [] : experiment.Local.Domain?.Keys ?? [])
+            if (!names.TryAdd(Networks.Node(graph!, name, graph!.Find(name), coefficients.Place), name)) throw InputException.At(coefficients.Place, $"node {name} twice", "one set per node");
         return [.. nodes.Select(node => common ?? (names.TryGetValue(node, out string? name) ? Free(Projection(experiment.Local.Domain![name], $"{key}.{name}")) : null))];
 
         IProximal? Projection(ConvexSet? set, string path) => set is AllSpace ? null : set?.On(coefficients with { Place = experiment.Source.PlaceOf(path) });
@@ -52,6 +57,7 @@ internal static class Terms
     {
         if (KeyOf(experiment) is not { } key) yield break;
         if (experiment.Profile.Is(Traits.Biased)) yield return $"{experiment.Method.Name} ends beside the optimum; extra, dadao and ad-psgd with memory: true reach it";
+        else if (CureOfServer(experiment) is { } cure) yield return $"this run ends beside the optimum, and its zeros may be wrong; {cure} reaches it";
         else if (experiment.Profile is { IsOnGraph: true, IsInRounds: false }) yield return $"with {key}, no convergence proof applies, but {experiment.Method.Name} reaches the optimum in practice";
         ConvexSet?[] sets = [experiment.Problem.Domain, .. experiment.Local.Domain?.Values ?? []];
         if (!AreConvex(experiment)) yield return $"{key} is not convex: the run may end at a local optimum or at none, and errors refer to one local optimum";
@@ -62,11 +68,21 @@ internal static class Terms
     /// <summary>A sentence where a run with a term has ended far from its optimum; no forecast tells that.</summary>
     public static IEnumerable<string> Shortfall(Experiment experiment, Summary run)
     {
-        if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || experiment.Profile.Is(Traits.Biased)) yield break;
+        if (KeyOf(experiment) is null || run.StopReason != StopReason.Time || !(run.Error > 1e-6) || experiment.Profile.Is(Traits.Biased) || CureOfServer(experiment) is not null) yield break;
         yield return "not converged: the coefficients and their zeros may be wrong; raise stop.time" + (IsLocalAndNotConvex(experiment) ? ", or take a smaller step: long ones never settle on a set that is not convex"
             : experiment.Problem is { Standardise: false, OfRows: not null } ? ", or set problem.standardise: true"
-            : experiment.Method is not Dadao ? ", or try dadao with a small problem.l2" : "");
+            : experiment.Profile.IsOnGraph && experiment.Method is not Dadao ? ", or try dadao with a small problem.l2" : "");
     }
+
+    /// <summary>What would remove the bias of a run with a server; null where it has none, or no server.</summary>
+    private static string? CureOfServer(Experiment experiment) => experiment switch
+    {
+        { Profile.HasServer: false } or { Profile.Local.Correction: Scaffold } => null,
+        { Graph.Specs.Count: > 0 } => "extra or dadao",
+        { Profile.Aggregator: not null } => "a run without an aggregator",
+        { Method: FedAvg { Sampling: null or SamplingKind.All, Local: { Steps: 1, Epochs: null } } } => null,
+        _ => "method.local.correction: scaffold",
+    };
 
     /// <summary>All keys that give an experiment terms.</summary>
     public static IEnumerable<string> Keys(Experiment experiment)

@@ -193,7 +193,7 @@ internal sealed class LeadingServer : IDisposable
         int i = header.From;
         vector.CopyTo(_difference);
         if (_calls.Screen is { } screen && Methods.Vectors.Norm(_difference) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
-        double weight = Server.Receive(i, _difference);
+        double weight = Server.Receive(i, _difference, StrideOf(i));
         _isGathered[i] = true;
         _calls.Counted?.Invoke(new(_term, Version + 1, header.Sequence, new(at, i, State.Rounds, (long)header.Era, weight)), vector);
         if (Server.IsFull) Close(at);
@@ -355,6 +355,9 @@ internal sealed class LeadingServer : IDisposable
 
     /// <summary>How many seconds from now a client is to wait at least with what it makes of its model.</summary>
     private double Wait(int i, ClientEntry line) => Math.Max(0, line.Handed + _all.Draw(i, line.Assigned).Time - _mail.Time) * _mail.Pace;
+
+    /// <summary>The sum of the step sizes in a client's last local round.</summary>
+    private double StrideOf(int i) => _all.Federation.Method.Local.StepsOf(i) * _all.Federation.Method.Local.RateAt(Lines[i].Handed, _all.Federation.Times.Nominal[i]);
 
     private double DueOf(int i) => _all.IsMeasured ? double.PositiveInfinity : Lines[i].Handed + _all.Draw(i, Lines[i].Assigned).Time;
 

@@ -35,7 +35,7 @@ internal sealed class ReplicatedServerState : IDisposable
     public ClientEntry[] Lines { get; }
 
     /// <summary>How many numbers a book is.</summary>
-    public static int Size(Federation f) => 3 * Padding.Of(f.Dimension) + 5 + (6 + NumbersEach) * f.Clients + f.Method.KeptNumbers(f.Clients, f.Dimension) + OfRule(f);
+    public static int Size(Federation f) => 3 * Padding.Of(f.Dimension) + 5 + (6 + NumbersEach) * f.Clients + f.Method.KeptNumbers(f.Clients, f.Dimension) + (f.Method.Term is null ? 0 : 1) + OfRule(f);
 
     /// <summary>What the server's rule keeps from round to round.</summary>
     private static int OfRule(Federation f)

@@ -12,6 +12,8 @@ namespace Gossip.Nodes.Federated;
 internal sealed class FederatedEngine
 {
     private readonly ClientDurations _times;
+    private readonly LocalUpdate _local;
+    private readonly bool _hasTerm;
     private readonly ulong _seed;
     private readonly ClientRouting _around;
     private readonly FederatedServer[] _servers;
@@ -27,7 +29,7 @@ internal sealed class FederatedEngine
     public FederatedEngine(FederatedMethod method, ClientDurations times, ulong seed, Graph? graph, FederatedServer[] servers, FederationState state, IClientWork work)
     {
         (_times, _seed, _servers, _state, _work) = (times, seed, servers, state, work);
-        _around = state.Around;
+        (_around, _local, _hasTerm) = (state.Around, method.Local, method.Term is not null);
         _queue = new(times.Clients);
         _told = method.Distrust is { } distrust ? new(distrust, state, work) : null;
         _mixing = graph is null ? null : new(new MixingWeights(graph), _told?.Gossip);
@@ -93,10 +95,11 @@ internal sealed class FederatedEngine
             return true;
         }
         bool isFull = false;
+        double stride = _hasTerm ? _local.StepsOf(client) * _local.RateAt(_state.Began[client], _times.Nominal[client]) : 0;
         foreach (ClientRouting.Ear ear in _around.Ears[client])
         {
             FederatedServer server = _servers[ear.Server];
-            double weight = server.Receive(ear.Place, _told is null ? _state.Slot(client) : _told.At(ear.Server, client));
+            double weight = server.Receive(ear.Place, _told is null ? _state.Slot(client) : _told.At(ear.Server, client), stride);
             if (_state.Control.Length > 0) Methods.Vectors.Add(server.ImportanceOf(ear.Place), _state.ControlMessage(client), _state.Control);
             _state.Batches?.Receive(client, weight);
             Received?.Invoke(ear.Server, new(time, client, server.State.Rounds, _state.Base[client], weight));

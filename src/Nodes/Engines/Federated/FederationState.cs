@@ -39,7 +39,7 @@ public sealed class FederationState : IDisposable
     public static FederationState Start(Federation federation, ReadOnlySpan<double> start = default)
     {
         FederatedMethod method = federation.Method;
-        FederationState state = new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, method.Local, start, federation.Compression is not null) { Attack = method.Distrust?.Attack, Protocol = method.Protocol?.Protocol.Start(method.Protocol) };
+        FederationState state = new(ClientRouting.Of(federation.Graph, federation.Clients), federation.Dimension, method.Local, start, federation.Compression is not null) { HasTerm = method.Term is not null, Attack = method.Distrust?.Attack, Protocol = method.Protocol?.Protocol.Start(method.Protocol) };
         foreach (ServerState server in state.Servers) server.For(method);
         return state;
     }
@@ -75,7 +75,7 @@ public sealed class FederationState : IDisposable
     /// <summary>When each client's update arrives; NaN for one that waits for the server.</summary>
     internal double[] Arrival { get; }
 
-    /// <summary>When each client received its model. It is not saved: by then, the client's work is done.</summary>
+    /// <summary>When each client received its model. It is saved only with a term, whose step follows that of the client.</summary>
     internal double[] Began { get; }
 
     /// <summary>How many local rounds each client has begun.</summary>
@@ -113,6 +113,8 @@ public sealed class FederationState : IDisposable
 
     /// <summary>What a protected client has cost at all servers that hear it.</summary>
     public double Releases(int client) => Around.Ears[client].Sum(ear => Servers[ear.Server].Releases[ear.Place]);
+
+    private bool HasTerm { get; init; }
 
     private Methods.Trust.Attack? Attack { get; init; }
 
@@ -174,6 +176,7 @@ public sealed class FederationState : IDisposable
         }
         Batches?.Save(to);
         Protocol?.Save(to);
+        if (HasTerm) to.Write(MemoryMarshal.AsBytes<double>(Began));
     }
 
     /// <summary>Reads what <see cref="Save"/> of a state of the same shape wrote.</summary>
@@ -194,6 +197,7 @@ public sealed class FederationState : IDisposable
         }
         Batches?.Load(from);
         Protocol?.Load(from);
+        if (HasTerm) from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Began.AsSpan()));
     }
 
     /// <inheritdoc/>

@@ -53,13 +53,17 @@ internal sealed class LocalRound : IDisposable
     {
         IObjective objective = protocol?.ObjectiveOf(client) ?? _federation.Objectives[client];
         int steps = _local.StepsOf(client);
-        double rate = _local.Rate * (_local.Schedule?.Over(time, _federation.Times.Nominal[client]) ?? 1);
+        double rate = _local.RateAt(time, _federation.Times.Nominal[client]);
         Span<double> x = _memory.Slice(0, _length), g = _memory.Slice(_length, _length);
         Span<double> above = _memory.Slice(2L * _length, _length), second = _memory.Slice(3L * _length, _length);
         LocalCorrection c = _local.Correction;
         ControlVariates controls = new(memory, c.HasControls ? _length : 0);
         Span<double> mean = _memory.Slice(4L * _length, controls.Message.Length);
         mean.Clear();
+        // what proximal steps have taken back; a term does not go with the corrections that use this memory
+        IProximal? term = _federation.Method.Term;
+        Span<double> takenBack = term is null ? [] : above;
+        takenBack.Clear();
         Span<double> kept = c.Remembers ? controls.Rest[.._length] : [], state = controls.Rest[kept.Length..];
         Span<double> rows = _local.KeepsState ? state[..^Padding.Lanes] : _memory.Slice(5L * _length, _local.Optimizer.Rows * _length);
         int seen = 0;
@@ -102,8 +106,13 @@ internal sealed class LocalRound : IDisposable
             if (c.Remembers) Vectors.Add(-1, kept, g);
             if (double.IsFinite(_local.Clip) && Vectors.Norm(g) is var norm && norm > _local.Clip) Vectors.Scale(_local.Clip / norm, g);
             _local.Optimizer.Step(at, x, g, rows);
+            if (term is null || k == steps - 1) continue;
+            Vectors.Add(1, x, takenBack);
+            term.Prox(x, rate);
+            Vectors.Add(-1, x, takenBack);
         }
         Vectors.SubtractFrom(x, slot);
+        if (term is not null) Vectors.Add(1, takenBack, slot);
         if (c.HasControls) controls.Renew(mean);
         if (c.Remembers)
         {

@@ -1,0 +1,48 @@
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Federated;
+
+/// <summary>The problem of the clients that take part in a run on a cluster, and what measures models against it.</summary>
+internal sealed class PresentClients
+{
+    private readonly FederatedSetup _setup;
+    private readonly Dictionary<string, (Problem, Recorder)> _known = [];
+
+    /// <summary>Begins with all clients.</summary>
+    public PresentClients(FederatedSetup setup)
+    {
+        _setup = setup;
+        OfAll = setup.Measuring(setup.Problem);
+        (Problem, Recorder) = _known[NodeList.Text(Enumerable.Range(0, setup.Nodes))] = (setup.Problem, OfAll);
+    }
+
+    /// <summary>What measures against the problem of all clients.</summary>
+    public Recorder OfAll { get; }
+
+    public Problem Problem { get; private set; }
+
+    public Recorder Recorder { get; private set; }
+
+    /// <summary>From now on, these clients take part. Errors stay relative to the start of the run.</summary>
+    public void Are(IReadOnlyList<int> clients)
+    {
+        string key = NodeList.Text(clients);
+        if (!_known.ContainsKey(key))
+            _known[key] = Of(clients);
+        (Problem, Recorder) = _known[key];
+    }
+
+    private (Problem, Recorder) Of(IReadOnlyList<int> clients)
+    {
+        double sum = clients.Sum(_setup.Problem.Weight);
+        double[] weights = new double[_setup.Nodes];
+        foreach (int client in clients)
+            weights[client] = _setup.Problem.Weight(client) / sum;
+        Problem problem = _setup.Problem.Weighted(weights);
+        Recorder recorder = _setup.Measuring(problem);
+        recorder.Origin = OfAll.Origin;
+        return (problem, recorder);
+    }
+}
