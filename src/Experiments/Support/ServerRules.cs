@@ -47,14 +47,22 @@ internal static class ServerRules
                 Example = Example.Server("graph=ring:4", "method.local.correction=scaffold"),
                 Check = (e, method) =>
                     method.Local.NeedsOneProcess is { } key && e.Graph.Specs.Count > 0
-                        ? new($"method.local.{key}", OnlyInOneProcess)
+                        ? new($"method.local.{key}", "none on a graph: it needs one server that hears all clients")
                         : null,
             },
-            new Rule<ServerOptions>("local-state-on-cluster", Reason.NotBuilt)
+            new Rule<ServerOptions>("controls-with-secure-sums", Reason.Unsound)
+            {
+                Example = Example.Server("exchange.secure=true", "method.local.correction=scaffold"),
+                Check = (e, method) =>
+                    e.Exchange.Secure == true && method.Local.Correction is Scaffold
+                        ? new("method.local.correction", "another one with exchange.secure: the controls would show each client's gradient")
+                        : null,
+            },
+            new Rule<ServerOptions>("growing-batches-on-cluster", Reason.NotBuilt)
             {
                 Where = RunsOn.Processes,
                 Example = Example.Server("method.local.batch=4", "method.local.batch-noise=0.9"),
-                Check = (_, method) => method.Local.NeedsOneProcess is { } key ? new($"method.local.{key}", OnlyInOneProcess) : null,
+                Check = (_, method) => method.Local.BatchNoise is not null ? new("method.local.batch-noise", OnlyInOneProcess) : null,
             },
         ];
 

@@ -15,7 +15,7 @@ public sealed record LocalCorrection(double Proximal, double Ascent, double Mix,
     /// <summary>The gradient as it is.</summary>
     public static LocalCorrection None { get; } = new(0, 0, 0, false);
 
-    /// <summary>Whether c − cᵢ of <see cref="Scaffold"/> is added too; only with one server in virtual time.</summary>
+    /// <summary>Whether c − cᵢ of <see cref="Scaffold"/> is added too; only with one server.</summary>
     public bool HasControls { get; init; }
 
     /// <summary>Gradients of a local step.</summary>

@@ -56,7 +56,7 @@ public sealed record LocalOptions : IChecked, IScheduled
     /// <summary>Whether steps follow from the gradient or the rows of all clients.</summary>
     public bool NeedsAll => Rate is null && Optimizer.IsNormalised || Epochs is not null;
 
-    /// <summary>The key that asks for more than models and updates to travel, which clusters and graphs cannot do; null where none does.</summary>
+    /// <summary>The key that asks for more than models and updates to travel, which graphs and aggregators cannot do; null where none does.</summary>
     public string? NeedsOneProcess => Correction is Scaffold ? "correction" : BatchNoise is not null ? "batch-noise" : null;
 
     /// <inheritdoc/>

@@ -187,7 +187,8 @@ internal sealed class LiveSimulation : IDisposable
             At(Now + 0.02 * _draws.Uniform(), life, () =>
             {
                 using LocalRound work = new(Federation);
-                work.Run(client, round, 0, slot, []);
+                int length = Padding.Of(Federation.Dimension);
+                work.Run(client, round, 0, slot.AsSpan(0, length), slot.AsSpan(length));
                 life.Process.Computed(client, Time, Now);
             });
         }
@@ -225,7 +226,7 @@ internal sealed class LiveSimulation : IDisposable
 
     private void Carry(Life from, EdgeHeader header, double[] vector)
     {
-        if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[vector.Length]++;
+        if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[Math.Min(vector.Length, Lengths.Length - 1)]++;
         if (header.Kind == EdgeMessageKind.Update && _all.Secure is not null) vector.ShouldBeEmpty();
         if (_draws.Uniform() < _trouble) return;
         int copies = _draws.Uniform() < _trouble ? 2 : 1;

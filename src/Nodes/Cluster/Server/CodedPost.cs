@@ -6,13 +6,23 @@ namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>
 /// Compresses the models and updates that a process sends, and expands those that it receives. A receiver that lacks the reference of a code, as
-/// after a restart or a change of servers, refuses it and gets the whole vector.
+/// after a restart or a change of servers, refuses it and gets the whole vector. Controls follow the code as they are.
 /// </summary>
-internal sealed class CodedPost(Compression compression, int clients, int dimension, IMessageSender post) : IMessageSender
+internal sealed class CodedPost(Compression compression, Federation federation, IMessageSender post) : IMessageSender
 {
     private readonly Dictionary<(EdgeMessageKind Kind, int Client), CodedChannel> _sending = [], _receiving = [];
+    private readonly Dictionary<(EdgeMessageKind Kind, int Client), double[]> _controls = [];
 
-    public void Send(in EdgeHeader header, ReadOnlySpan<double> vector) => post.Send(header, IsCoded(header) ? Channel(_sending, header).Write(header, vector) : vector);
+    public void Send(in EdgeHeader header, ReadOnlySpan<double> vector)
+    {
+        if (!IsCoded(header))
+        {
+            post.Send(header, vector);
+            return;
+        }
+        double[] control = _controls[KeyOf(header)] = vector[federation.Dimension..].ToArray();
+        post.Send(header, Joined(Channel(_sending, header).Write(header, vector[..federation.Dimension]), control));
+    }
 
     public void Round(Span<double> vector) => post.Round(vector);
 
@@ -22,22 +32,25 @@ internal sealed class CodedPost(Compression compression, int clients, int dimens
         if (header.Kind == EdgeMessageKind.Refuse)
         {
             EdgeHeader refused = header with { Kind = (EdgeMessageKind)header.Sequence, From = header.To, To = header.From };
-            if (_sending.TryGetValue(KeyOf(refused), out CodedChannel? own) && own.Tag == header.Era) post.Send(own.Header, own.Whole());
+            if (_sending.TryGetValue(KeyOf(refused), out CodedChannel? own) && own.Tag == header.Era) post.Send(own.Header, Joined(own.Whole(), _controls[KeyOf(refused)]));
             return false;
         }
         if (!IsCoded(header)) return true;
-        if ((uint)KeyOf(header).Client >= clients || vector.IsEmpty) return false;
+        int after = header.Kind == EdgeMessageKind.Model ? ServerControl.AfterModel(federation) : ServerControl.AfterUpdate(federation);
+        if ((uint)KeyOf(header).Client >= federation.Clients || vector.Length <= after) return false;
         CodedChannel channel = Channel(_receiving, header);
-        bool isRead = channel.Read(vector);
-        if (isRead) vector = channel.Value;
-        else post.Send(new(EdgeMessageKind.Refuse, header.To, header.From, header.Epoch, CodedChannel.TagOf(vector), (long)header.Kind, 0, 0), []);
+        bool isRead = channel.Read(vector[..^after]);
+        if (isRead) vector = Joined(channel.Value, vector[^after..]);
+        else post.Send(new(EdgeMessageKind.Refuse, header.To, header.From, header.Epoch, CodedChannel.TagOf(vector[..^after]), (long)header.Kind, 0, 0), []);
         return isRead;
     }
+
+    private static ReadOnlySpan<double> Joined(ReadOnlySpan<double> vector, scoped ReadOnlySpan<double> control) => control.IsEmpty ? vector : (double[])[.. vector, .. control];
 
     private static bool IsCoded(in EdgeHeader header) => header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update;
 
     private static (EdgeMessageKind Kind, int Client) KeyOf(in EdgeHeader header) => (header.Kind, header.Kind == EdgeMessageKind.Model ? header.To : header.From);
 
     private CodedChannel Channel(Dictionary<(EdgeMessageKind, int), CodedChannel> channels, in EdgeHeader header) =>
-        channels.TryGetValue(KeyOf(header), out CodedChannel? known) ? known : channels[KeyOf(header)] = new(compression, dimension);
+        channels.TryGetValue(KeyOf(header), out CodedChannel? known) ? known : channels[KeyOf(header)] = new(compression, federation.Dimension);
 }

@@ -3,7 +3,7 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Federated.Live;
 
-/// <summary>Make a difference of the model in a client's slot.</summary>
+/// <summary>Make a difference of the model in a client's slot. What the client keeps follows the padded model there.</summary>
 internal sealed record RoundTask(int Client, long Round, double Time, double[] Slot);
 
 /// <summary>It is made.</summary>

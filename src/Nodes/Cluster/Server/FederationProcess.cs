@@ -24,7 +24,7 @@ internal sealed class FederationProcess : IDisposable
     public FederationProcess(LiveFederation all, IReadOnlyList<int> clients, uint incarnation, IMessageSender post, Action<int, long, double[]> compute, LeaderCallbacks calls, Action<int, long>? settled = null)
     {
         Seat = clients.Min();
-        _coded = all.Federation.Compression is { } compression ? new(compression, all.Federation.Clients, all.Federation.Dimension, post) : null;
+        _coded = all.Federation.Compression is { } compression ? new(compression, all.Federation, post) : null;
         _mail = new(Seat, _coded ?? post);
         Kept = new(ReplicatedServerState.Size(all.Federation), _mail) { Incarnation = incarnation };
         Server = new(all, Kept, _mail, calls);

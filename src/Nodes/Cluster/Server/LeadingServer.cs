@@ -29,7 +29,7 @@ internal sealed class LeadingServer : IDisposable
     private readonly double _interval;
     private readonly bool _isCohort, _restartsAtOnce;
     private readonly bool[] _isPresent, _isGathered;
-    private readonly double[] _freeAt, _due, _difference;
+    private readonly double[] _freeAt, _due, _difference, _modelWithControl;
     private readonly Dictionary<int, (EdgeHeader Header, double[] Vector)> _early = [];
     private IReadOnlyList<int> _excluded = [];
     private double[] _sent, _settled;
@@ -50,6 +50,7 @@ internal sealed class LeadingServer : IDisposable
         (_sent, _settled) = (new double[numbers], new double[numbers]);
         (_isPresent, _isGathered) = (new bool[clients], new bool[clients]);
         (_freeAt, _due, _difference) = (new double[clients], new double[clients], new double[Padding.Of(all.Federation.Dimension)]);
+        _modelWithControl = _book.Control is null ? [] : new double[all.Federation.Dimension + ServerControl.AfterModel(all.Federation)];
         FederatedMethod method = all.Federation.Method;
         _interval = method.Trigger is TimerTrigger timer ? timer.Interval : double.PositiveInfinity;
         _isCohort = method.Trigger is CohortTrigger;
@@ -115,6 +116,7 @@ internal sealed class LeadingServer : IDisposable
             if (_isPresent[i] || Lines[i].Phase != ClientPhase.Out) continue;
             Put(i, Lines[i] with { Phase = ClientPhase.Gone });
         }
+        _isChanged |= _book.Control?.Forget(_isPresent) == true;
         _isChanged |= _replication.See(roll, _sent);
         _announcedAt = double.NegativeInfinity;
         Beat(roll, now);
@@ -131,7 +133,7 @@ internal sealed class LeadingServer : IDisposable
         {
             if (header.Kind == EdgeMessageKind.Ready) Ready(header);
             else if (header.Kind == EdgeMessageKind.SecureAnswer) _secure?.Receive(header, vector);
-            else if (vector.Length == (_secure is null ? _all.Federation.Dimension : 0)) Update(header, vector);
+            else if (vector.Length == (_secure is null ? _all.Federation.Dimension + ServerControl.AfterUpdate(_all.Federation) : 0)) Update(header, vector);
         }
         Step(now);
     }
@@ -191,13 +193,20 @@ internal sealed class LeadingServer : IDisposable
     private void Count(in EdgeHeader header, ReadOnlySpan<double> vector, double at)
     {
         int i = header.From;
+        ReadOnlySpan<double> control = vector[^ServerControl.AfterUpdate(_all.Federation)..];
+        vector = vector[..^control.Length];
         vector.CopyTo(_difference);
-        if (_calls.Screen is { } screen && Methods.Vectors.Norm(_difference) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
+        if (_calls.Screen is { } screen && LengthOf(i, control) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
+        else _book.Control?.Receive(i, header.Sequence, control);
         double weight = Server.Receive(i, _difference, StrideOf(i));
         _isGathered[i] = true;
         _calls.Counted?.Invoke(new(_term, Version + 1, header.Sequence, new(at, i, State.Rounds, (long)header.Era, weight)), vector);
         if (Server.IsFull) Close(at);
     }
+
+    /// <summary>How far an update moves the model, and the change of its control a client.</summary>
+    private double LengthOf(int i, ReadOnlySpan<double> control) =>
+        Methods.Vectors.Norm(_difference) + (control.IsEmpty ? 0 : StrideOf(i) * Methods.Vectors.Norm(Padding.Copy(control[.._all.Federation.Dimension])));
 
     /// <summary>Ends the round with a secure sum, or without one. Each update counts as zeros, and the sum stands for them all.</summary>
     private void CountSecure(EdgeHeader[] offers, uint[]? sum)
@@ -348,9 +357,19 @@ internal sealed class LeadingServer : IDisposable
     private void Tell(int i, ClientEntry line)
     {
         if (line.Phase == ClientPhase.Out)
-            _mail.Send(EdgeMessageKind.Model, _mail.Seat, i, _term, _settledRounds, line.Assigned, Wait(i, line), ReplicatedServerState.Model(_settled, _all.Federation.Dimension));
+            _mail.Send(EdgeMessageKind.Model, _mail.Seat, i, _term, _settledRounds, line.Assigned, Wait(i, line), SettledModel());
         else if (line.Phase == ClientPhase.Idle && line.Assigned >= 0)
             _mail.Send(EdgeMessageKind.Done, _mail.Seat, i, _term, _settledRounds, line.Assigned, 0, []);
+    }
+
+    /// <summary>The model that is kept, followed by the control where the method has one.</summary>
+    private ReadOnlySpan<double> SettledModel()
+    {
+        ReadOnlySpan<double> model = ReplicatedServerState.Model(_settled, _all.Federation.Dimension);
+        if (_book.Control is not { } control) return model;
+        model.CopyTo(_modelWithControl);
+        control.Write(_book.ControlIn(_settled), _isPresent, _modelWithControl.AsSpan(model.Length));
+        return _modelWithControl;
     }
 
     /// <summary>How many seconds from now a client is to wait at least with what it makes of its model.</summary>

@@ -15,6 +15,7 @@ internal sealed class LiveClient
     private readonly ServerMessageWriter _mail;
     private readonly Action<int, long, double[]> _compute;
     private readonly double[] _slot;
+    private readonly ClientControl? _control;
     private Stage _stage = Stage.Waiting;
     private ulong _term;
     private int _server = -1;
@@ -23,11 +24,13 @@ internal sealed class LiveClient
     private RoundTrip _trip = new(0.1, 0.05);
     private bool _isRepeated;
 
-    /// <summary>A client that knows of nothing yet; <paramref name="compute"/> is told to make a difference of the model in its place, in a numbered local round.</summary>
+    /// <summary>A client that knows of nothing yet; <paramref name="compute"/> is told to make a difference of the model in its place, in a numbered local round. What the client keeps from round to round follows the padded model there.</summary>
     public LiveClient(int id, LiveFederation all, ServerMessageWriter mail, Action<int, long, double[]> compute)
     {
         (Id, _all, _mail, _compute) = (id, all, mail, compute);
-        _slot = new double[Padding.Of(all.Federation.Dimension)];
+        int length = Padding.Of(all.Federation.Dimension);
+        _slot = new double[length + all.Federation.Method.Local.MemoryLength(length)];
+        _control = ServerControl.IsIn(all.Federation) ? new(_slot, all.Federation.Dimension) : null;
     }
 
     private enum Stage
@@ -79,14 +82,14 @@ internal sealed class LiveClient
         if (header.Sequence < _round || _stage == Stage.Computing) return;
         if (header.Kind == EdgeMessageKind.SecureQuestion)
         {
-            if (_stage == Stage.Delivering && header.Sequence == _round) Secure?.Answer(header, vector, _slot);
+            if (_stage == Stage.Delivering && header.Sequence == _round) Secure?.Answer(header, vector, _slot.AsSpan(0, Padding.Of(_all.Federation.Dimension)));
         }
         else if (header.Kind == EdgeMessageKind.Done)
         {
             Answered(now);
             (_round, _stage) = (header.Sequence, Stage.Waiting);
         }
-        else if (header.Sequence > _round && header.Kind == EdgeMessageKind.Model && vector.Length == _all.Federation.Dimension)
+        else if (header.Sequence > _round && header.Kind == EdgeMessageKind.Model && vector.Length == _all.Federation.Dimension + ServerControl.AfterModel(_all.Federation))
         {
             Answered(now);
             Begin(header, vector, now);
@@ -106,6 +109,7 @@ internal sealed class LiveClient
     {
         if (_stage != Stage.Computing) return;
         _stage = Stage.Waiting;
+        _control?.Forget();
         _round--; // it has not had this model
     }
 
@@ -123,7 +127,7 @@ internal sealed class LiveClient
                     Resends++;
                 }
                 _isRepeated |= double.IsFinite(_sentAt);
-                Send(EdgeMessageKind.Update, _slot.AsSpan(0, Secure is null ? _all.Federation.Dimension : 0), now);
+                Send(EdgeMessageKind.Update, _control is not null ? _control.Update() : _slot.AsSpan(0, Secure is null ? _all.Federation.Dimension : 0), now);
                 break;
             case Stage.Lost when now >= _due && now >= _sentAt + _trip.Deadline:
                 Send(EdgeMessageKind.Ready, [], now);
@@ -143,7 +147,8 @@ internal sealed class LiveClient
         _sentAt = double.NegativeInfinity;
         _stage = isLost ? Stage.Lost : Stage.Computing;
         if (isLost) return;
-        vector.CopyTo(_slot);
+        vector[.._all.Federation.Dimension].CopyTo(_slot);
+        _control?.Begin(_round, vector[_all.Federation.Dimension..]);
         _compute(Id, _round, _slot);
     }
 

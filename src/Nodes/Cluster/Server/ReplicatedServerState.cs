@@ -22,7 +22,8 @@ internal sealed class ReplicatedServerState : IDisposable
         Server = new(f.Method, f.Importance, f.Weights[0], f.Seed, f.IsAveraged, State);
         Lines = new ClientEntry[f.Clients];
         Array.Fill(Lines, new(-1, ClientPhase.Idle, double.NaN));
-        _bytes = new byte[sizeof(double) * (Size(f) - NumbersEach * f.Clients)];
+        _bytes = new byte[sizeof(double) * (Size(f) - NumbersEach * f.Clients - ServerControl.Size(f))];
+        Control = ServerControl.IsIn(f) ? new(f) : null;
     }
 
     /// <summary>What the method's server knows.</summary>
@@ -34,8 +35,11 @@ internal sealed class ReplicatedServerState : IDisposable
     /// <summary>Where each client stands.</summary>
     public ClientEntry[] Lines { get; }
 
+    /// <summary>The control of SCAFFOLD, which ends the book; null for other methods.</summary>
+    public ServerControl? Control { get; }
+
     /// <summary>How many numbers a book is.</summary>
-    public static int Size(Federation f) => 3 * Padding.Of(f.Dimension) + 5 + (6 + NumbersEach) * f.Clients + f.Method.KeptNumbers(f.Clients, f.Dimension) + (f.Method.Term is null ? 0 : 1) + OfRule(f);
+    public static int Size(Federation f) => 3 * Padding.Of(f.Dimension) + 5 + (6 + NumbersEach) * f.Clients + f.Method.KeptNumbers(f.Clients, f.Dimension) + (f.Method.Term is null ? 0 : 1) + OfRule(f) + ServerControl.Size(f);
 
     /// <summary>What the server's rule keeps from round to round.</summary>
     private static int OfRule(Federation f)
@@ -67,6 +71,7 @@ internal sealed class ReplicatedServerState : IDisposable
             (to[at], to[at + 1], to[at + 2]) = (line.Assigned, (double)line.Phase, line.Handed);
             at += NumbersEach;
         }
+        Control?.Numbers.CopyTo(to[at..]);
     }
 
     /// <summary>Reads what was written down.</summary>
@@ -74,7 +79,11 @@ internal sealed class ReplicatedServerState : IDisposable
     {
         FederationState.ReadServer(State, from);
         for (int i = 0; i < Lines.Length; i++) Lines[i] = LineIn(from, i);
+        if (Control is not null) ControlIn(from).CopyTo(Control.Numbers);
     }
+
+    /// <summary>The numbers of the control in a book that is written down.</summary>
+    public ReadOnlySpan<double> ControlIn(ReadOnlySpan<double> book) => book[^Control!.Numbers.Length..];
 
     /// <summary>What a book that is written down says of a client.</summary>
     public ClientEntry LineIn(ReadOnlySpan<double> book, int client)

@@ -11,7 +11,7 @@ internal sealed class SecureUpdate(int id, Federation federation, SecureAggregat
     private (ulong Term, ulong Sum) _of;
     private bool _hasWarned;
 
-    public void Answer(in EdgeHeader question, ReadOnlySpan<double> words, double[] update)
+    public void Answer(in EdgeHeader question, ReadOnlySpan<double> words, ReadOnlySpan<double> update)
     {
         (ulong sum, SecureStep step) = SecureRounds.About(question);
         if (step == SecureStep.Keys && (question.Epoch, sum).CompareTo(_of) > 0)
@@ -25,10 +25,10 @@ internal sealed class SecureUpdate(int id, Federation federation, SecureAggregat
 
     public void Dispose() => _client?.Dispose();
 
-    private uint[] Encode(double[] update)
+    private uint[] Encode(ReadOnlySpan<double> update)
     {
         double share = federation.Weights[0][id] / federation.Weights[0].Max();
-        double[] u = [.. update.Take(federation.Dimension).Select(each => share * each)];
+        double[] u = [.. update[..federation.Dimension].ToArray().Select(each => share * each)];
         // the server cannot clip what it does not see, and rounding must not lengthen the update beyond the clip
         if (federation.Method.Privacy is { } privacy) Clipping.Shorten(u, Math.Max(0, share * privacy.Clip - Math.Sqrt(u.Length) * secure.Rounding));
         if (!_hasWarned && (_hasWarned = !u.All(each => Math.Abs(each) <= secure.Range)))
