@@ -16,27 +16,23 @@ public sealed class Controls_in_real_time
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .4], new FixedTime(), 0.1);
 
     [Fact]
-    public void Reach_the_optimum_after_servers_and_clients_have_died_with_their_controls() =>
-        Effort.Seeds(
-            100,
-            seed =>
+    public void Reach_the_optimum_after_servers_and_clients_have_died_with_their_controls() => Effort.Seeds(100, seed =>
+        {
+            using LiveSimulation run = new(Method(seed), s_times, processes: 5, seed, bits: seed % 5 == 4 ? 4 : null);
+            for (int turn = 0; turn < 2; turn++)
             {
-                using LiveSimulation run = new(Method(seed), s_times, processes: 5, seed, bits: seed % 5 == 4 ? 4 : null);
-                for (int turn = 0; turn < 2; turn++)
-                {
-                    run.Run(run.Now + 5);
-                    run.KillHolder();
-                    run.Suspect();
-                    run.Run(run.Now + 1 + seed % 4);
-                    run.Restart();
-                    run.Run(run.Now + 6);
-                    run.Split();
-                    run.Run(run.Now + 10);
-                }
-                run.Run(run.Now + 150);
-                run.Server!.State.Model[..2].ToArray().ShouldBe(Toy.Different.Optimum, 1e-7);
+                run.Run(run.Now + 5);
+                run.KillHolder();
+                run.Suspect();
+                run.Run(run.Now + 1 + seed % 4);
+                run.Restart();
+                run.Run(run.Now + 6);
+                run.Split();
+                run.Run(run.Now + 10);
             }
-        );
+            run.Run(run.Now + 150);
+            run.Server!.State.Model[..2].ToArray().ShouldBe(Toy.Different.Optimum, 1e-7);
+        });
 
     [Fact]
     public void Reach_the_lasso_of_the_clients_that_remain()

@@ -47,7 +47,7 @@ internal static class ServerRules
                 Example = Example.Server("graph=ring:4", "method.local.correction=scaffold"),
                 Check = (e, method) =>
                     method.Local.NeedsOneProcess is { } key && e.Graph.Specs.Count > 0
-                        ? new($"method.local.{key}", "none on a graph: it needs one server that hears all clients")
+                        ? new($"method.local.{key}", "none on a graph: it runs with one server, which hears all clients")
                         : null,
             },
             new Rule<ServerOptions>("controls-with-secure-sums", Reason.Unsound)

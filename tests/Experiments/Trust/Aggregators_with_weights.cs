@@ -50,43 +50,35 @@ public sealed class Aggregators_with_weights : IDisposable
     }
 
     [Fact]
-    public void Count_a_weight_as_that_many_equal_updates() =>
-        Effort.Seeds(
-            300,
-            seed =>
-            {
-                Dice dice = new((int)seed);
-                double[][] updates = [.. Enumerable.Range(0, 7).Select(_ => Padding.Copy([dice.Normal(), dice.Normal(), dice.Normal()]))];
-                double[] weights = [.. updates.Select(_ => (double)dice.Between(2, 4))];
-                // a total that is odd has one median, whatever the rounding
-                weights[0] += 1 - weights.Sum() % 2;
-                double[][] repeated = [.. updates.SelectMany((update, i) => Enumerable.Repeat(update, (int)weights[i]))];
-                (Aggregator Weighted, Aggregator Plain)[] rules =
-                [
-                    (new Median { Liars = 1 }, new Median { Liars = 1 }),
-                    (new GeometricMedian { Liars = 1 }, new GeometricMedian { Liars = 1 }),
-                    (new CentredClipping { Liars = 1, Clip = 1 }, new CentredClipping { Liars = 1, Clip = 1 }),
-                    (new TrimmedMean { Liars = 1 }, new TrimmedMean { Liars = (int)weights.Max() }),
-                ];
-                foreach ((Aggregator weighted, Aggregator plain) in rules)
-                    Fold(weighted, updates, weights).ShouldBe(Fold(plain, repeated, null), 1e-6);
-            }
-        );
+    public void Count_a_weight_as_that_many_equal_updates() => Effort.Seeds(300, seed =>
+        {
+            Dice dice = new((int)seed);
+            double[][] updates = [.. Enumerable.Range(0, 7).Select(_ => Padding.Copy([dice.Normal(), dice.Normal(), dice.Normal()]))];
+            double[] weights = [.. updates.Select(_ => (double)dice.Between(2, 4))];
+            // a total that is odd has one median, whatever the rounding
+            weights[0] += 1 - weights.Sum() % 2;
+            double[][] repeated = [.. updates.SelectMany((update, i) => Enumerable.Repeat(update, (int)weights[i]))];
+            (Aggregator Weighted, Aggregator Plain)[] rules =
+            [
+                (new Median { Liars = 1 }, new Median { Liars = 1 }),
+                (new GeometricMedian { Liars = 1 }, new GeometricMedian { Liars = 1 }),
+                (new CentredClipping { Liars = 1, Clip = 1 }, new CentredClipping { Liars = 1, Clip = 1 }),
+                (new TrimmedMean { Liars = 1 }, new TrimmedMean { Liars = (int)weights.Max() }),
+            ];
+            foreach ((Aggregator weighted, Aggregator plain) in rules)
+                Fold(weighted, updates, weights).ShouldBe(Fold(plain, repeated, null), 1e-6);
+        });
 
     [Fact]
-    public void Withstand_liars_that_claim_any_weight() =>
-        Effort.Seeds(
-            300,
-            seed =>
-            {
-                Dice dice = new((int)seed);
-                double[][] honest = [.. Enumerable.Range(0, 5).Select(_ => Padding.Copy([Math.Tanh(dice.Normal())]))];
-                double[][] updates = [.. honest, Padding.Copy([1e100]), Padding.Copy([1e100])];
-                double[] weights = [.. honest.Select(_ => dice.Scale(1, 100)), dice.Scale(1, 1e9), dice.Scale(1, 1e9)];
-                foreach (Aggregator rule in s_rules)
-                    Math.Abs(Fold(rule, updates, weights)[0]).ShouldBeLessThan(3, $"{rule}");
-            }
-        );
+    public void Withstand_liars_that_claim_any_weight() => Effort.Seeds(300, seed =>
+        {
+            Dice dice = new((int)seed);
+            double[][] honest = [.. Enumerable.Range(0, 5).Select(_ => Padding.Copy([Math.Tanh(dice.Normal())]))];
+            double[][] updates = [.. honest, Padding.Copy([1e100]), Padding.Copy([1e100])];
+            double[] weights = [.. honest.Select(_ => dice.Scale(1, 100)), dice.Scale(1, 1e9), dice.Scale(1, 1e9)];
+            foreach (Aggregator rule in s_rules)
+                Math.Abs(Fold(rule, updates, weights)[0]).ShouldBeLessThan(3, $"{rule}");
+        });
 
     private static double[] Fold(Aggregator rule, double[][] vectors, double[]? weights)
     {
