@@ -18,8 +18,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   online learners compares them on one live stream
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
                             #   bo-rep | cbo | chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix |
-                            #   finite-differences | fzoos | gossip | gradient-tracking | lead | lv-hba | msda | nids | oftl | ogd | optimistic-ftrl |
-                            #   relu-admm | sea-ensemble | sea-omd
+                            #   finite-differences | fzoos | gossip | gradient-tracking | lbfgs | lead | lv-hba | msda | newton | nids | oftl | ogd |
+                            #   optimistic-ftrl | relu-admm | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
                             #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
@@ -189,8 +189,11 @@ method:                     # the method: on a graph (docs/methods), with a serv
   length: null              # fzoos: ℓ: the length of the kernel; default 1
   nugget: null              # fzoos: λ: the noise of values, on the diagonal of the kernel matrix; default 1E-06
   features: null            # fzoos: M: random features of the correction against drift; 0 for no correction; default 200
+  tolerance: null           # lbfgs: the estimated distance to the optimum at which the fit ends, in standard errors; default 0.1 | newton: the
+                            #   distance to the optimum at which the fit ends, in standard errors; default 0.0001
   penalty: null             # lv-hba: c in the penalty c(k + 1)^p of round k; more is slower and more exact; default 1
   penalty-growth: null      # lv-hba: p in that penalty; default 0.3
+  standard-errors: null     # newton: classical | sandwich: robust to a wrong variance (HC0) | none; default: classical for likelihoods, else sandwich
   largest-step-size: null   # nids: each node takes 1/L of its own objective, up to this; faster if a few nodes have a much larger L
   rho: null                 # relu-admm: ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01
 
@@ -303,6 +306,12 @@ problem:                    # the objective and its data
                             #   not name have the factor 0 (required)
     quadrics: null          # quadrics: a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b (required)
     simplex: null           # simplex: the sum of all coordinates; default 1
+  free-intercept: null      # for newton and lbfgs: true leaves the intercept out of l2, as scikit-learn and glmnet do
+  offset: null              # for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an
+                            #   exposure
+  row-weights: null         # for newton and lbfgs: a column with the weight of each row, 0 or more, as weights in R's glm
+  reference: null           # for newton and lbfgs: the level of each text column whose coefficient is 0: first, or a list such as [ward=north]; other
+                            #   columns then take their first
   features:                 # further features, made of the columns
     gates: null             # the number of random gates, each with a copy of the columns: a two-layer network with one optimum
                             #   (docs/how-to/constraints.md)
@@ -397,7 +406,7 @@ exchange:                   # compressed (docs/methods/compression.md), clipped 
   bits: null                # bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven
   clip: null                # against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)
   adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
-  secure: null              # true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates
+  secure: null              # true: secure aggregation, for fedavg, newton and lbfgs on a cluster; the server or the first site learns only the sum
                             #   (docs/how-to/privacy.md)
   range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
 

@@ -22,6 +22,7 @@ public sealed class Every_key_counts : IDisposable
         ["problem.loss"] = "logistic|softmax", ["problem.delta"] = "0.1", ["problem.outputs"] = "2", ["problem.data"] = "other.csv", ["problem.target"] = "b", ["problem.client-column"] = "client",
         ["problem.classes"] = "4", ["problem.l2"] = "3", ["problem.positive"] = "0", ["problem.columns"] = "[a]", ["problem.drop"] = "[a]", ["problem.header"] = "true|false", ["problem.decimal"] = "comma", ["problem.missing"] = "mean", ["problem.categories"] = "none", ["problem.dates"] = "days",
         ["problem.split.classes"] = "1", ["problem.split.shares"] = "[0.4, 0.3, 0.2, 0.1]", ["problem.split.kind"] = "sorted", ["problem.split.alpha"] = "7", ["problem.test"] = "0.2", ["problem.scale"] = "3",
+        ["problem.free-intercept"] = "true", ["problem.offset"] = "a", ["problem.row-weights"] = "client", ["problem.reference"] = "first", ["method.tolerance"] = "3", ["method.standard-errors"] = "sandwich",
         ["problem.standardise"] = "true", ["problem.means"] = "{ a: 1 }", ["problem.deviations"] = "{ a: 3 }", ["problem.bias"] = "true", ["problem.batch"] = "1", ["problem.mu"] = "0.01", ["problem.l"] = "1000",
         ["problem.stream.kind"] = "drift", ["problem.stream.file"] = "other.csv", ["problem.stream.input"] = "stdin", ["problem.stream.loss"] = "linear", ["problem.stream.delta"] = "0.1", ["problem.stream.outputs"] = "2", ["problem.stream.dimension"] = "3",
         ["problem.stream.sigma"] = "0.1", ["problem.stream.amplitude"] = "3", ["problem.stream.segments"] = "3", ["problem.stream.corrupted-rounds"] = "3", ["problem.stream.periods"] = "3", ["problem.stream.heterogeneity"] = "0.3", ["problem.stream.batch"] = "2", ["problem.stream.order"] = "random",
@@ -118,6 +119,7 @@ public sealed class Every_key_counts : IDisposable
         ["learners with one step"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: sea-omd, step-size: 0.1 }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
         ["learners on clocks"] = "problem: { stream: { kind: iid } }\ngraph: ring:4\nmethod: { name: ogd, schedule: asynchronous }\nstop: { rounds: 20 }\nrecord: { every: 6 }\n",
         ["groups"] = Rows + "least-squares, regulariser: { group: 0.01 } }\nmethod: nids\ngraph: ring:4" + Short,
+        ["newton"] = Rows + "softmax, l2: 0.1 }\nmethod: newton\ngraph: ring:4\n",
         ["dispatch"] = "problem: { data: grid.csv, loss: dispatch }\nmethod: nids\ngraph: ring:4" + Short,
         ["private"] = Rows + "least-squares }\nmethod: { name: fedavg, local: { steps: 2 } }\nclients: { count: 4 }\nprivacy: { noise: 1, protects: clients }" + Short,
         ["lies"] = Rows + "least-squares }\nmethod: dgd\ngraph: ring:4\nnodes: { attack: { kind: sign, nodes: [1] } }" + Short,
@@ -182,6 +184,7 @@ public sealed class Every_key_counts : IDisposable
     private static Summary Summarised(Experiment experiment)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
+        Support.SupportTable.Require(experiment, Support.RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup);
         return Summaries.Of(setup, session.Outcome(session.Run(stop), stop), "", stop);

@@ -21,6 +21,7 @@ public partial class Folders_in_layers
             "Losses",
             "Data/Preparation",
             "Models",
+            "Likelihoods",
             "Programs",
             "Terms",
             "Privacy",
@@ -75,6 +76,7 @@ public partial class Folders_in_layers
             "Families/Graph",
             "Families/Federated",
             "Families/Online",
+            "Families/Fits",
             "Cluster/Node",
             "Cluster/Sites",
             "Cluster/Monitoring",
@@ -94,7 +96,7 @@ public partial class Folders_in_layers
     [
         // Entry points hand over to the reader, and to the method's family.
         "Experiment: ExperimentReader MethodProfile",
-        "Setup: FederatedSetup GossipSetup OnlineSetup",
+        "Setup: FederatedSetup FitSetup GossipSetup OnlineSetup",
         // The experiment lists the keys of the features, and the summary lists their results.
         "Experiment: AuditOptions LocalSettings PrivacySettings",
         "Summary: Dispatch OneProcess PrivacyFacts Sparsity",

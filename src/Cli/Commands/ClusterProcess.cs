@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Gossip.Core;
 using Gossip.Dashboard;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Operation;
@@ -71,6 +72,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         string? checkpoints = (kept ?? (Out is null ? null : Path.Combine(Out, RunFolder.Checkpoints))) is { } folder
             ? Path.GetFullPath(folder)
             : null;
+        if (experiment.Profile.IsFit && Out is null && !(WithParent && checkpoints is not null))
+            throw InputException.At("--out", "nothing", $"a folder for the results: {experiment.Method.Name} ends by itself");
         using Signals signals = new(ignoreInterrupt: WithParent);
         using ProgressView view = new();
         (int code, Summary? summary) = Out is null
@@ -125,11 +128,12 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
                 Show = Shown,
             },
             Request =
-                WithParent || IsVirtual
+                (WithParent || IsVirtual) && !experiment.Profile.IsFit
                     ? null
                     : new(name, Notice, progress ?? (_ => { }))
                     {
-                        Out = Out,
+                        Out = Out ?? (WithParent ? Path.Combine(checkpoints!, name) : null),
+                        WithParent = WithParent,
                         Checkpoints = checkpoints,
                         Invitation = Invitation,
                         Data = Data,
@@ -229,6 +233,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     {
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
         (hasDiverged ? Console.Error : Console.Out).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
+        foreach (string line in summary.Fit is { } fit ? Experiments.Report.CoefficientText.Lines(fit) : [])
+            Console.Out.WriteLine(line);
         if (
             ((string[])[RunFolder.Model, RunFolder.Parameters, RunFolder.State]).FirstOrDefault(file => File.Exists(folder[file])) is
             { } model

@@ -101,18 +101,21 @@ internal static class Execution
         if (summary.StopReason is StopReason.Diverged or StopReason.LostQuorum or StopReason.Interrupted) return;
         Console.Out.WriteLine($"{summary.Name}: {summary.Outcome}");
         if (TargetColumns.Of(experiment, summary.Folder) is { } targets) Console.Out.WriteLine($"  target column   {targets}");
-        if (summary.RoundsPerSecond is not null) PrintOnline(summary);
+        if (summary.Fit is not null) PrintFit(summary);
+        else if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
         foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon"])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         Print(summary.Privacy?.Entries());
-        if (experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
+        if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
         if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary is { BusiestNode: { } load, BusiestNodeId: { } node } && (summary.Cluster is not null || !experiment.Overlaps)) Console.Out.WriteLine($"  busiest node    {new BusiestNode(node, load)}");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
-            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}");
+            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted{(summary.Fit is null ? $"; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "")}");
         Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
+        foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
+        if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");
         Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
     }
 
@@ -135,6 +138,14 @@ internal static class Execution
             Console.Out.WriteLine($"  rate            {(summary.ConvergenceRate is { } measured ? NumberFormat.Number(measured) : "-")} measured{expected}, {(summary.ProvenRate is { } proven ? NumberFormat.Number(proven) : "none")} proven");
         }
         PrintSpeed(summary, "events");
+    }
+
+    private static void PrintFit(Summary summary)
+    {
+        Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss ?? double.NaN)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
+        PrintAccuracy(summary);
+        if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
+        Console.Out.WriteLine($"  seconds         {NumberFormat.Number(summary.Seconds)} ({summary.Runtime})");
     }
 
     private static void PrintSpeed(Summary summary, string events)

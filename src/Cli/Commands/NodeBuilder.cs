@@ -36,7 +36,11 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
                 // A site finds the mistakes of its own table before it waits for anybody.
                 if (others is { IsInvited: true })
                     _ = SiteTable.Describe(experiment, others.OwnData, setup.Reading);
-                return NodeSetup.Of(experiment, given ?? ((_, _) => others!.Own), setup);
+                NodeSetup built = NodeSetup.Of(experiment, given ?? ((_, _) => others!.Own), setup);
+                // A fit has no host of nodes, so its lobby is its place in the cluster.
+                if (built.Fit is not null && !site!.WasOver)
+                    site.Join();
+                return built;
             }
             catch (InputException mistake)
                 when (others is { IsInvited: true } && SiteTable.TroubleOf(mistake, experiment, others.OwnData) is { } trouble)

@@ -43,6 +43,22 @@ public sealed record ProblemSettings(
     [Key("the set that the coefficients lie in, such as nonnegative or { box: [0, 1] }; the intercept stays free", Word = "kind")]
     public ConvexSet? Domain { get; init; }
 
+    /// <summary>Whether l2 leaves the intercept alone; null for no.</summary>
+    [Key("for newton and lbfgs: true leaves the intercept out of l2, as scikit-learn and glmnet do", Not = typeof(LearnerOptions))]
+    public bool? FreeIntercept { get; init; }
+
+    /// <summary>The column that is added to each prediction; null for none.</summary>
+    [Key("for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an exposure", Not = typeof(LearnerOptions))]
+    public string? Offset { get; init; }
+
+    /// <summary>The column with the weight of each row; null for ones.</summary>
+    [Key("for newton and lbfgs: a column with the weight of each row, 0 or more, as weights in R's glm", Not = typeof(LearnerOptions))]
+    public string? RowWeights { get; init; }
+
+    /// <summary>The levels of text columns whose coefficient is 0; null fits all levels.</summary>
+    [Key("for newton and lbfgs: the level of each text column whose coefficient is 0: first, or a list such as [ward=north]; other columns then take their first", Not = typeof(LearnerOptions))]
+    public IReadOnlyList<string>? Reference { get; init; }
+
     /// <summary>Features that are made of the columns; null for none.</summary>
     [Key("further features, made of the columns", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Not = typeof(LearnerOptions))]
     public FeatureSettings? Features { get; init; }

@@ -28,12 +28,14 @@ public static class ReportPage
             Facts(page, "privacy", "Privacy", [.. privacy.Entries()], privacy.Write);
             Facts(page, "disclosure", "Who sees what", run.Disclosure);
         }
+        if (run.Fit is not null) FitSections.Coefficients(page, run.Fit);
         if (figures is not null) Convergence(page, figures);
         run.Dispatch?.Write(page);
         run.Confusion?.Write(page);
         if (run.Graph is not null) Network(page, run);
         Facts(page, "facts", "Results", run.Facts);
         if (run.Privacy is null) Facts(page, "disclosure", "Who sees what", run.Disclosure);
+        if (run.Fit is not null) FitSections.Sites(page, run.Fit);
         Sources(page, run);
         page.Add($"</main>");
         PageFrame.End(page);

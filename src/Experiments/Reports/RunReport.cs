@@ -39,6 +39,9 @@ public sealed record RunReport
     /// <summary>Prices and outputs; null for other problems.</summary>
     internal Constraints.Dispatch? Dispatch { get; init; }
 
+    /// <summary>The statistics of a fit; null for other methods.</summary>
+    internal FitFacts? Fit { get; init; }
+
     /// <summary>What a private run has spent; null for others.</summary>
     internal Trust.PrivacyFacts? Privacy { get; init; }
 

@@ -172,8 +172,11 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     {
         foreach (double parameter in x)
             if (!double.IsFinite(parameter)) return;
-        WriteModelFile(ModelFile.ToJson(TrainedModel.Of(loss, features, x)));
+        WriteModel(TrainedModel.Of(loss, features, x));
     }
+
+    /// <summary>Writes a linear model.</summary>
+    internal void WriteModel(TrainedModel model) => WriteModelFile(ModelFile.ToJson(model));
 
     /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
     internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };

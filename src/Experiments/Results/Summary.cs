@@ -261,6 +261,14 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Constraints.Dispatch? Dispatch { get; init; }
 
+    /// <summary>Of <c>newton</c> and <c>lbfgs</c>; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public FitFacts? Fit { get; init; }
+
+    /// <summary>That the run has ended far from its optimum, and what would get there; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Advice { get; init; }
+
     /// <summary>What a private run has spent.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Trust.PrivacyFacts? Privacy { get; init; }

@@ -19,4 +19,7 @@ internal abstract class RunDescription
 
     /// <summary>Warnings that only the end of the run has shown, a sentence each.</summary>
     public virtual IEnumerable<string> Doubts(Outcome run, Summary summary) => [];
+
+    /// <summary>Who saw what of the rows; null where the experiment alone tells that.</summary>
+    public virtual IEnumerable<ReportEntry>? Disclosures(Summary summary) => null;
 }

@@ -25,6 +25,8 @@ internal static class RunOutput
         (setup.Folder, setup.Notice) = (folder, options.Notice);
         foreach (string note in setup.Warnings)
             options.Notice?.Invoke(note);
+        if (isNew && options.Notice is { } notice && FarFromOptimum.Before(setup) is { } expected)
+            notice(expected);
         foreach ((int k, Plan plan) in setup.Plans.Index())
             PlanFile.Write(folder[RunFolder.PlanOf(k, setup.Plans.Count)], plan);
     }
@@ -44,7 +46,8 @@ internal static class RunOutput
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));
-        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, privacy, stop), folder);
+        Summary summary = Summaries.Of(setup, run, folder.Path, privacy, stop);
+        summary = Write(setup, run, summary with { Advice = FarFromOptimum.After(setup, run, summary, stop) }, folder);
         OneProcess? alone = OneProcess.After(setup, summary, options);
         string? price = Price.Of(setup, summary, options);
         if (alone is null && price is null)

@@ -20,6 +20,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>Whether there is nothing further to run before.</summary>
     public virtual bool IsOver => false;
 
+    /// <summary>Why it ends then.</summary>
+    public virtual StopReason WhenOver => StopReason.Stream;
+
     /// <summary>Whether it may go on another day although it has ended.</summary>
     public virtual bool MayGoOn => false;
 

@@ -208,7 +208,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         if (now["relative_squared_distance"] <= _experiment.Stop.Error) return StopReason.Error;
         if (_experiment.Stop.IsReached(now)) return StopReason.Goal;
         if (IsSpent) return StopReason.Budget;
-        return run.Time >= _agenda.End ? run.AtEnd : run.IsOver ? StopReason.Stream : null;
+        return run.Time >= _agenda.End ? run.AtEnd : run.IsOver ? run.WhenOver : null;
     }
 
     /// <summary>How far it is.</summary>

@@ -109,6 +109,7 @@ public abstract class Setup : IDisposable
     {
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),
+        Methods.Fits.FitOptions => Fits.FitSetup.Of(experiment, options),
         _ => GossipSetup.Of(experiment, options),
     };
 
@@ -151,6 +152,12 @@ public abstract class Setup : IDisposable
     /// <summary>Parameters as a linear model of a table's columns; null for other models.</summary>
     internal virtual TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
         Data?.Scored is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
+
+    /// <summary>About the time in which the error falls to a share of its start; NaN where nothing tells that at little cost.</summary>
+    internal virtual double TimeToError(double error) => double.NaN;
+
+    /// <summary>The coefficients of a model x, without intercepts.</summary>
+    internal virtual Constraints.Coefficient[] CoefficientsOf(double[] x) => Constraints.Coefficient.Of(Data!, x);
 
     /// <summary>Writes a model by the names of its parameters, where it is a network.</summary>
     internal virtual void WriteModel(RunFolder folder, ReadOnlySpan<double> x)

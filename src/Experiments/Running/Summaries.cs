@@ -89,11 +89,12 @@ internal static class Summaries
         Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
         Privacy = summary.Privacy,
-        Disclosure = [.. Disclosure.Table(setup.Experiment, setup.Features)],
+        Fit = summary.Fit,
+        Disclosure = [.. setup.Description.Disclosures(summary) ?? Disclosure.Table(setup.Experiment, setup.Features)],
         Graph = setup.Drawn,
         NodeErrors = summary.NodeErrors,
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. Warnings(setup, run, summary)],
+        Warnings = [.. summary.Advice is { } advice ? [advice] : (string[])[], .. Warnings(setup, run, summary)],
     };
 
     /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>

@@ -48,6 +48,8 @@ internal static class ExperimentReader
             }
         )
             root.Child("method").Fill<double>("server-step-size", rule.UsualRate);
+        if (read.Profile.IsFit)
+            root.Child("clients").Fill("weights", ClientSettings.Samples);
         if (read.Messages is not null && read.Cluster.Float32)
             root.Child("cluster").Refuse("float32", "only messages, which replaces it");
         Experiment experiment = read with
@@ -81,7 +83,8 @@ internal static class ExperimentReader
         // A count is reached some day. Other numbers may never be.
         bool isSure = experiment.Clocks is not null || goals?.Keys.Any(name => Column.Of(name).IsCount) == true;
         bool isOpen = !isSure && stop is { Error: null, Time: null };
-        double? error = stop.Error ?? (isOpen && goals is null && experiment.Privacy is null ? StopSettings.Default.Error : null);
+        double? error = stop.Error
+            ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
         return new(section.Fill("error", error), section.Fill("time", time), null, goals);
     }
@@ -94,7 +97,7 @@ internal static class ExperimentReader
         return record with
         {
             State = section.Fill<bool>("state", record.State ?? (method.HasServer || method.IsOnline)),
-            Optimum = method.IsOnline ? null : section.Fill("optimum", optimum),
+            Optimum = method.IsOnline || method.IsFit ? null : section.Fill("optimum", optimum),
         };
     }
 
@@ -107,7 +110,7 @@ internal static class ExperimentReader
             document.Refuse("name", "a valid folder name, without slashes");
         foreach (Mistake mistake in experiment.Profile.Scheduled?.Mistakes(experiment.Stop.Time) ?? [])
             document.Refuse($"{(experiment.Profile.HasServer ? "method.local" : "method")}.{mistake.Key}", mistake.Expected);
-        if (experiment.Profile.IsOnGraph && experiment.Graph.Specs.Count == 0)
+        if ((experiment.Profile.IsOnGraph || experiment.Profile.IsFit) && experiment.Graph.Specs.Count == 0)
             document.Refuse("graph.spec", "a generator such as ring:16, a graph file, or { schedule: [...], every: ... }");
     }
 }

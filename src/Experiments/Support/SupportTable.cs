@@ -13,6 +13,7 @@ internal static class SupportTable
     /// <summary>The rules in the order in which they are asked. The user hears of the first broken one.</summary>
     public static IReadOnlyList<Rule> Rules { get; } =
     [
+        .. FitRules.All,
         .. CommonRules.All,
         .. ServerRules.All,
         .. LearnerRules.All,

@@ -11,6 +11,9 @@ public abstract record LinkLoss<TLink> : RowsLoss
     protected abstract TLink Link { get; }
 
     /// <inheritdoc/>
+    internal override IPointwiseLoss Pointwise => Link;
+
+    /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes) => Labels == Labels.Signs ? new SignModel<TLink>(data, l2, Link) : new LinkModel<TLink>(data, l2, Link, Response.Of);
 
     /// <inheritdoc/>

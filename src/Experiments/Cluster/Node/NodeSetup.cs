@@ -37,6 +37,8 @@ public sealed class NodeSetup
     private NodeSetup(LiveFederation federated, IReadOnlyList<int> own, IReadOnlyList<string> warnings) =>
         (Federated, Own, OwnNodes, Warnings) = (federated, [], own, warnings);
 
+    private NodeSetup(Fits.FitSetup fit) => (Fit, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
+
     /// <summary>What all processes of a gossip run agree on in real time; else null.</summary>
     public LiveRun? Live { get; }
 
@@ -57,6 +59,9 @@ public sealed class NodeSetup
 
     /// <summary>What the process measures and writes the common model by; null in virtual time.</summary>
     internal SiteModel? Model { get; private init; }
+
+    /// <summary>The process's part of a fit, which needs sums and no host of nodes; else null.</summary>
+    internal Fits.FitSetup? Fit { get; }
 
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
@@ -117,6 +122,7 @@ public sealed class NodeSetup
         {
             ServerOptions => OfFederated(experiment, ownOf, options),
             LearnerOptions => OfLearners(experiment, ownOf, options),
+            Methods.Fits.FitOptions => new(Fits.FitSetup.Of(experiment, options, all => ownOf(all, null))),
             _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
         };
     }

@@ -26,6 +26,7 @@ internal sealed class Site : ISite, IDisposable
     private NodeSetup? _setup;
     private SiteRecord? _record;
     private SiteTraining? _training;
+    private SiteFit? _fit;
     private volatile string? _terms;
     private string _standing = "";
 
@@ -88,13 +89,26 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
     public Task Withdraw(string trouble)
     {
-        if (_study is null)
-            Enter!();
+        Join();
         return _lane!.Run(() => _study!.Withdraw(trouble));
     }
 
+    /// <summary>Makes the process a member, unless a question has done so.</summary>
+    public void Join()
+    {
+        if (_study is null)
+            Enter!();
+    }
+
     /// <summary>The process has built its nodes; their host is about to start.</summary>
-    public void Prepare(NodeSetup setup) => (_setup, State.Roster) = (setup, _gathering?.Seats);
+    public void Prepare(NodeSetup setup)
+    {
+        (_setup, State.Roster) = (setup, _gathering?.Seats);
+        if (setup.Fit is not { } fit)
+            return;
+        _fit = new(fit, line => _request.Progress(State.Standing = line));
+        _terms = StudyDigest.OfEnd(_experiment, _fit.Terms);
+    }
 
     /// <summary>The nodes have their host, and can train.</summary>
     public void Begin(ProcessHost host)
@@ -112,7 +126,8 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
     public Task WriteAgain()
     {
-        _record = new(_setup!.Model!, new SiteMeter(_setup.Model!).ProgramMeasures, _folder);
+        if (_setup!.Model is { } model)
+            _record = new(model, new SiteMeter(model).ProgramMeasures, _folder);
         return Write(Decided(Decision.Result)!.Value);
     }
 
@@ -147,13 +162,17 @@ internal sealed class Site : ISite, IDisposable
     {
         if (ends && !presence.IsComplete)
             Tell($"going on without {string.Join(", ", presence.Missing)}");
-        return (await _training!.Run(round, presence, ends)).ToBytes();
+        return _fit is null ? (await _training!.Run(round, presence, ends)).ToBytes() : await _fit.Run(round, presence);
     }
 
     public async Task Write(byte[] result)
     {
         _request.Progress("writing the results");
-        if (_folder is not null)
+        if (_request.WithParent)
+            AtomicFile.WriteBytes(_folder![SiteRequest.ResultFile], to => to.Write(result));
+        else if (_fit is not null)
+            Summary = await Task.Run(() => _fit.Write(_folder!, result));
+        else if (_folder is not null)
             Summary = await Task.Run(() => SiteOutput.Write(_folder, _setup!.Model!, SiteResult.Parse(result), _record!, _setup.Warnings));
         _request.Progress("waiting until the other sites have their results");
     }
@@ -176,7 +195,7 @@ internal sealed class Site : ISite, IDisposable
         StudyPlan usual = new(nodes, SiteCount.GraphOf(_experiment)) { WantsResult = _folder is not null };
         return usual with
         {
-            WaitToStart = _experiment.Cluster.WaitToStart ?? usual.WaitToStart,
+            WaitToStart = _experiment.Cluster.WaitToStart ?? (_request.WithParent ? usual.WaitForReturn : usual.WaitToStart),
             WaitForReturn = _experiment.Cluster.WaitForReturn ?? usual.WaitForReturn,
         };
     }

@@ -64,14 +64,15 @@ internal static class SiteEnding
             StopReason.Budget => $"spent its privacy budget {at}{with}",
             StopReason.StoppedByOperator => $"stopped on request {at}{with}",
             StopReason.Diverged => $"diverged {at}; a smaller step size, or problem.standardise: true, may help",
-            _ => $"stopped {at}{with}{experiment.Stop.Missed(last)}{MissedError(experiment, last)}",
+            _ => $"stopped {at}{with}{experiment.Stop.Missed(last)}{MissedError(experiment, last, result.Model.Length)}",
         };
         return result.Lacking.Count == 0 ? ending : $"{ending}; the model lacks the data of {string.Join(", ", result.Lacking)}";
     }
 
-    private static string MissedError(Experiment experiment, Row last) =>
+    private static string MissedError(Experiment experiment, Row last, int dimension) =>
         experiment.Stop.Error is null || double.IsNaN(last[SiteMeter.ErrorBound]) ? ""
         : last[SiteMeter.ErrorBound] < 1
             ? $"; stop.error is not reached: the error is at most {NumberFormat.Number(last[SiteMeter.ErrorBound])}"
-        : "; stop.error is not reached, and the model may be far from the optimum: raise stop.time";
+        : "; stop.error is not reached, and the model may be far from the optimum: raise stop.time"
+            + (FarFromOptimum.FitFor(experiment, dimension) is { } fit ? $", or set method: {fit}" : "");
 }

@@ -6,6 +6,12 @@ namespace Gossip.Experiments.Studies;
 /// <param name="Progress">Told again and again what the site is doing.</param>
 internal sealed record SiteRequest(string Name, Action<string> Notice, Action<string> Progress)
 {
+    /// <summary>The file in which a process of <c>gossip cluster</c> hands the result of a fit to its parent.</summary>
+    public const string ResultFile = "fit.result";
+
+    /// <summary>Whether the process writes only <see cref="ResultFile"/> to its folder.</summary>
+    public bool WithParent { get; init; }
+
     /// <summary>The folder for the results; null for a process that runs beyond <c>stop</c>.</summary>
     public string? Out { get; init; }
 

@@ -72,6 +72,12 @@ internal static class SiteTable
             yield return "No sum over rows would leave the site without noise.";
             yield break;
         }
+        if (experiment.Profile.IsFit)
+        {
+            foreach (string line in Fits.FitNotes.Disclosure(experiment))
+                yield return line;
+            yield break;
+        }
         yield return "  single numbers that follow from the rows, where the method needs them: mu and L, bounds on gradients and on the noise of";
         yield return "    minibatches, a network's step size and the largest pixel; for a normalised local optimizer, the first gradient";
         yield return "During the training, neighbours or the server would get model vectors or updates, which can reveal rows.";

@@ -37,6 +37,13 @@ public static class Forecasts
         if (WhyNot(experiment, problem, schedule) is { } no) throw InputException.At(no.Place, no.Found, no.Expected);
     }
 
+    /// <summary>The time in which the error falls to a share of its start: by the forecast, or else by DADAO's rate, which is about √(μ/L)/5 in runs.</summary>
+    internal static double TimeToError(GossipSetup setup, double error)
+    {
+        double ofDadao = setup is { Options: Dadao, Problem: { Mu: > 0, OfRows: not null } problem } ? Math.Sqrt(problem.Mu / problem.L) / 5 : double.NaN;
+        return Math.Log(1 / error) / (setup.Forecast is { Converges: true } forecast ? forecast.Rates.Rate : ofDadao);
+    }
+
     /// <summary>The prediction where there can be one that costs little beside the run itself; else null.</summary>
     internal static Forecast? Beside(GossipSetup setup)
     {

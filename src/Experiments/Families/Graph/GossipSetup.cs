@@ -188,6 +188,9 @@ public sealed class GossipSetup : Setup
     /// <inheritdoc/>
     internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x) => WriteReported(folder, Reported(x));
 
+    /// <inheritdoc/>
+    internal override double TimeToError(double error) => Forecasts.TimeToError(this, error);
+
     /// <summary>The problem of some nodes by themselves, with the terms that they know.</summary>
     internal Problem PartOf(IReadOnlyList<int> nodes) => new([.. nodes.Select(node => Problem.Objectives[node])], Problem.Mu, Problem.L)
     {

@@ -16,10 +16,13 @@ internal sealed record Coefficient(string Name, double Scaled, double Value)
         [.. before, TableColumn<T>.Text("feature", row => of(row).Name), TableColumn<T>.Number("coefficient", row => of(row).Value), TableColumn<T>.Number("scaled", row => of(row).Scaled)]);
 
     /// <summary>All of a model x, without intercepts.</summary>
-    public static Coefficient[] Of(Problem problem, double[] x)
+    public static Coefficient[] Of(Problem problem, double[] x) =>
+        problem.Features is { } map ? Of(problem.OfRows!, map, x) : [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
+
+    /// <summary>All of a model x of rows, without intercepts.</summary>
+    public static Coefficient[] Of(RowsLoss loss, FeatureMap map, double[] x)
     {
-        if (problem.Features is not { } map) return [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
-        TrainedModel model = TrainedModel.Of(problem.OfRows!, map, x);
+        TrainedModel model = TrainedModel.Of(loss, map, x);
         return [.. model.Terms.SelectMany((term, o) => map.All.Zip(x.Skip(o * map.Width), term.Coefficients.Concat(OfGates(o)))
             .Select(each => new Coefficient(model.Terms.Count == 1 ? each.First.Name : $"{each.First.Name} for {term.Name}", each.Second, each.Third)))];
 

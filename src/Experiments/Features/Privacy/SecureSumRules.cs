@@ -15,7 +15,7 @@ internal static class SecureSumRules
             {
                 Example = Example.Graph("exchange.secure=true"),
                 Check = (e, _) =>
-                    e.Exchange.Secure == true && (e.Profile.IsOnGraph || e.Graph.Specs.Count > 0)
+                    e.Exchange.Secure == true && !e.Profile.IsFit && (e.Profile.IsOnGraph || e.Graph.Specs.Count > 0)
                         ? new("exchange.secure", "false: who knows the mean of two vectors and one of them knows the other; use privacy")
                         : null,
             },
@@ -23,7 +23,7 @@ internal static class SecureSumRules
             {
                 Example = Example.Server("exchange.secure=true", "method=async-fedavg"),
                 Check = (e, method) =>
-                    e.Exchange.Secure == true && method is not FedAvg
+                    e.Exchange.Secure == true && !e.Profile.IsFit && method is not FedAvg
                         ? new("exchange.secure", "false, or fedavg: masks need a cohort that waits for all its clients")
                         : null,
             },

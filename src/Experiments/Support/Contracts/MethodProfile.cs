@@ -21,6 +21,9 @@ internal sealed record MethodProfile
     /// <summary>Whether nodes learn from streams, and are measured by their regret.</summary>
     public bool IsOnline { get; private init; }
 
+    /// <summary>Whether the nodes fit their pooled rows by sums, and end by themselves.</summary>
+    public bool IsFit { get; private init; }
+
     /// <summary>Whether every node takes one step and one exchange in each unit of time.</summary>
     public bool IsInRounds { get; private init; }
 
@@ -74,6 +77,7 @@ internal sealed record MethodProfile
                 MixesInStep = learner.Pace != LearnerSchedule.Asynchronous,
                 Scheduled = learner as IScheduled,
             },
+            Methods.Fits.FitOptions => new() { IsFit = true, Traits = Traits.Proximal },
             _ => new(),
         };
 

@@ -32,14 +32,14 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         if (unfit.Length == facts.Columns.Count(column => column.Role == "feature")) unfit = [];
         FileColumn target = facts.Columns.First(column => column.Role == "target");
         string[] classes = [.. ClassesOf(target)];
-        string text = Lines(path, source, facts, target, unfit, classes);
-        _ = DataInspection.Read(Experiment.Parse(text, path), reading);
-        return text;
+        // the method and l2 follow from the prepared rows, which do not depend on them
+        Experiment draft = Experiment.Parse(Lines(path, source, facts, target, unfit, classes, FirstMethod.Draft(Network, Time)), path);
+        return Lines(path, source, facts, target, unfit, classes, FirstMethod.For(draft, DataInspection.Read(draft, reading), Network, Time));
     }
 
-    private string Lines(string path, DataSource source, FileFacts facts, FileColumn target, string[] unfit, string[] classes)
+    private string Lines(string path, DataSource source, FileFacts facts, FileColumn target, string[] unfit, string[] classes, FirstMethod method)
     {
-        bool hasServer = Network.StartsWith(Server, StringComparison.Ordinal), hasGaps = facts.Columns.Any(column => column is { Role: "feature" or "target", Gaps: > 0 } && !unfit.Contains(column.Name));
+        bool hasGaps = facts.Columns.Any(column => column is { Role: "feature" or "target", Gaps: > 0 } && !unfit.Contains(column.Name));
         List<(string Line, string Why)> lines =
         [
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
@@ -47,19 +47,19 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
             .. Target is null && target.Name == "labels" ? [] : ((string, string)[])[($"  target: {Quoted(target.Name)}", classes.Length > 0 ? $"classes: {WordList.Of(classes, 5)}" : target.Values)],
             ($"  loss: {(classes.Length > 2 ? "softmax" : classes.Length == 2 ? "logistic" : "least-squares")}", "'gossip list losses' shows the others"),
-            ($"  l2: {(classes.Length > 0 ? "0.01" : "0.0001")}", "keeps coefficients small; 0 allows any size"),
-            ("  standardise: true", "gives every feature mean 0 and deviation 1"),
+            method.L2,
+            DataFile.IsSparse(source.Files[0]) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             ("  bias: true", "adds an intercept"),
+            .. method.OfProblem,
             .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", "almost every row has another value here")],
             .. !hasGaps ? [] : ((string, string)[])[("  missing: mean", "fills gaps; or median, indicator, drop")],
             .. source.PerNode ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             ("  test: 0.2", "share of rows held out to test the model"),
-            .. hasServer
-                ? ((string, string)[])[($"clients: {{ count: {Network[Server.Length..]} }}", "each trains on its own rows"), ("method: fedavg", "'gossip list methods' shows the others")]
-                : [($"graph: {Quoted(Network)}", "who exchanges with whom; 'gossip graph' draws it"), ("method: dadao", "'gossip list methods' shows the others")],
-            ("# privacy: { epsilon: 3 }", "hides each row; keep the run short then (docs/how-to/privacy.md)"),
-            ($"stop: {{ time: {Time.ToString(CultureInfo.InvariantCulture)} }}", hasServer ? "a round takes 1" : "every node takes about one gradient in a time of 1"),
+            Network.StartsWith(Server, StringComparison.Ordinal)
+                ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")
+                : ($"graph: {Quoted(Network)}", "who exchanges with whom; 'gossip graph' draws it"),
+            .. method.OfRun,
         ];
         int width = lines.Where(line => line.Line.Length <= 40).Max(line => line.Line.Length) + 2;
         StringBuilder text = new($"# Run it with: gossip run {path}\n");

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Proximal;
 
@@ -24,5 +23,5 @@ internal sealed record PenaltyPath(int Axis, bool IsWarm)
 
     /// <summary>A result with the coefficients, and with what the next cell starts from.</summary>
     public CellResult Add(CellResult result, Setup setup, Runnable run) => result.Summary.StopReason == StopReason.Diverged ? result
-        : result with { Coefficients = Coefficient.Of(setup.Data!, run.Result), Rows = IsWarm ? run.Rows() : null };
+        : result with { Coefficients = setup.CoefficientsOf(run.Result), Rows = IsWarm ? run.Rows() : null };
 }

@@ -1,0 +1,111 @@
+using Gossip.Core;
+using Gossip.Experiments.Fits;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Studies;
+
+namespace Gossip.Experiments.Processes;
+
+/// <summary>Runs a fit on processes of this machine. They fit as sites do, and the first that has the agreed result hands it over.</summary>
+internal static class FitCluster
+{
+    private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(50);
+
+    public static RunResult Run(Experiment experiment, RunOptions options)
+    {
+        ClusterLaunch launch = options.Cluster
+            ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
+        if ((launch.Checkpoint ?? experiment.Cluster.Checkpoint) is { } kept)
+            throw InputException.At("--checkpoint", $"'{kept}'", $"none: {experiment.Method.Name} takes a few passes, and begins anew");
+        ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
+        using FitSetup setup = Interruptible.Run(
+            () => FitSetup.Of(experiment, new() { Told = options.Planning, Stop = options.Stop }),
+            options.Stop
+        );
+        int processes = ClusterRunner.Processes(experiment, setup.Nodes);
+        if (experiment.Exchange.Secure == true && processes < 3)
+            throw experiment.Refusal("exchange.secure", "false, or --processes 3 or more: each of two could subtract its own share");
+        RunFolder folder = new(options.Folder);
+        RunOutput.Prepare(setup, folder, options, isNew: true);
+        string shared = Path.Combine(folder[RunFolder.Checkpoints], "fit");
+        Remove(shared);
+        Directory.CreateDirectory(shared);
+        try
+        {
+            ProcessSupervisor supervisor = new(
+                launch,
+                folder[RunFolder.Experiment],
+                shared,
+                null,
+                ClusterRunner.Variables(security, launch),
+                ClusterRunner.Shares(setup.Nodes, processes)
+            );
+            Outcome outcome = Follow(setup, supervisor, shared, processes, options).GetAwaiter().GetResult();
+            folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(outcome.Points))));
+            return new(RunOutput.Conclude(setup, outcome, folder, options), outcome.Points);
+        }
+        finally
+        {
+            Remove(shared);
+            NodeCheckpoints.Remove(folder[RunFolder.Checkpoints]);
+        }
+    }
+
+    private static async Task<Outcome> Follow(
+        FitSetup setup,
+        ProcessSupervisor supervisor,
+        string shared,
+        int processes,
+        RunOptions options
+    )
+    {
+        await using (supervisor.ConfigureAwait(false))
+        {
+            options.Planning?.Invoke($"starting {processes} processes");
+            await supervisor.Start(options.Stop).ConfigureAwait(false);
+            options.Planning?.Invoke($"fitting on {processes} processes");
+            string? file;
+            while ((file = Directory.EnumerateFiles(shared, SiteRequest.ResultFile, SearchOption.AllDirectories).FirstOrDefault()) is null)
+            {
+                supervisor.Look();
+                RequireEnough(setup, supervisor);
+                await Task.Delay(s_glance, options.Stop).ConfigureAwait(false);
+            }
+            Outcome outcome = setup.OutcomeOf(FitResult.Parse(await File.ReadAllBytesAsync(file).ConfigureAwait(false)));
+            return setup.Experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = Facts(supervisor, processes) };
+        }
+    }
+
+    private static void RequireEnough(FitSetup setup, ProcessSupervisor supervisor)
+    {
+        int left = supervisor.Expected.Count();
+        string? why =
+            left == setup.Nodes ? null
+            : setup.Experiment.Runtime.IsVirtualCluster ? "a run in virtual time cannot continue without them"
+            : setup.Experiment.Exchange.Secure == true ? "exchange.secure needs all nodes; --restart brings them back"
+            : 2 * left <= setup.Nodes ? "a fit needs more than half of the nodes; --restart brings them back"
+            : null;
+        if (why is not null)
+            throw new RunFailedException($"{supervisor.FirstEnd}; {why}");
+    }
+
+    private static ClusterFacts Facts(ProcessSupervisor supervisor, int processes) =>
+        new()
+        {
+            Processes = processes,
+            ProcessesAlive = supervisor.Alive,
+            NodesAlive = supervisor.Expected.Count(),
+            Deaths = supervisor.Deaths,
+            Left = supervisor.Left,
+            Restarts = supervisor.Restarts,
+            ErrorOfAll = double.NaN,
+            Unit = double.NaN,
+            Margin = double.NaN,
+            Resends = 0,
+        };
+
+    private static void Remove(string folder)
+    {
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+    }
+}

@@ -1,0 +1,140 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Gossip.Core;
+using Gossip.Experiments.Exports;
+using Gossip.Experiments.Fits;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Studies;
+using Gossip.Nodes.Sums;
+using Gossip.Objectives.Likelihoods;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>
+/// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
+/// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
+/// </summary>
+internal sealed class SiteFit(FitSetup setup, Action<string> progress)
+{
+    private FitProgress _progress = new();
+    private double[] _best = [];
+
+    /// <summary>What all members must agree on beside the experiment.</summary>
+    public IEnumerable<string> Terms => [$"{setup.Dimension}", .. setup.Parts.Columns.Features.Columns];
+
+    /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
+    private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
+
+    private bool IsMasked => setup.Experiment.Exchange.Secure == true;
+
+    /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
+    public async Task<byte[]> Run(SumRound round, Presence presence)
+    {
+        RequireCover(round, presence);
+        long began = Stopwatch.GetTimestamp();
+        MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
+        FitLeader? leader = null;
+        byte[] told = await round.Fold(new FitMessage(_progress, new(_best, Wanted.None)).ToBytes(), Further, Begin);
+        for (SumRequest? request = null; told.Length > 0; )
+        {
+            request = Hear(FitMessage.Parse(told), request);
+            byte[] own = await Task.Run(() => Answer(request, masks)).WaitAsync(round.Over);
+            told = await round.Fold(own, Add, total => Step(request, total));
+        }
+        return leader is null ? [] : (leader.Result! with { Seconds = Stopwatch.GetElapsedTime(began).TotalSeconds }).ToBytes();
+
+        byte[] Begin(byte[] furthest)
+        {
+            (FitProgress earlier, SumRequest best) = FitMessage.Parse(furthest);
+            leader = new(setup, MembersOf(presence), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
+            return new FitMessage(earlier, leader.Request).ToBytes();
+        }
+
+        byte[] Step(SumRequest request, byte[] total)
+        {
+            leader!.Take(TotalOf(request, total));
+            FitProgress news = leader.Progress with { Rows = [leader.Progress.Rows[^1]] };
+            return leader.Result is null
+                ? new FitMessage(news, leader.Request) { IsBest = leader.X.SequenceEqual(request.X) }.ToBytes()
+                : [];
+        }
+    }
+
+    /// <summary>Writes all files of a result, and has them on the disk before it returns.</summary>
+    public Summary Write(RunFolder folder, byte[] result)
+    {
+        Outcome outcome = setup.OutcomeOf(FitResult.Parse(result));
+        folder.Write(RunFolder.Experiment, text => text.Write(setup.Experiment.ResolvedFor(folder.Path)));
+        folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(outcome.Points))));
+        Summary summary = RunOutput.Conclude(setup, outcome, folder, new() { Folder = folder.Path });
+        RunExports.Write(setup.Experiment.Record, folder);
+        folder.FlushToDisk();
+        return summary;
+    }
+
+    private static byte[] Further(byte[] a, byte[] b) => FitMessage.Parse(b).Progress.Passes > FitMessage.Parse(a).Progress.Passes ? b : a;
+
+    private static double[] Numbers(byte[] bytes) => [.. MemoryMarshal.Cast<byte, double>(bytes)];
+
+    private static byte[] Bytes(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
+
+    /// <summary>The totals with and without a site would differ by its share, and one of two sites could subtract its own.</summary>
+    private void RequireCover(SumRound round, Presence presence)
+    {
+        if (IsMasked && !presence.IsComplete)
+            throw new RunFailedException(
+                $"exchange.secure needs all sites: totals without {string.Join(", ", presence.Missing)} could reveal that share; "
+                    + "start the same command again when all are ready"
+            );
+        if (IsMasked && round.Members.Count < 3)
+            throw setup.Experiment.Refusal("exchange.secure", "false, or at least 3 processes: each of two could subtract its own share");
+    }
+
+    private FitMembers MembersOf(Presence presence) =>
+        IsExact
+            ? setup.Members
+            : FitMembers.Of(setup.Parts, [.. presence.Names], presence.NodesOf, presence.Tree) with
+            {
+                Lacking = presence.Missing,
+                IsMasked = IsMasked,
+            };
+
+    /// <summary>Notes a message of the root, and returns its request. The first of a round has all rows, and later ones the newest.</summary>
+    private SumRequest Hear(FitMessage message, SumRequest? answered)
+    {
+        _progress = answered is null ? message.Progress : message.Progress with { Rows = [.. _progress.Rows, .. message.Progress.Rows] };
+        _best =
+            answered is null ? message.Request.X
+            : message.IsBest ? answered.X
+            : _best;
+        if (_progress.Rows is [.., var values] && new Row(setup.Columns, values) is var row)
+        {
+            double distance = row[FitLeader.Distance];
+            string away = double.IsNaN(distance) ? "" : $", {NumberFormat.Number(distance)} standard errors from the optimum";
+            progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{away}");
+        }
+        return message.Request;
+    }
+
+    private byte[] Answer(SumRequest request, MaskedSums? masks)
+    {
+        IEnumerable<double[]> answers = setup.Parts.Answers(request, setup.Experiment.Runtime.Threads ?? 1);
+        if (IsExact)
+            return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
+        return masks?.Mask(FitParts.Total(answers)) ?? Bytes(FitParts.Total(answers));
+    }
+
+    private byte[] Add(byte[] a, byte[] b) =>
+        IsExact ? [.. a, .. b]
+        : IsMasked ? MaskedSums.Add(a, b)
+        : Bytes(FitParts.Total([Numbers(a), Numbers(b)]));
+
+    private double[] TotalOf(SumRequest request, byte[] sum)
+    {
+        if (!IsExact)
+            return IsMasked ? MaskedSums.Total(sum) : Numbers(sum);
+        int length = new RowTotals(setup.Parts.Problem.Shape, request.Wanted).Numbers.Length;
+        return FitParts.Total(Numbers(sum).Chunk(1 + length).OrderBy(answer => answer[0]).Select(answer => answer[1..]));
+    }
+}

@@ -1,0 +1,121 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Methods.Fits;
+using Gossip.Objectives;
+using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Shares;
+using Gossip.Topology;
+
+namespace Gossip.Experiments.Fits;
+
+/// <summary>The builder of all fits. One process builds all nodes; a process of a cluster builds its own.</summary>
+internal sealed class FitParts
+{
+    private readonly Likelihood[] _nodes;
+
+    private FitParts(
+        Experiment experiment,
+        GraphFile graph,
+        IReadOnlyList<int> own,
+        PreparedTables tables,
+        IReadOnlyDictionary<int, long>? rows
+    )
+    {
+        (Graph, Own, Loss) = (graph.Graph, own, experiment.Problem.OfRows!);
+        bool hasAll = rows is null;
+        RowsByNode = rows ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
+        Owners = [.. hasAll ? tables.Nodes.Select(table => table.Owner) : []];
+        // A site does not know which columns the others use.
+        Columns = new(experiment, tables.Features, hasAll ? SparseDesign.UsedColumns(tables.Nodes) : null);
+        int outputs = Loss.Labels is Labels.Classes or Labels.Vectors ? tables.Classes : 1;
+        ModelShape shape = new(Columns.Kept.Length, outputs, tables.Features.Classes.Count);
+        if (experiment.Method is NewtonOptions && shape.Dimension > FitOptions.MostForNewton)
+            throw experiment.Refusal(
+                "method.name",
+                $"lbfgs: newton sends Hessians, and takes at most {FitOptions.MostForNewton} coefficients, not {shape.Dimension}"
+            );
+        Problem = new(Family.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
+        // Test rows that every process has count at node 0.
+        FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? Columns.RowsOf(table) : null;
+        _nodes =
+        [
+            .. own.Select(
+                (node, k) => new Likelihood(Problem.Family, shape, Columns.RowsOf(tables.Nodes[hasAll ? node : k]), k == 0 ? test : null)
+            ),
+        ];
+        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes];
+    }
+
+    public Graph Graph { get; }
+
+    /// <summary>The nodes that were built, ascending.</summary>
+    public IReadOnlyList<int> Own { get; }
+
+    public RowsLoss Loss { get; }
+
+    public FitColumns Columns { get; }
+
+    public FitProblem Problem { get; }
+
+    /// <summary>The training rows of all nodes that take part.</summary>
+    public IReadOnlyDictionary<int, long> RowsByNode { get; }
+
+    /// <summary>The name of each node in the data; empty or null where it has none.</summary>
+    public IReadOnlyList<string?> Owners { get; }
+
+    public IReadOnlyList<string> Notes { get; private set; }
+
+    /// <summary>Reads the data, and builds the nodes.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="options">Who is told what takes long, and who the other processes are.</param>
+    /// <param name="ownOf">The nodes of a process, given how many there are; null builds all.</param>
+    public static FitParts Of(Experiment experiment, SetupOptions options, Func<int, IReadOnlyList<int>>? ownOf)
+    {
+        Support.SupportTable.RequireAnywhere(experiment);
+        options.Begin("building the graph");
+        GraphFile graph = Networks.Graphs(experiment)[0];
+        int nodes = graph.Graph.Nodes;
+        IReadOnlyList<int> own = ownOf?.Invoke(nodes) ?? [.. Enumerable.Range(0, nodes)];
+        options.Begin("reading the data");
+        // A free intercept is not shrunk, so it needs no note about l2.
+        ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites);
+        problem = experiment.Problem.FreeIntercept == true ? problem with { L2 = null } : problem;
+        if (SiteProblem.OwnFiles(problem) is not { } mine)
+            return new(experiment, graph, [.. own.Order()], problem.ReadTables(options.Reading), null);
+        (PreparedTables tables, AllSums? all) = SiteProblem.Tables(problem, mine, options.Reading);
+        FitParts parts = new(experiment, graph, own, tables, all!.RowsByNode);
+        if (problem.Test is not null)
+            parts.Notes =
+            [
+                .. parts.Notes,
+                "problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'",
+            ];
+        return parts;
+    }
+
+    /// <summary>The answers of the own nodes, in their order. An answer is valid until the next one is taken.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="threads">How many nodes compute at the same time.</param>
+    public IEnumerable<double[]> Answers(SumRequest request, int threads)
+    {
+        RowTotals?[] rooms = new RowTotals?[Math.Min(threads, _nodes.Length)];
+        foreach (Likelihood[] some in _nodes.Chunk(rooms.Length))
+        {
+            if (some is [var only])
+                rooms[0] = only.Answer(request, rooms[0]);
+            else
+                Parallel.For(0, some.Length, k => rooms[k] = some[k].Answer(request, rooms[k]));
+            for (int k = 0; k < some.Length; k++)
+                yield return rooms[k]!.Numbers;
+        }
+    }
+
+    /// <summary>The total of some answers. They are added in their order, so the number of threads changes no bit.</summary>
+    public static double[] Total(IEnumerable<double[]> answers)
+    {
+        double[]? total = null;
+        foreach (double[] answer in answers)
+            Reals.Add(1, answer, total ??= new double[answer.Length]);
+        return total!;
+    }
+}

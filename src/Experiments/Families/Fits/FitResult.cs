@@ -1,0 +1,34 @@
+using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Experiments.Fits;
+
+/// <summary>How a fit has ended: all that its files are made of, the same at all members.</summary>
+/// <param name="Reason">Why it ended.</param>
+/// <param name="Progress">Its counts and measurements.</param>
+/// <param name="Facts">Its statistics.</param>
+internal sealed record FitResult(StopReason Reason, FitProgress Progress, FitFacts Facts)
+{
+    /// <summary>The fitted parameters.</summary>
+    [JsonIgnore]
+    public double[] X { get; init; } = [];
+
+    public long[][]? Confusion { get; init; }
+
+    public double? R2 { get; init; }
+
+    /// <summary>The seconds of all passes of the last attempt.</summary>
+    public double Seconds { get; init; }
+
+    public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, Folds.Json), (byte)'\n', .. MemoryMarshal.AsBytes(X.AsSpan())];
+
+    public static FitResult Parse(byte[] bytes)
+    {
+        int end = Array.IndexOf(bytes, (byte)'\n');
+        FitResult head = JsonSerializer.Deserialize<FitResult>(bytes.AsSpan(0, end), Folds.Json)!;
+        return head with { X = [.. MemoryMarshal.Cast<byte, double>(bytes.AsSpan(end + 1))] };
+    }
+}

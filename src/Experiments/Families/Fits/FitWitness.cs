@@ -1,0 +1,93 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Sweeps;
+using Gossip.Methods.Fits;
+using Gossip.Nodes;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Experiments.Fits;
+
+/// <summary>Writes the files of a fit's result, and adds its facts to a summary.</summary>
+internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
+{
+    private readonly FitFacts _facts = result.Facts;
+
+    public string Digest => DigestOf(result.X);
+
+    private bool HasModel => result.Reason != StopReason.Diverged;
+
+    private bool HasTerm => Terms.KeyOf(setup.Experiment) is not null;
+
+    public static string DigestOf(double[] x)
+    {
+        using StateDigest digest = new();
+        digest.Add(x);
+        return digest.ToString();
+    }
+
+    public void Leave(RunFolder folder)
+    {
+        if (!HasModel)
+            return;
+        TrainedModel model = setup.Parts.Columns.ModelOf(setup.Parts.Loss, result.X);
+        bool isPlain = _facts is { StandardErrors: StandardErrors.None, LacksDataOf: [] };
+        (isPlain ? folder : folder.Completing(json => Annotated(json, model))).WriteModel(model);
+        if (HasTerm)
+            folder.Write(RunFolder.Coefficients, Coefficient.Writer(setup.CoefficientsOf(result.X), each => each));
+        else if (_facts.Coefficients.Count > 0)
+            folder.Write(RunFolder.Coefficients, Table());
+    }
+
+    public Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+        summary with
+        {
+            Edges = setup.Parts.Graph.Edges.Length,
+            Seconds = result.Seconds,
+            EventsPerSecond = summary.Gradients / result.Seconds,
+            R2 = result.R2,
+            ConfusionMatrix = result.Confusion,
+            Sparsity = HasModel && HasTerm ? Sparsity.Of(setup.CoefficientsOf(result.X)) : null,
+            Fit = _facts with { Cautions = [.. FitNotes.After(setup, result)] },
+        };
+
+    /// <summary>A model is shared without its folder, so its file has the standard errors, and says whose data it lacks.</summary>
+    private JsonNode Annotated(JsonNode json, TrainedModel model)
+    {
+        if (_facts.LacksDataOf.Count > 0)
+            json["lacks_data_of"] = JsonSerializer.SerializeToNode(_facts.LacksDataOf);
+        if (_facts.StandardErrors != StandardErrors.None)
+        {
+            json["covariance"] = JsonSerializer.SerializeToNode(_facts.StandardErrors, Summary.Options);
+            foreach ((JsonNode? output, LinearOutput term) in json["outputs"]!.AsArray().Zip(model.Terms))
+                AddErrors(output!, [.. _facts.Coefficients.Where(each => (each.Output ?? term.Name) == term.Name)]);
+        }
+        return json;
+    }
+
+    private void AddErrors(JsonNode output, FitCoefficient[] estimates)
+    {
+        string[] names =
+        [
+            .. output["coefficients"]!.AsObject().Select(each => each.Key).Where(name => name != setup.Experiment.Problem.Offset),
+        ];
+        if (estimates.Length > names.Length)
+            output["intercept_standard_error"] = estimates[0].StandardError;
+        IEnumerable<double?> errors = estimates[^names.Length..].Select(each => each.StandardError);
+        output["standard_errors"] = new JsonObject(names.Zip(errors, (name, error) => new KeyValuePair<string, JsonNode?>(name, error)));
+    }
+
+    private Action<TextWriter> Table() =>
+        TableColumn<FitCoefficient>.Writer(
+            _facts.Coefficients,
+            TableColumn<FitCoefficient>.Text("feature", each => each.Label),
+            TableColumn<FitCoefficient>.Number("coefficient", each => each.Estimate),
+            TableColumn<FitCoefficient>.Number("standard_error", each => each.StandardError),
+            TableColumn<FitCoefficient>.Number(_facts.Statistic, each => each.Estimate / each.StandardError),
+            TableColumn<FitCoefficient>.Number("p", each => each.P),
+            TableColumn<FitCoefficient>.Number("low_95", each => each.Low),
+            TableColumn<FitCoefficient>.Number("high_95", each => each.High),
+            TableColumn<FitCoefficient>.Text("state", each => each.State)
+        );
+}

@@ -1,0 +1,73 @@
+using Gossip.Methods.Fits;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>What a summary says of a fit by <c>newton</c> or <c>lbfgs</c>. A statistic is null where it does not apply.</summary>
+public sealed record FitFacts
+{
+    /// <summary>Sums over all rows, with the closing one that scores the model.</summary>
+    public int Passes { get; init; }
+
+    /// <summary>The distance to the optimum in standard errors. It bounds that distance for every coefficient.</summary>
+    public double? Distance { get; init; }
+
+    /// <summary>Whether <see cref="Distance"/> was estimated without a Hessian.</summary>
+    public bool IsEstimate { get; init; }
+
+    /// <summary>Whether <see cref="Distance"/> is within <c>method.tolerance</c>.</summary>
+    public bool HasConverged { get; init; }
+
+    /// <summary>The training rows with a weight above 0.</summary>
+    public long Rows { get; init; }
+
+    /// <summary>The kind of the standard errors.</summary>
+    public StandardErrors StandardErrors { get; init; } = StandardErrors.None;
+
+    /// <summary>The name of a coefficient over its standard error: z or t.</summary>
+    public string Statistic { get; init; } = "z";
+
+    /// <summary>The name of exp(coefficient), such as odds ratio.</summary>
+    public string? Ratio { get; init; }
+
+    /// <summary>The residual deviance.</summary>
+    public double? Deviance { get; init; }
+
+    /// <summary>Rows less fitted coefficients, without a penalty.</summary>
+    public long? DegreesOfFreedom { get; init; }
+
+    /// <summary>The deviance of the model with only an intercept and the offset.</summary>
+    public double? NullDeviance { get; init; }
+
+    /// <summary>Rows less intercepts.</summary>
+    public long NullDegreesOfFreedom { get; init; }
+
+    /// <summary>The residual variance of least squares.</summary>
+    public double? Dispersion { get; init; }
+
+    /// <summary>Akaike's information criterion, without a penalty.</summary>
+    public double? Aic { get; init; }
+
+    /// <summary>What the reader should know of the result, a sentence each.</summary>
+    public IReadOnlyList<string> Cautions { get; init; } = [];
+
+    /// <summary>The sites or nodes that were absent at the end.</summary>
+    public IReadOnlyList<string> LacksDataOf { get; init; } = [];
+
+    /// <summary>Whether masks hid each site's share of the sums.</summary>
+    public bool IsMasked { get; init; }
+
+    /// <summary>The gradients that a site sent if it took part throughout.</summary>
+    public int GradientsSent { get; init; }
+
+    /// <summary>The Hessians and other cross-products of features that such a site sent.</summary>
+    public int MatricesSent { get; init; }
+
+    /// <summary>All numbers that such a site sent toward the first site.</summary>
+    public long NumbersSent { get; init; }
+
+    /// <summary>The sites at the end; empty for more than 100.</summary>
+    public IReadOnlyList<FitSite> Sites { get; init; } = [];
+
+    /// <summary>The coefficients of <c>newton</c>; empty for <c>lbfgs</c>.</summary>
+    public IReadOnlyList<FitCoefficient> Coefficients { get; init; } = [];
+}

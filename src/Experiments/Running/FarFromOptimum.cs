@@ -1,0 +1,104 @@
+using Gossip.Core;
+using Gossip.Experiments.Support;
+using Gossip.Methods;
+using Gossip.Methods.Fits;
+using Gossip.Objectives;
+using Gossip.Objectives.Likelihoods;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>Says that a run ends far from its optimum, and names what would get there. Noise and lies are expected to keep a run away.</summary>
+internal static class FarFromOptimum
+{
+    /// <summary>The error above which a run is far: its distance is a tenth of that at the start.</summary>
+    private const double Far = 0.01;
+
+    /// <summary>The error below which a run is near, however precise its data are.</summary>
+    private const double Near = 1e-4;
+
+    /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
+    private const double LeastTime = 100;
+
+    /// <summary>Where no optimum is known, a search for a lower loss takes at most so many passes, and a tenth of the run's.</summary>
+    private const int MostPasses = 30;
+
+    /// <summary>A sentence if the forecast says that the run's time will not suffice; else null.</summary>
+    public static string? Before(Setup setup)
+    {
+        if (!Applies(setup) || setup.Experiment.Stop is not { Time: >= LeastTime and var time, Goals: null } stop)
+            return null;
+        double error = Math.Max(Far, stop.Error ?? 0);
+        double needed = setup.TimeToError(error);
+        return needed > time
+            ? $"the run will probably end far from the optimum: an error of {NumberFormat.Number(error)} takes about time {NumberFormat.Number(needed)}; {Remedy(setup)}"
+            : null;
+    }
+
+    /// <summary>A sentence if a run's time has ended far from the optimum; else null.</summary>
+    public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
+    {
+        if (!Applies(setup) || run.Reason != StopReason.Time || summary.Error <= Near)
+            return null;
+        if (summary.Error > Far || IsBeyondChance(setup, summary, summary.Suboptimality))
+            return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {Remedy(setup)}";
+        double excess = !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup, ended.Model, summary.Time, stop) : double.NaN;
+        return IsBeyondChance(setup, summary, excess)
+            ? $"the model is far from the optimum, whose loss is lower by at least {NumberFormat.Number(excess)}; {Remedy(setup)}"
+            : null;
+    }
+
+    /// <summary>The fit that suits the objective of an experiment; null where none can minimise it.</summary>
+    public static string? FitFor(Experiment experiment, int dimension) =>
+        FitRules.CouldFit(experiment) ? FitOptions.NameFor(dimension) : null;
+
+    private static bool Applies(Setup setup) =>
+        setup is { Data: not null, Experiment: { Privacy: null, Nodes.Attack: null, Problem.Network: null } }
+        && !setup.Experiment.Profile.Is(Traits.Averages)
+        && !setup.Experiment.Profile.Is(Traits.ChangesProblem);
+
+    private static string Remedy(Setup setup)
+    {
+        MethodProfile method = setup.Experiment.Profile;
+        if (FitFor(setup.Experiment, setup.Dimension) is not { } fit)
+            return method.Is(Traits.Biased) ? "method: dadao has no bias, and gets there" : "raise stop.time";
+        string instead = method.HasServer ? $", with graph: star:{setup.Nodes} instead of clients," : "";
+        return $"method: {fit}{instead} reaches the optimum of the pooled rows in few passes";
+    }
+
+    /// <summary>Whether an excess loss is larger than the one that sampling the rows causes, which is d/2 in log-likelihood.</summary>
+    private static bool IsBeyondChance(Setup setup, Summary summary, double excess)
+    {
+        if (Family.Of(setup.Data!.OfRows) is not { } family)
+            return false;
+        double rows = setup.Data.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
+        double scale = family.HasDispersion ? 2 * summary.Loss ?? double.NaN : 1;
+        return rows * excess / scale > setup.Dimension / 2.0 && excess > 1e-3 * Math.Abs(summary.Loss ?? 0);
+    }
+
+    /// <summary>How much a few steps of L-BFGS lower the loss of a model; NaN where they cannot be taken.</summary>
+    private static double Excess(Setup setup, double[] model, double time, CancellationToken stop)
+    {
+        if (setup.Data is not { Term: null } problem || Family.Of(problem.OfRows) is not { } family || time < LeastTime)
+            return double.NaN;
+        int d = problem.Dimension;
+        ModelShape shape = new(d, 1, 0);
+        Fit fit = new LbfgsOptions { Tolerance = double.Epsilon }.Begin(
+            new(family, shape, false, new(new double[d])) { Start = model[..d] }
+        );
+        double first = double.NaN;
+        for (int pass = 0; pass < Math.Min(MostPasses, time / 10) && fit.Request is { } request; pass++)
+        {
+            stop.ThrowIfCancellationRequested();
+            double[] x = Padding.Copy(request.X);
+            double[] gradient = new double[x.Length];
+            problem.Gradient(x, gradient);
+            RowTotals totals = new(shape, request.Wanted);
+            (totals.Loss, totals.Weight, totals.Rows) = (problem.Value(x), 1, 1);
+            gradient.AsSpan(0, d).CopyTo(totals.Gradient);
+            totals.Diagonal.Fill(1);
+            fit.Take(totals);
+            first = pass == 0 ? fit.Value : first;
+        }
+        return first - fit.Value;
+    }
+}

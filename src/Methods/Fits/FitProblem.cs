@@ -1,0 +1,14 @@
+using Gossip.Objectives.Likelihoods;
+
+namespace Gossip.Methods.Fits;
+
+/// <summary>All that a fit knows beside sums: it minimises the weighted mean of the rows' losses, plus a penalty.</summary>
+/// <param name="Family">The loss.</param>
+/// <param name="Shape">The size of the model.</param>
+/// <param name="HasIntercept">Whether each output ends with an intercept.</param>
+/// <param name="Penalty">The penalty and the bounds.</param>
+internal sealed record FitProblem(Family Family, ModelShape Shape, bool HasIntercept, Penalty Penalty)
+{
+    /// <summary>The parameters of an earlier attempt; null begins anew.</summary>
+    public double[]? Start { get; init; }
+}

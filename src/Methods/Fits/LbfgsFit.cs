@@ -1,0 +1,101 @@
+using Gossip.Objectives.Likelihoods;
+
+namespace Gossip.Methods.Fits;
+
+/// <summary>
+/// Preconditioned L-BFGS with backtracking. With absolute values or bounds, a step stays within its orthant and stops at zero exactly, as in
+/// OWL-QN (Andrew and Gao, 2007). Without a Hessian the distance to the optimum is an estimate: the larger of the quasi-Newton decrement
+/// and of the distance that the last fifth of the steps has covered.
+/// </summary>
+internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(problem)
+{
+    /// <summary>The step after which the preconditioner is measured anew. The curvature changes little afterwards.</summary>
+    private const int Refresh = 8;
+
+    /// <summary>The fewest steps over which the decrease is taken.</summary>
+    private const int LeastWindow = 3;
+
+    private readonly CurvaturePairs _pairs = new(problem.Shape.Dimension);
+    private readonly List<double> _values = [];
+    private readonly double[] _slopes = new double[problem.Shape.Dimension];
+    private readonly double[] _uphill = new double[problem.Shape.Dimension];
+
+    protected override IEnumerable<SumRequest> Steps()
+    {
+        Wanted curvature = Preconditioner.Needs(Problem);
+        // At the start, all residuals may lie where Huber's loss has no curvature. At the targets, none does.
+        bool mayBeFlat = Problem.Family is { HasDispersion: true, IsQuadratic: false };
+        yield return new(X, Wanted.Gradient | curvature | (mayBeFlat ? Wanted.FromTargets : Wanted.None));
+        Preconditioner preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, null);
+        if (mayBeFlat)
+        {
+            yield return new(X, Wanted.Gradient);
+            Accept(X);
+        }
+        for (int step = 1; ; step++)
+        {
+            double decrement = Direct(preconditioner);
+            if (Certify(decrement))
+                yield break;
+            Wanted wanted = step == Refresh && !Problem.Family.IsQuadratic ? Wanted.Gradient | curvature : Wanted.Gradient;
+            // The first step promises no more than the whole loss.
+            double size = _pairs.Count == 0 && Problem.Family.IsNonnegative ? Math.Min(1, 2 * Value / decrement) : 1;
+            while (true)
+            {
+                double[] trial = Trial(size);
+                yield return new(trial, wanted);
+                double value = ValueAt(trial);
+                if (Suffices(value, -size * decrement))
+                {
+                    Move(trial, value);
+                    break;
+                }
+                if (IsRounding(size * decrement))
+                    yield break;
+                size *= Shortening(value, -size * decrement);
+            }
+            if (wanted != Wanted.Gradient)
+                preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, preconditioner);
+        }
+    }
+
+    /// <summary>Finds the direction of the next step, and returns the decrease that its slope promises.</summary>
+    private double Direct(Preconditioner preconditioner)
+    {
+        At.Gradient.CopyTo(_slopes);
+        Kink[] kinks = Penalty.Kinks ?? [];
+        for (int k = 0; k < kinks.Length; k++)
+            _slopes[k] = kinks[k].Slope(X[k], _slopes[k]);
+        _slopes.CopyTo(_uphill, 0);
+        _pairs.Solve(_uphill, preconditioner);
+        // A coordinate that rests may leave only downhill.
+        for (int k = 0; k < kinks.Length; k++)
+            _uphill[k] = kinks[k].Holds(X[k]) && _uphill[k] * _slopes[k] <= 0 ? 0 : _uphill[k];
+        return Reals.Dot(_slopes, _uphill);
+    }
+
+    private bool Certify(double decrement)
+    {
+        _values.Add(Value);
+        int window = Math.Max(LeastWindow, _values.Count / 5);
+        double decrease = _values[Math.Max(0, _values.Count - 1 - window)] - Value;
+        Distance = Math.Sqrt(Math.Max(Math.Max(0, decrement), 2 * decrease) / Scale(0));
+        HasConverged = Distance <= tolerance && (_values.Count > window || decrement == 0);
+        return HasConverged || !(decrement > 0) || (_values.Count > 4 * window && IsRounding(decrease));
+    }
+
+    private double[] Trial(double size)
+    {
+        double[] trial = Reals.Along(X, -size, _uphill);
+        for (int k = 0; k < Penalty.Kinks?.Length; k++)
+            trial[k] = Penalty.Kinks[k].Stop(X[k], trial[k]);
+        return trial;
+    }
+
+    private void Move(double[] trial, double value)
+    {
+        (double[] from, RowTotals before) = (X, At);
+        Accept(trial, value);
+        _pairs.Add(from, X, before.Gradient, At.Gradient, ofMovingOnly: Penalty.Kinks is not null);
+    }
+}

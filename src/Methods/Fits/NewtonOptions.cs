@@ -1,0 +1,18 @@
+using Gossip.Core;
+
+namespace Gossip.Methods.Fits;
+
+/// <summary>Newton's method on the sum over all nodes, with a line search (docs/methods/newton.md).</summary>
+[Choice("newton", "the pooled fit with standard errors, in about ten passes; for up to some hundreds of coefficients")]
+public sealed record NewtonOptions : FitOptions
+{
+    /// <inheritdoc/>
+    [Key("the distance to the optimum at which the fit ends, in standard errors", Above = 0)]
+    public override double Tolerance { get; init; } = 1e-4;
+
+    /// <summary>The kind of standard errors; null takes classical ones for likelihoods, and the sandwich for other losses.</summary>
+    [Key("classical | sandwich: robust to a wrong variance (HC0) | none; default: classical for likelihoods, else sandwich")]
+    public StandardErrors? StandardErrors { get; init; }
+
+    internal override Fit Begin(FitProblem problem) => new NewtonFit(problem, Tolerance);
+}

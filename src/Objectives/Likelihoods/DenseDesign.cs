@@ -1,0 +1,229 @@
+using System.Buffers;
+using System.Runtime.CompilerServices;
+using System.Runtime.Intrinsics;
+using static System.Runtime.Intrinsics.Vector512;
+
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>Rows with all their numbers. Zeros pad them to whole blocks and to pairs of registers, so that no kernel has a remainder.</summary>
+internal sealed unsafe class DenseDesign : Design
+{
+    private const int Pair = 16;
+
+    private readonly AlignedMatrix _a;
+
+    public DenseDesign(Table table, int[] columns)
+    {
+        (Rows, Width, Stride) = (table.Rows, columns.Length, (columns.Length + Pair - 1) & -Pair);
+        _a = new((Rows + Block - 1) & -Block, Stride);
+        double[] features = table.Features;
+        for (int r = 0; r < Rows; r++)
+            Pick(features.AsSpan(r * table.Width, table.Width), columns, _a[r]);
+    }
+
+    public override int Rows { get; }
+
+    public override int Width { get; }
+
+    public override int Stride { get; }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t)
+    {
+        double** eight = stackalloc double*[8];
+        fixed (
+            double* from = x,
+                to = t
+        )
+        {
+            for (int r = 0; r < Block; r += 8)
+            {
+                if (outputs == 1)
+                {
+                    Point(eight, first + r);
+                    EightRows.Dot(eight, from, Stride).Store(to + r);
+                    continue;
+                }
+                for (int o = 0; o < outputs; o += 4)
+                {
+                    Dots(_a.Row(first + r), from + o * Stride, to + o * Block + r);
+                    Dots(_a.Row(first + r + 4), from + o * Stride, to + o * Block + r + 4);
+                }
+            }
+        }
+        GC.KeepAlive(this);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void AddRows(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums)
+    {
+        double** eight = stackalloc double*[8];
+        fixed (
+            double* from = c,
+                to = sums
+        )
+        {
+            for (int r = 0; outputs == 1 && r < Block; r += 8)
+            {
+                Point(eight, first + r);
+                EightRows.Add(eight, Load(from + r), to, Stride);
+            }
+            for (int k = 0; outputs > 1 && k < Stride; k += Pair)
+            for (int o = 0; o < outputs; o += 4)
+                AddTile(_a.Row(first) + k, from + o * Block, 1, Block, to + o * Stride + k);
+        }
+        GC.KeepAlive(this);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void AddSquares(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums)
+    {
+        fixed (double* to = sums)
+        {
+            for (int o = 0; o < outputs; o++)
+            for (int r = 0; r < Block; r++)
+            for (int k = 0; k < Stride; k += 8)
+            {
+                Vector512<double> a = Load(_a.Row(first + r) + k);
+                FusedMultiplyAdd(a * c[o * Block + r], a, Load(to + o * Stride + k)).Store(to + o * Stride + k);
+            }
+        }
+        GC.KeepAlive(this);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public override void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram)
+    {
+        double[] room = ArrayPool<double>.Shared.Rent(Block * Stride);
+        fixed (
+            double* weighted = room,
+                to = gram
+        )
+        {
+            // Four columns of cᵣaᵣ stand together, row after row, in the order in which a tile reads them.
+            for (int r = 0; r < Block; r++)
+            for (int i = 0; i < Stride; i += 4)
+                (Vector256.Load(_a.Row(first + r) + i) * c[r]).Store(weighted + i * Block + 4 * r);
+            for (int k = 0; k < Stride; k += Pair)
+            for (int i = 0; i < Math.Min(k + Pair, Width); i += 4)
+                AddTile(_a.Row(first) + k, weighted + i * Block, 4, 1, to + i * Stride + k);
+        }
+        ArrayPool<double>.Shared.Return(room);
+        GC.KeepAlive(this);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static void Pick(ReadOnlySpan<double> row, int[] columns, Span<double> picked)
+    {
+        for (int k = 0; k < columns.Length; k++)
+            picked[k] = row[columns[k]];
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Point(double** eight, int row)
+    {
+        for (int i = 0; i < 8; i++)
+            eight[i] = _a.Row(row + i);
+    }
+
+    /// <summary>The products of four rows with four outputs' parameters.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Dots(double* a, double* x, double* t)
+    {
+        (nint down, nint across) = (_a.Stride, Stride);
+        Vector512<double> s00,
+            s01,
+            s02,
+            s03,
+            s10,
+            s11,
+            s12,
+            s13,
+            s20,
+            s21,
+            s22,
+            s23,
+            s30,
+            s31,
+            s32,
+            s33;
+        s00 = s01 = s02 = s03 = s10 = s11 = s12 = s13 = s20 = s21 = s22 = s23 = s30 = s31 = s32 = s33 = default;
+        for (double* end = a + across; a < end; a += 8, x += 8)
+        {
+            Vector512<double> a0 = Load(a);
+            Vector512<double> a1 = Load(a + down);
+            Vector512<double> a2 = Load(a + 2 * down);
+            Vector512<double> a3 = Load(a + 3 * down);
+            Vector512<double> v = Load(x);
+            s00 = FusedMultiplyAdd(a0, v, s00);
+            s01 = FusedMultiplyAdd(a1, v, s01);
+            s02 = FusedMultiplyAdd(a2, v, s02);
+            s03 = FusedMultiplyAdd(a3, v, s03);
+            v = Load(x + across);
+            s10 = FusedMultiplyAdd(a0, v, s10);
+            s11 = FusedMultiplyAdd(a1, v, s11);
+            s12 = FusedMultiplyAdd(a2, v, s12);
+            s13 = FusedMultiplyAdd(a3, v, s13);
+            v = Load(x + 2 * across);
+            s20 = FusedMultiplyAdd(a0, v, s20);
+            s21 = FusedMultiplyAdd(a1, v, s21);
+            s22 = FusedMultiplyAdd(a2, v, s22);
+            s23 = FusedMultiplyAdd(a3, v, s23);
+            v = Load(x + 3 * across);
+            s30 = FusedMultiplyAdd(a0, v, s30);
+            s31 = FusedMultiplyAdd(a1, v, s31);
+            s32 = FusedMultiplyAdd(a2, v, s32);
+            s33 = FusedMultiplyAdd(a3, v, s33);
+        }
+        Vector512<double> lower = Lanes.Sums(s00, s01, s02, s03, s10, s11, s12, s13);
+        Vector512<double> upper = Lanes.Sums(s20, s21, s22, s23, s30, s31, s32, s33);
+        lower.GetLower().Store(t);
+        lower.GetUpper().Store(t + Block);
+        upper.GetLower().Store(t + 2 * Block);
+        upper.GetUpper().Store(t + 3 * Block);
+    }
+
+    /// <summary>toⱼ ← toⱼ + Σᵣ c[r·byRow + j·byLine]·aᵣ, for four lines j of sixteen numbers, over the rows of a block.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddTile(double* a, double* c, nint byRow, nint byLine, double* to)
+    {
+        (nint down, nint across) = (_a.Stride, Stride);
+        Vector512<double> s00,
+            s01,
+            s10,
+            s11,
+            s20,
+            s21,
+            s30,
+            s31;
+        s00 = s01 = s10 = s11 = s20 = s21 = s30 = s31 = default;
+        for (int r = 0; r < Block; r++, a += down, c += byRow)
+        {
+            Vector512<double> left = Load(a);
+            Vector512<double> right = Load(a + 8);
+            Vector512<double> v = Create(*c);
+            s00 = FusedMultiplyAdd(left, v, s00);
+            s01 = FusedMultiplyAdd(right, v, s01);
+            v = Create(c[byLine]);
+            s10 = FusedMultiplyAdd(left, v, s10);
+            s11 = FusedMultiplyAdd(right, v, s11);
+            v = Create(c[2 * byLine]);
+            s20 = FusedMultiplyAdd(left, v, s20);
+            s21 = FusedMultiplyAdd(right, v, s21);
+            v = Create(c[3 * byLine]);
+            s30 = FusedMultiplyAdd(left, v, s30);
+            s31 = FusedMultiplyAdd(right, v, s31);
+        }
+        AddPair(s00, s01, to);
+        AddPair(s10, s11, to + across);
+        AddPair(s20, s21, to + 2 * across);
+        AddPair(s30, s31, to + 3 * across);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void AddPair(Vector512<double> left, Vector512<double> right, double* to)
+    {
+        (Load(to) + left).Store(to);
+        (Load(to + 8) + right).Store(to + 8);
+    }
+}

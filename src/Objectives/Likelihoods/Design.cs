@@ -1,0 +1,43 @@
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>
+/// The features aᵣ of a member's rows, as the products that a fit needs. Each product covers one block of rows, from row <c>first</c> on.
+/// Numbers by row stand at <c>output·Block + r</c>, and are 0 beyond the block's rows. Numbers by feature stand at <c>output·Stride + k</c>.
+/// </summary>
+internal abstract class Design
+{
+    /// <summary>The most rows in a block.</summary>
+    public const int Block = 64;
+
+    public abstract int Rows { get; }
+
+    /// <summary>The number of features.</summary>
+    public abstract int Width { get; }
+
+    /// <summary>The distance between two outputs in a vector, and between two rows of a Gram matrix; at least <see cref="Width"/>.</summary>
+    public abstract int Stride { get; }
+
+    /// <summary>Some columns of a table, in ascending order.</summary>
+    public static Design Of(Table table, int[] columns) =>
+        table.Sparse is { } rows
+            ? new SparseDesign(columns.Length == rows.Width ? rows : rows.Select(columns))
+            : new DenseDesign(table, columns);
+
+    /// <summary>The outputs for which buffers must have room. Kernels take four at a time.</summary>
+    public static int Room(int outputs) => outputs == 1 ? 1 : (outputs + 3) & -4;
+
+    /// <summary>tₒᵣ = aᵣᵀxₒ.</summary>
+    public abstract void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t);
+
+    /// <summary>sumsₒ ← sumsₒ + Σᵣ cₒᵣ aᵣ.</summary>
+    public abstract void AddRows(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums);
+
+    /// <summary>sumsₒₖ ← sumsₒₖ + Σᵣ cₒᵣ aᵣₖ².</summary>
+    public abstract void AddSquares(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums);
+
+    /// <summary>gram ← gram + Σᵣ cᵣ aᵣaᵣᵀ, with Stride² numbers. Only entries on and above the diagonal are meaningful.</summary>
+    public abstract void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram);
+
+    /// <summary>The rows of the block that begins with a row.</summary>
+    public int CountFrom(int first) => Math.Min(Block, Rows - first);
+}

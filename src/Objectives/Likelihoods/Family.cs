@@ -1,0 +1,55 @@
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>A smooth loss of linear predictions, with the statistics that belong to it where it is a likelihood.</summary>
+internal abstract class Family
+{
+    /// <summary>Whether the loss is a negative log-likelihood, up to a factor and a constant. Only these have classical standard errors.</summary>
+    public virtual bool IsLikelihood => false;
+
+    /// <summary>Whether that factor has to be estimated from the residuals.</summary>
+    public virtual bool HasDispersion => true;
+
+    public virtual bool IsQuadratic => false;
+
+    /// <summary>Whether no loss is below zero.</summary>
+    public virtual bool IsNonnegative => true;
+
+    /// <summary>The name of exp(coefficient); null where it has no meaning.</summary>
+    public virtual string? Ratio => null;
+
+    /// <summary>The family of a loss; null where it has a kink, or is no loss of linear predictions.</summary>
+    public static Family? Of(RowsLoss? loss) =>
+        loss switch
+        {
+            SoftmaxLoss => new MultinomialFamily(),
+            LogisticLoss => new BinomialFamily(),
+            Poisson => new PoissonFamily(),
+            SquareLoss => new GaussianFamily(),
+            MultiOutputLoss => new PointwiseFamily(new SquarePointwise(), fromTargets: true),
+            { Pointwise: { MaxCurvature: < double.PositiveInfinity } link } => new PointwiseFamily(link, loss.Labels == Labels.Numbers),
+            _ => null,
+        };
+
+    /// <summary>Fills an expansion from its predictions and targets, for a whole block.</summary>
+    public abstract void Expand(Expansion block, int outputs);
+
+    /// <summary>A prediction that suits a target.</summary>
+    public virtual double Suggest(double target) => 0;
+
+    /// <summary>Adds a row to the sums, at most five, that <see cref="Deviances"/> needs.</summary>
+    public virtual void AddMoments(double target, double offset, double weight, Span<double> moments) { }
+
+    /// <summary>The deviances of a model; null where the loss is no likelihood.</summary>
+    /// <param name="totals">The model's sums, with <see cref="Wanted.Scores"/>.</param>
+    /// <param name="hasIntercept">Whether the null model has an intercept. Else it predicts the offsets.</param>
+    public virtual Deviances? Deviances(RowTotals totals, bool hasIntercept) => null;
+
+    /// <summary>−2 log-likelihood of predicting each class by its share.</summary>
+    protected static double DevianceOfShares(RowTotals totals)
+    {
+        double sum = 0;
+        foreach (double weight in totals.ClassWeights)
+            sum -= weight > 0 ? 2 * weight * Math.Log(weight / totals.Weight) : 0;
+        return sum;
+    }
+}

@@ -1,0 +1,13 @@
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>Rows that a member sums over.</summary>
+/// <param name="Design">Their features.</param>
+/// <param name="Targets">Their targets, row after row.</param>
+internal sealed record FitRows(Design Design, double[] Targets)
+{
+    /// <summary>The number that is added to each row's prediction; null for zeros.</summary>
+    public double[]? Offsets { get; init; }
+
+    /// <summary>The weight of each row; null for ones.</summary>
+    public double[]? Weights { get; init; }
+}

@@ -1,0 +1,11 @@
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>The size of a linear model.</summary>
+/// <param name="Width">The parameters of one output. An intercept is the last of them.</param>
+/// <param name="Outputs">The classes of softmax, or the targets; else 1.</param>
+/// <param name="Classes">The number of classes; 0 for a regression.</param>
+internal sealed record ModelShape(int Width, int Outputs, int Classes)
+{
+    /// <summary>d.</summary>
+    public int Dimension => Width * Outputs;
+}

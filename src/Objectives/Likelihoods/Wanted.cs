@@ -1,0 +1,27 @@
+namespace Gossip.Objectives.Likelihoods;
+
+/// <summary>The sums over rows that a pass takes beside the loss.</summary>
+[Flags]
+internal enum Wanted
+{
+    None = 0,
+
+    Gradient = 1,
+
+    /// <summary>The Hessian's diagonal.</summary>
+    Diagonal = 2,
+
+    /// <summary>The factors G and S of G ⊗ S, which is near the Hessian of several outputs.</summary>
+    Kronecker = 4,
+
+    Hessian = 8,
+
+    /// <summary>The outer products of the rows' gradients, for sandwich errors.</summary>
+    Meat = 16,
+
+    /// <summary>The sums behind deviances and confusion matrices.</summary>
+    Scores = 32,
+
+    /// <summary>Each row's loss is expanded at a prediction that its target suggests, as iteratively reweighted least squares begin.</summary>
+    FromTargets = 64,
+}
