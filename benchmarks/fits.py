@@ -82,11 +82,15 @@ def fashion(folder: Path) -> Case:
     keys = {"test": str(folder / "t10k-images-idx3-ubyte.gz"), "standardise": True, "l2": 0.01, "split": "dirichlet"}
     run = experiment(folder / "train-images-idx3-ubyte.gz", "softmax", "lbfgs", **keys) | {"stop": {"test-accuracy": 0.842}}
 
-    def accuracy(model: Any) -> str:
-        return f"test accuracy {model.score((test - mean) / deviation, read('t10k-labels-idx1', 8)):.4f}"
+    features, labels = (images - mean) / deviation, read("train-labels-idx1", 8)
 
-    peers = {"lbfgs": LogisticRegression(C=100 / 60_000, tol=1e-3)}
-    return Case("fashion", run, (images - mean) / deviation, read("train-labels-idx1", 8), peers, accuracy)
+    def accuracy(model: Any) -> float:
+        return float(model.score((test - mean) / deviation, read("t10k-labels-idx1", 8)))
+
+    # scikit-learn gets the fewest iterations, in tens, that reach the same accuracy.
+    models = (LogisticRegression(C=100 / 60_000, max_iter=most) for most in range(10, 210, 10))
+    peer = next(model for model in models if accuracy(model.fit(features, labels)) >= 0.842)
+    return Case("fashion", run, features, labels, {f"lbfgs, {peer.max_iter} iterations": peer}, lambda model: f"test accuracy {accuracy(model):.4f}")
 
 
 def cases(options: argparse.Namespace, folder: Path) -> Iterator[Case]:
@@ -150,8 +154,7 @@ def measure(case: Case, folder: Path, runs: int) -> None:
 
 def cpu_seconds(model: Any, case: Case) -> float:
     began = time.process_time()
-    with warnings.catch_warnings(action="ignore"):
-        model.fit(case.features, case.target)
+    model.fit(case.features, case.target)
     return time.process_time() - began
 
 
@@ -160,12 +163,12 @@ def main() -> None:
     parser.add_argument("problems", nargs="*", help="adult, forest, poisson, lasso, text or fashion; default: all")
     parser.add_argument("--adult", type=Path)
     parser.add_argument("--fashion", type=Path)
-    parser.add_argument("--runs", type=int, default=3, help="the least CPU time of so many fits counts")
+    parser.add_argument("--runs", type=int, default=5, help="the least CPU time of so many fits counts")
     parser.add_argument("--no-build", action="store_true")
     options = parser.parse_args()
     if not options.no_build:
         subprocess.run(["dotnet", "build", str(PROJECT), "-c", "Release", "-v", "q"], check=True)
-    with tempfile.TemporaryDirectory() as folder, threadpool_limits(1):
+    with tempfile.TemporaryDirectory() as folder, threadpool_limits(1), warnings.catch_warnings(action="ignore"):
         for case in cases(options, Path(folder)):
             measure(case, Path(folder), options.runs)
 

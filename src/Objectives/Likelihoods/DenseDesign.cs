@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using static System.Runtime.Intrinsics.Vector512;
@@ -70,7 +69,7 @@ internal sealed unsafe class DenseDesign : Design
             }
             for (int k = 0; outputs > 1 && k < Stride; k += Pair)
             for (int o = 0; o < outputs; o += 4)
-                AddTile(_a.Row(first) + k, from + o * Block, 1, Block, to + o * Stride + k);
+                AddTile(_a.Row(first) + k, from + o * Block, to + o * Stride + k);
         }
         GC.KeepAlive(this);
     }
@@ -91,24 +90,26 @@ internal sealed unsafe class DenseDesign : Design
         GC.KeepAlive(this);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
     public override void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram)
     {
-        double[] room = ArrayPool<double>.Shared.Rent(Block * Stride);
-        fixed (
-            double* weighted = room,
-                to = gram
-        )
+        // Sixteen columns of cᵣaᵣ stay in the first cache while all lines of the matrix meet them.
+        double* room = stackalloc double[Block * Pair + 8];
+        double* panel = (double*)(((nint)room + 63) & -64);
+        double* a = _a.Row(first);
+        fixed (double* to = gram)
         {
-            // Four columns of cᵣaᵣ stand together, row after row, in the order in which a tile reads them.
-            for (int r = 0; r < Block; r++)
-            for (int i = 0; i < Stride; i += 4)
-                (Vector256.Load(_a.Row(first + r) + i) * c[r]).Store(weighted + i * Block + 4 * r);
             for (int k = 0; k < Stride; k += Pair)
-            for (int i = 0; i < Math.Min(k + Pair, Width); i += 4)
-                AddTile(_a.Row(first) + k, weighted + i * Block, 4, 1, to + i * Stride + k);
+            {
+                for (int r = 0; r < Block; r++)
+                {
+                    (Load(a + r * _a.Stride + k) * c[r]).Store(panel + r * Pair);
+                    (Load(a + r * _a.Stride + k + 8) * c[r]).Store(panel + r * Pair + 8);
+                }
+                for (int i = 0; i < Math.Min(k + Pair, Width); i += 8)
+                    AddGramTile(a + i, panel, to + i * Stride + k);
+            }
         }
-        ArrayPool<double>.Shared.Return(room);
         GC.KeepAlive(this);
     }
 
@@ -183,41 +184,72 @@ internal sealed unsafe class DenseDesign : Design
         upper.GetUpper().Store(t + 3 * Block);
     }
 
-    /// <summary>toⱼ ← toⱼ + Σᵣ c[r·byRow + j·byLine]·aᵣ, for four lines j of sixteen numbers, over the rows of a block.</summary>
+    /// <summary>toⱼ ← toⱼ + Σᵣ aᵣⱼ·panelᵣ, for eight lines j of sixteen numbers, over the rows of a block.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddTile(double* a, double* c, nint byRow, nint byLine, double* to)
+    private void AddGramTile(double* a, double* panel, double* to)
     {
         (nint down, nint across) = (_a.Stride, Stride);
-        Vector512<double> s00,
-            s01,
-            s10,
-            s11,
-            s20,
-            s21,
-            s30,
-            s31;
-        s00 = s01 = s10 = s11 = s20 = s21 = s30 = s31 = default;
-        for (int r = 0; r < Block; r++, a += down, c += byRow)
+        (Vector512<double> left0, Vector512<double> right0) = (default, default);
+        (Vector512<double> left1, Vector512<double> right1) = (default, default);
+        (Vector512<double> left2, Vector512<double> right2) = (default, default);
+        (Vector512<double> left3, Vector512<double> right3) = (default, default);
+        (Vector512<double> left4, Vector512<double> right4) = (default, default);
+        (Vector512<double> left5, Vector512<double> right5) = (default, default);
+        (Vector512<double> left6, Vector512<double> right6) = (default, default);
+        (Vector512<double> left7, Vector512<double> right7) = (default, default);
+        for (double* end = panel + Block * Pair; panel < end; panel += Pair, a += down)
+        {
+            Vector512<double> left = Load(panel);
+            Vector512<double> right = Load(panel + 8);
+            AddProducts(a[0], left, right, ref left0, ref right0);
+            AddProducts(a[1], left, right, ref left1, ref right1);
+            AddProducts(a[2], left, right, ref left2, ref right2);
+            AddProducts(a[3], left, right, ref left3, ref right3);
+            AddProducts(a[4], left, right, ref left4, ref right4);
+            AddProducts(a[5], left, right, ref left5, ref right5);
+            AddProducts(a[6], left, right, ref left6, ref right6);
+            AddProducts(a[7], left, right, ref left7, ref right7);
+        }
+        AddPair(left0, right0, to);
+        AddPair(left1, right1, to + across);
+        AddPair(left2, right2, to + 2 * across);
+        AddPair(left3, right3, to + 3 * across);
+        AddPair(left4, right4, to + 4 * across);
+        AddPair(left5, right5, to + 5 * across);
+        AddPair(left6, right6, to + 6 * across);
+        AddPair(left7, right7, to + 7 * across);
+    }
+
+    /// <summary>toₒ ← toₒ + Σᵣ cₒᵣ·aᵣ, for four outputs and sixteen columns, over the rows of a block.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddTile(double* a, double* c, double* to)
+    {
+        (nint down, nint across) = (_a.Stride, Stride);
+        (Vector512<double> left0, Vector512<double> right0) = (default, default);
+        (Vector512<double> left1, Vector512<double> right1) = (default, default);
+        (Vector512<double> left2, Vector512<double> right2) = (default, default);
+        (Vector512<double> left3, Vector512<double> right3) = (default, default);
+        for (double* end = c + Block; c < end; c++, a += down)
         {
             Vector512<double> left = Load(a);
             Vector512<double> right = Load(a + 8);
-            Vector512<double> v = Create(*c);
-            s00 = FusedMultiplyAdd(left, v, s00);
-            s01 = FusedMultiplyAdd(right, v, s01);
-            v = Create(c[byLine]);
-            s10 = FusedMultiplyAdd(left, v, s10);
-            s11 = FusedMultiplyAdd(right, v, s11);
-            v = Create(c[2 * byLine]);
-            s20 = FusedMultiplyAdd(left, v, s20);
-            s21 = FusedMultiplyAdd(right, v, s21);
-            v = Create(c[3 * byLine]);
-            s30 = FusedMultiplyAdd(left, v, s30);
-            s31 = FusedMultiplyAdd(right, v, s31);
+            AddProducts(c[0], left, right, ref left0, ref right0);
+            AddProducts(c[Block], left, right, ref left1, ref right1);
+            AddProducts(c[2 * Block], left, right, ref left2, ref right2);
+            AddProducts(c[3 * Block], left, right, ref left3, ref right3);
         }
-        AddPair(s00, s01, to);
-        AddPair(s10, s11, to + across);
-        AddPair(s20, s21, to + 2 * across);
-        AddPair(s30, s31, to + 3 * across);
+        AddPair(left0, right0, to);
+        AddPair(left1, right1, to + across);
+        AddPair(left2, right2, to + 2 * across);
+        AddPair(left3, right3, to + 3 * across);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void AddProducts(double c, Vector512<double> left, Vector512<double> right, ref Vector512<double> toLeft, ref Vector512<double> toRight)
+    {
+        Vector512<double> factor = Create(c);
+        toLeft = FusedMultiplyAdd(left, factor, toLeft);
+        toRight = FusedMultiplyAdd(right, factor, toRight);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
