@@ -15,6 +15,9 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
     /// <summary>The fewest steps over which the decrease is taken.</summary>
     private const int LeastWindow = 3;
 
+    /// <summary>The share of its slope that a step must not keep.</summary>
+    private const double Steep = 0.9;
+
     private readonly CurvaturePairs _pairs = new(problem.Shape.Dimension);
     private readonly List<double> _values = [];
     private readonly double[] _slopes = new double[problem.Shape.Dimension];
@@ -32,6 +35,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
             yield return new(X, Wanted.Gradient);
             Accept(X);
         }
+        double reach = 1;
         for (int step = 1; ; step++)
         {
             double decrement = Direct(preconditioner);
@@ -39,7 +43,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
                 yield break;
             Wanted wanted = step == Refresh && !Problem.Family.IsQuadratic ? Wanted.Gradient | curvature : Wanted.Gradient;
             // The first step promises no more than the whole loss.
-            double size = _pairs.Count == 0 && Problem.Family.IsNonnegative ? Math.Min(1, 2 * Value / decrement) : 1;
+            double size = _pairs.Count == 0 && Problem.Family.IsNonnegative ? Math.Min(reach, 2 * Value / decrement) : reach;
             while (true)
             {
                 double[] trial = Trial(size);
@@ -54,6 +58,8 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
                     yield break;
                 size *= Shortening(value, -size * decrement);
             }
+            // Where the slope has hardly changed, the step was too short (Wolfe's condition), so the next one tries a longer one.
+            reach = Penalty.Kinks is null && Reals.Dot(At.Gradient, _uphill) > Steep * decrement ? 4 * size : 1;
             if (wanted != Wanted.Gradient)
                 preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, preconditioner);
         }
