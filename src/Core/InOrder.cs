@@ -1,0 +1,14 @@
+namespace Gossip.Core;
+
+/// <summary>Sums from the first term to the last, for vectors without padding. Their bits do not depend on the processor.</summary>
+internal static class InOrder
+{
+    /// <summary>Σ aₖbₖ over the length of <paramref name="a"/>.</summary>
+    public static double Dot(ReadOnlySpan<double> a, ReadOnlySpan<double> b)
+    {
+        double sum = 0;
+        for (int k = 0; k < a.Length; k++)
+            sum += a[k] * b[k];
+        return sum;
+    }
+}
