@@ -91,9 +91,11 @@ def main() -> None:
         for site, process in enumerate(sites):
             if process.wait() != 0:
                 sys.exit(Path(f"site{site}.log").read_text())
-        print(Path("site7.log").read_text())
+        seconds, used = time.monotonic() - joined, os.times()
+        print(next(line for line in Path("site7.log").read_text().splitlines() if line.startswith("study: reached")))
         models = {Path(f"out{site}/model.json").read_text() for site in range(SITES)}
-        print(f"{time.monotonic() - joined:.0f} s from the last join; {len(models)} different model file")
+        print(f"{seconds:.0f} s from the last join; {len(models)} different model file")
+        print(f"CPU of all sites since their start: {used.children_user + used.children_system:.0f} s; load {os.getloadavg()[0]:.1f}")
 
 
 if __name__ == "__main__":
