@@ -39,6 +39,9 @@ public sealed class Sparse_rows : IDisposable
     [InlineData("least-squares")]
     [InlineData("softmax")]
     [InlineData("multi-output-least-squares")]
+    [InlineData("huber")]
+    [InlineData("poisson")]
+    [InlineData("squared-hinge")]
     public void Are_the_same_objective_as_dense_rows(string name)
     {
         RowsLoss loss = RowsLoss.Named(name);

@@ -38,6 +38,9 @@ internal sealed class ThreeSites : IDisposable
 
     public string this[string file] => _lab[file];
 
+    /// <summary>The file in each site's folder that it joins with.</summary>
+    public string Data { get; init; } = "patients.csv";
+
     private string Seed => $"{(_spaces is null ? "127.0.0.1" : AddressOf(0))}:{_port}";
 
     /// <summary>Runs a command beside the tables of all sites.</summary>
@@ -56,7 +59,7 @@ internal sealed class ThreeSites : IDisposable
     public Running Join(string name, params string[] more)
     {
         string[] port = name == Names[0] ? ["--port", $"{_port}"] : [];
-        string[] join = ["join", "study.gossip", "--data", "patients.csv", "--name", name, "--out", "out", .. port, .. more];
+        string[] join = ["join", "study.gossip", "--data", Data, "--name", name, "--out", "out", .. port, .. more];
         const string CoverOthers = """mount --bind "$0" "$0/.." && cd "$(dirname "$0")" && exec "$@" """;
         string[] inside = _spaces is null ? [] : ["ip", "netns", "exec", $"{_spaces}-{name}", "sh", "-c", CoverOthers, _lab[name]];
         _started.Add(new(_lab[name], new Dictionary<string, string>(), join, inside));
