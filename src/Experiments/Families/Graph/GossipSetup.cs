@@ -128,7 +128,7 @@ public sealed class GossipSetup : Setup
         GraphParts parts = GraphParts.Of(experiment, options);
         try
         {
-            return Of(experiment, options, parts);
+            return Of(parts.Experiment, options, parts);
         }
         catch
         {

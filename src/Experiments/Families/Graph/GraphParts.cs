@@ -13,11 +13,9 @@ namespace Gossip.Experiments.Running;
 /// </summary>
 internal sealed class GraphParts
 {
-    private readonly Experiment _experiment;
-
     private GraphParts(Experiment experiment, SetupOptions options, GraphFile[] graphs, Problem problem, IReadOnlyList<int>? own)
     {
-        (_experiment, Graphs) = (experiment, graphs);
+        (Experiment, Graphs) = (experiment, graphs);
         Graph graph = graphs[0].Graph;
         Own = own ?? [.. Enumerable.Range(0, problem.Nodes)];
         if (own is null)
@@ -37,6 +35,9 @@ internal sealed class GraphParts
         Optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension);
         Schedule = Networks.Rate(experiment, graphs, experiment.LargestChiProduct, Optimal);
     }
+
+    /// <summary>The experiment, with the side work that its problem can afford.</summary>
+    public Experiment Experiment { get; }
 
     public GraphFile[] Graphs { get; }
 
@@ -59,7 +60,7 @@ internal sealed class GraphParts
     public TimeVaryingGraph Schedule { get; }
 
     /// <summary>χ₁ as DADAO was given it, or that of the rates.</summary>
-    public double Chi1 => (_experiment.Method as Dadao)?.Chi1 ?? Schedule.Chi1;
+    public double Chi1 => (Experiment.Method as Dadao)?.Chi1 ?? Schedule.Chi1;
 
     /// <summary>Reads the data, and builds the nodes.</summary>
     /// <param name="experiment">The experiment.</param>
@@ -77,6 +78,8 @@ internal sealed class GraphParts
             : Problems.BuildFor(experiment, nodes, mine, setup: options).ToProblem();
         try
         {
+            if (mine is null && !options.OnlyPredicts)
+                experiment = SideWork.Limited(experiment, problem);
             return new(experiment, options, graphs, problem, mine);
         }
         catch
@@ -87,20 +90,20 @@ internal sealed class GraphParts
     }
 
     /// <summary>The method for the rates of <see cref="Schedule"/>.</summary>
-    public LinearMethod Method() => GossipSetup.Method(_experiment, Problem.Curvature, Chi1, () => Schedule.Chi2);
+    public LinearMethod Method() => GossipSetup.Method(Experiment, Problem.Curvature, Chi1, () => Schedule.Chi2);
 
     /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>
     public IEnumerable<string> Notes(IEnumerable<string> ofMethod, IEnumerable<string> ofTheory, IEnumerable<string> ofClip) =>
         [
-            .. _experiment.Choices,
+            .. Experiment.Choices,
             .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
             .. ofMethod,
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],
-            .. Terms.Notes(_experiment),
+            .. Terms.Notes(Experiment),
             .. ofTheory,
-            .. Disclosure.Notes(_experiment, Problem.Features),
+            .. Disclosure.Notes(Experiment, Problem.Features),
             .. ofClip,
-            .. Liars.Notes(_experiment, Schedule.Union),
+            .. Liars.Notes(Experiment, Schedule.Union),
         ];
 }
