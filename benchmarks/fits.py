@@ -90,7 +90,9 @@ def fashion(folder: Path) -> Case:
     # scikit-learn gets the fewest iterations, in tens, that reach the same accuracy.
     models = (LogisticRegression(C=100 / 60_000, max_iter=most) for most in range(10, 210, 10))
     peer = next(model for model in models if accuracy(model.fit(features, labels)) >= 0.842)
-    return Case("fashion", run, features, labels, {f"lbfgs, {peer.max_iter} iterations": peer}, lambda model: f"test accuracy {accuracy(model):.4f}")
+    return Case(
+        "fashion", run, features, labels, {f"lbfgs, {peer.max_iter} iterations": peer}, lambda model: f"test accuracy {accuracy(model):.4f}"
+    )
 
 
 def cases(options: argparse.Namespace, folder: Path) -> Iterator[Case]:

@@ -125,6 +125,28 @@ internal static class LearnerRules
                         }
                         : null,
             },
+            new Rule<SeaOmd>("growing-box-on-graph", Reason.NotBuilt)
+            {
+                Example = Example.Learner("method={ name: sea-omd, domain: all, map: diagonal }", "graph=ring:4"),
+                Check = (e, method) =>
+                    e.Graph.Specs.Count > 0 && method.Map == Distance.Diagonal
+                        ? new("method.map", "euclidean, with a domain: neighbours do not share a box that grows")
+                        : null,
+            },
+            new Rule<SeaOmd>("hints-in-growing-box", Reason.Unsound)
+            {
+                Example = Example.Learner(
+                    "method={ name: sea-omd, domain: all, map: diagonal, optimism: hint }",
+                    "problem={ stream: { input: stdin, loss: logistic, features: 2 } }"
+                ),
+                Check = (e, method) =>
+                    e.Problem.Stream!.IsLive && method is { Map: Distance.Diagonal, Optimism: Expectation.Hint }
+                        ? new(
+                            "method.optimism",
+                            "last-gradient, average or none: with map: diagonal, a hint must not exceed past gradients"
+                        )
+                        : null,
+            },
             new Rule<LearnerOptions>("hints-on-graph", Reason.NotBuilt)
             {
                 Example = Example.Learner("graph=ring:4", "method.schedule=asynchronous", "method.optimism=hint"),

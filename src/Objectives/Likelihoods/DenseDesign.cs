@@ -245,7 +245,13 @@ internal sealed unsafe class DenseDesign : Design
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void AddProducts(double c, Vector512<double> left, Vector512<double> right, ref Vector512<double> toLeft, ref Vector512<double> toRight)
+    private static void AddProducts(
+        double c,
+        Vector512<double> left,
+        Vector512<double> right,
+        ref Vector512<double> toLeft,
+        ref Vector512<double> toRight
+    )
     {
         Vector512<double> factor = Create(c);
         toLeft = FusedMultiplyAdd(left, factor, toLeft);

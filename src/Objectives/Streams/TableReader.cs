@@ -37,6 +37,13 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
     public double ExpectedSmoothness(bool byClass) => Loss.Smoothness(
         Enumerable.Range(0, Table.Rows).GroupBy(r => byClass ? Table.Target(r)[0] : 0).Max(rows => LargestEigenvalue([.. rows])));
 
+    /// <summary>For each number of a model, the size at which it can move a prediction by 1; 1 for a feature that is always 0.</summary>
+    internal double[] UnitCoefficients()
+    {
+        double[] largest = Sizes.Largest([Table], step: 1);
+        return [.. Enumerable.Range(0, Loss.DimensionFor(Table.Width)).Select(k => double.IsNormal(1 / largest[k % largest.Length]) ? 1 / largest[k % largest.Length] : 1)];
+    }
+
     /// <summary>α over all rows.</summary>
     public double ExpConcavity(double reach) => Loss.ExpConcavity(LargestSize, Enumerable.Range(0, Table.Rows).Max(r => Size(Table.Target(r))), reach);
 

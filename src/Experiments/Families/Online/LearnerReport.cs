@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Online;
 using Gossip.Nodes.Online;
 using Gossip.Objectives.Streams;
 
@@ -45,7 +46,7 @@ internal static class LearnerReport
                 new("regret in hindsight", Number(summary.RegretHindsight), "against the minimiser of the actual losses"),
                 new("dynamic regret", Number(summary.DynamicRegret), setup.ComparedWith),
             ],
-            new("proven bound", Number(summary.Bound), summary.Bound is null ? "none for this method" : isEstimated ? "on the expected regret, from estimates of σ² and Σ²" : "on the expected regret"),
+            new("proven bound", Number(summary.Bound), summary.Bound is null ? setup.SparesComparators ? "not computed" : "none for this method" : setup.Method is GrowingMethod ? "on the regret of this run, for any losses" : isEstimated ? "on the expected regret, from estimates of σ² and Σ²" : "on the expected regret"),
             new("path-wise inequality", summary.PathInequality is { } holds ? holds ? "holds" : "violated" : "none for this method",
                 summary.PathInequality is null ? "" : $"linearised regret {Display.Number(run.Last["linear_regret"])}, at most {Display.Number(run.Last["path_bound"])} on this path, for any gradients"),
             new("σ², Σ²", $"{Number(summary.Variance)}, {Number(summary.Variation)}", isEstimated ? $"estimated from windows of {VariationEstimator.Window} rounds" : setup.Stream.Environment is null ? "" : "exact"),

@@ -28,11 +28,11 @@ internal sealed class LearnerRun : Runnable
             _live.Notice = message => setup.Notice?.Invoke(message);
             _regret = LiveRegret.Of(_live, setup.Method.Domain, setup.Experiment.Seed);
         }
-        _estimator = rows is null ? null : new(rows);
+        _estimator = rows is null || setup.SparesComparators ? null : new(rows);
         _run = setup.Run(rows is null ? null : loss =>
         {
             if (setup is { WritesPredictions: true, Folder: { } folder }) (_predictions ??= new(folder[RunFolder.Predictions], rows.Loss, _run!.Rounds)).Add(rows, _run!.Learner.Point, loss);
-            _estimator!.Observe(_run!.Learner.Point);
+            _estimator?.Observe(_run!.Learner.Point);
             _regret?.Observe(rows, loss);
         });
     }
@@ -117,7 +117,7 @@ internal sealed class LearnerRun : Runnable
     public override void Leave(RunFolder folder)
     {
         _setup.WriteModel(folder, _run.Learner.Point);
-        if (_estimator is not null && DefaultDomain.Note(_setup.Experiment, _setup.Method.Domain, _run.Learner.Point) is { } held) _setup.Notice?.Invoke(held);
+        if (DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]) is { } held) _setup.Notice?.Invoke(held);
         if (_setup.Experiment.Record.State != true) return;
         folder.Write(RunFolder.State, text =>
         {
@@ -179,6 +179,7 @@ internal sealed class LearnerRun : Runnable
 
     private double Bound(double variance, double variation)
     {
+        if (_run.Learner is GrowingLearner growing) return _setup is { Account: null, Comparators.Fixed: { } best } ? growing.Bound(best) : double.NaN;
         if (double.IsNaN(variance) || !IsOfTheory || !double.IsFinite(_setup.Facts.Diameter)) return double.NaN;
         OnlineFacts facts = _setup.Facts;
         RegretMeter meter = _run.Meter;

@@ -36,6 +36,7 @@ internal static class NetworkReport
     public static void Leave(OnlineSetup setup, LearnerGroup learners, IReadOnlyList<int> nodes, double time, RunFolder folder)
     {
         if (nodes.Count > 0) setup.WriteModel(folder, Mean(setup, learners, nodes.Count));
+        if (DomainEdge.Note(setup, Enumerable.Range(0, nodes.Count).Select(i => learners.Point(i).ToArray())) is { } held) setup.Notice?.Invoke(held);
         if (setup.Experiment.Record.State != true) return;
         Graph graph = setup.Graph!.Schedule.Union;
         folder.Write(RunFolder.State, text =>

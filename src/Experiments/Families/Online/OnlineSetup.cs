@@ -31,6 +31,8 @@ internal sealed class OnlineSetup : Setup
     private const string OfOne = "round,loss,regret,regret_hindsight,dynamic_regret,bound,linear_regret,path_bound,gradient_variance,gradient_variation",
         OfMany = "time,rounds,loss,regret,regret_min,regret_max,regret_without_gossip,dynamic_regret,dynamic_regret_without_gossip,consensus_distance,exchanges,bytes_sent";
 
+    private const string Spared = "regret is not measured: finding the best fixed point would take longer than the learning; record.comparators: 1 finds it";
+
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
 
@@ -42,9 +44,12 @@ internal sealed class OnlineSetup : Setup
         double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * (account is null ? null : sites?.Max("noise", Sigma) ?? Sigma()) / experiment.Problem.Stream!.Batches.Min());
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
+        if (Method is GrowingMethod growing && account is null) Method = growing with { FirstRadii = table?.UnitCoefficients() };
+        SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Reading != ReadingRules.First
+            && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. experiment.Choices, .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
+        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
         Fingerprint = FingerprintOf();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
@@ -74,10 +79,14 @@ internal sealed class OnlineSetup : Setup
     /// <summary>With whom the learner is compared.</summary>
     public Comparators Comparators { get; private set; }
 
+    /// <summary>Whether regret and its bound are left out, as too much work beside the learning.</summary>
+    public bool SparesComparators { get; }
+
     /// <summary>What dynamic regret is measured against, in words.</summary>
     public string ComparedWith =>
         Experiment.Record.ComparatorFile is { } file ? $"against the points of {file}"
         : Stream.Environment is not null ? "in expectation, against the minimiser of each round's expected loss"
+        : SparesComparators ? "not measured"
         : $"against the best point of each of {Comparators.Sequence.Count} parts";
 
     /// <inheritdoc/>
@@ -128,6 +137,7 @@ internal sealed class OnlineSetup : Setup
     /// <param name="compares">Whether comparators are looked for; a process of a cluster leaves that to whoever measures.</param>
     public static OnlineSetup Of(Experiment experiment, SetupOptions? options, bool compares)
     {
+        experiment = GrowingDefault.Applied(experiment);
         StreamSettings s = experiment.Problem.Stream!;
         SupportTable.RequireAnywhere(experiment);
         if (s.IsSynthetic && experiment.Record.Comparators is { } many) throw InputException.At(experiment.Place("record", "comparators"), $"{many}", "a file, or none: the best points of synthetic losses are known");
@@ -325,7 +335,7 @@ internal sealed class OnlineSetup : Setup
         if (Rounds is not { } T || Stream is LiveStream) return Comparators.None;
         IReadOnlyList<double[]> given = Experiment.Record.ComparatorFile is { } file ? ComparatorFile.Read(Experiment, file, Method.Domain, Stream.Dimension, T) : [];
         // nobody knows whether a program's losses are convex, and looking for their best points takes many questions
-        if (_program is not null && (Experiment.Record.Comparators is null || options.ComparesLater)) return new(null, given, T);
+        if (SparesComparators || _program is not null && (Experiment.Record.Comparators is null || options.ComparesLater)) return new(null, given, T);
         // the nodes' expected losses are one
         if (Stream.Environment is not null) return new(Comparators.Expected(Stream is JointStream joint ? joint.Parts[0] : Stream, Method.Domain, T), given, T);
         PointSearch search = new(Stream, Method.Domain, T, options);

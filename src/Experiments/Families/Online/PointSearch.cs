@@ -15,6 +15,9 @@ internal sealed class PointSearch(LossStream stream, Domain domain, long rounds,
     private const long Pause = 100;
     private long _told;
 
+    /// <summary>The multiplications of a search with parts: twice over all rows, by ten Newton steps or a thousand gradients.</summary>
+    public static double Work(int dimension, double rows) => 2 * rows * dimension * (dimension <= BestPoint.MostCurved ? 10 * dimension : 1000);
+
     /// <summary>The best point of all rounds, beside points that are given.</summary>
     public Comparators Beside(IReadOnlyList<double[]> given) => new(Best(1, 1, 1, rounds), given, rounds);
 

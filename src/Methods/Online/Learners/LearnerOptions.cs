@@ -100,14 +100,17 @@ public abstract record LearnerOptions : MethodOptions, IChecked
         return method with
         {
             Steps = Rate is { } η ? new ConstantStep(η) : method.Steps,
-            Optimism = Optimism switch
-            {
-                Expectation.LastGradient => Online.Optimism.LastGradient,
-                Expectation.Average => Online.Optimism.Average(Averaging ?? UsualAveraging),
-                _ => Online.Optimism.None,
-            },
+            Optimism = Predictor,
         };
     }
+
+    /// <summary>What makes M of past gradients.</summary>
+    private protected Online.Optimism Predictor => Optimism switch
+    {
+        Expectation.LastGradient => Online.Optimism.LastGradient,
+        Expectation.Average => Online.Optimism.Average(Averaging ?? UsualAveraging),
+        _ => Online.Optimism.None,
+    };
 
     /// <summary>What is proven of its regret where it takes its own Euclidean steps and expects the last gradient; NaN where nothing is.</summary>
     /// <param name="sea">What has been seen of the losses.</param>

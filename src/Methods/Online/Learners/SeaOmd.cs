@@ -13,13 +13,17 @@ public sealed record SeaOmd : LearnerOptions
     protected override Expectation[] Expectations => Enum.GetValues<Expectation>();
 
     /// <inheritdoc/>
-    protected override Distance[] Maps => Curvature == Convexity.Convex ? [Distance.Euclidean, Distance.Entropy] : [Distance.Euclidean];
+    protected override Distance[] Maps => Curvature == Convexity.Convex ? [Distance.Euclidean, Distance.Entropy, Distance.Diagonal] : [Distance.Euclidean];
 
     /// <inheritdoc/>
     protected override bool FollowsHints => true;
 
     /// <inheritdoc/>
-    protected override string[] Needed => ["diameter", "gradient-bound", "smoothness"];
+    protected override string[] Needed => Map == Distance.Diagonal ? [] : ["diameter", "gradient-bound", "smoothness"];
+
+    /// <inheritdoc/>
+    public override OnlineMethod Build(ILearnerFacts facts) =>
+        Map == Distance.Diagonal ? new GrowingMethod { Name = Name, Domain = Domain, Optimism = Predictor } : base.Build(facts);
 
     /// <inheritdoc/>
     public override double Bound(in SeaFacts sea, ILearnerFacts facts, long rounds) => Curvature switch
@@ -35,6 +39,10 @@ public sealed record SeaOmd : LearnerOptions
     {
         foreach (Mistake other in base.Mistakes()) yield return other;
         if (Map == Distance.Entropy && Rate is null) yield return new("step-size", "a constant step: with entropy, only optimistic-ftrl adapts steps");
+        if (Map != Distance.Diagonal) yield break;
+        if (Domain is not AllSpace) yield return new("map", "domain: all as well: with diagonal steps, sea-omd grows a box of its own");
+        if (Rate is not null) yield return new("step-size", "no step-size: with map: diagonal, each coordinate has its own");
+        if (Optimism == Expectation.MiddleGradient) yield return new("optimism", "last-gradient, average or none, with map: diagonal");
     }
 
     /// <inheritdoc/>

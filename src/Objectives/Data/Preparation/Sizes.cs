@@ -12,20 +12,27 @@ internal static class Sizes
     /// <summary>A sentence where that is so.</summary>
     public static IEnumerable<string> Note(IReadOnlyList<Table> tables)
     {
-        int width = tables[0].Width, step = (int)Math.Max(1, tables.Sum(table => (long)table.Rows) / Some);
-        double[] largest = new double[width];
+        int step = (int)Math.Max(1, tables.Sum(table => (long)table.Rows) / Some);
+        double[] sizes = [.. Largest(tables, step).Where(size => size > 0).Order()];
+        if (sizes.Length > 1 && sizes[^1] > Much * sizes[(sizes.Length - 1) / 2])
+            yield return FormattableString.Invariant($"some features are {sizes[^1] / sizes[(sizes.Length - 1) / 2]:G2} times as large as others, which slows every method down: problem.standardise: true scales them");
+    }
+
+    /// <summary>The largest absolute value of each feature, in rows that are <paramref name="step"/> apart.</summary>
+    public static double[] Largest(IReadOnlyList<Table> tables, int step)
+    {
+        double[] largest = new double[tables[0].Width];
         foreach (Table table in tables)
             for (int r = 0; r < table.Rows; r += step)
             {
-                ReadOnlySpan<double> values = table.Sparse is null ? table.CopyOf(r) : table.EntriesOf(r);
+                SparseRows? sparse = table.Sparse;
+                ReadOnlySpan<double> values = sparse is null ? table.CopyOf(r) : sparse.ValuesOf(r);
                 for (int e = 0; e < values.Length; e++)
                 {
-                    int k = table.Sparse is { } sparse ? sparse.ColumnsOf(r)[e] : e;
+                    int k = sparse is null ? e : sparse.ColumnsOf(r)[e];
                     largest[k] = Math.Max(largest[k], Math.Abs(values[e]));
                 }
             }
-        double[] sizes = [.. largest.Where(size => size > 0).Order()];
-        if (sizes.Length > 1 && sizes[^1] > Much * sizes[(sizes.Length - 1) / 2])
-            yield return FormattableString.Invariant($"some features are {sizes[^1] / sizes[(sizes.Length - 1) / 2]:G2} times as large as others, which slows every method down: problem.standardise: true scales them");
+        return largest;
     }
 }
