@@ -41,6 +41,35 @@ public sealed class A_federated_cluster : IDisposable
     }
 
     [LongFact]
+    public void Reaches_the_optimum_with_scaffold_although_controls_die_with_the_server()
+    {
+        Running run = _lab.Start("cluster", "fed.yaml", "--processes", "3", "--restart", "--out", "out", "--set", "method.local={ steps: 5, step-size: 0.01, correction: scaffold }");
+        Wait.Until(() => _lab.Last("out", "rounds") > 2 || run.HasEnded, 60, () => run.Said);
+        Running.Signal(run.Child(Holder(run)), Running.Kill);
+        run.Code().ShouldBe(0, run.Said);
+        Lab.Distance([Model("out")], Enumerable.Range(0, Lab.Nodes)).ShouldBeLessThan(1e-9, run.Said);
+    }
+
+    [FullFact]
+    public void Has_the_models_of_a_simulation_on_a_graph_after_a_process_is_killed()
+    {
+        string[] ring = ["--set", "graph=ring:8", "--set", "record={ every: 1, state: true }", "--set", "stop={ time: 200 }", "--set", "problem.regulariser.l1=0.2"];
+        _lab.Start(["run", "fed.yaml", "--out", "simulated", .. ring]).Code().ShouldBe(0);
+        Running run = _lab.Start(["cluster", "fed.yaml", "--processes", "3", "--restart", "--out", "out", "--set", "cluster.min-time-scale=0.01", .. ring, "--set", "stop.time=1e6"]);
+        _lab.WaitForTime("out", 3, run);
+        Running.Signal(run.Child("p0"), Running.Kill);
+        Wait.Until(() => run.Said.Split("p0: membership").Length > 2 || run.HasEnded, 60, () => run.Said);
+        _lab.WaitForTime("out", _lab.Time("out") + 130, run);
+        run.Signal(Running.Interrupt);
+        run.Code().ShouldBe(130, run.Said);
+
+        Dictionary<int, double[]> simulated = _lab.Estimates("simulated"), real = _lab.Estimates("out");
+        real.Count.ShouldBe(Lab.Nodes, run.Said);
+        foreach ((int node, double[] x) in real) x.ShouldBe(simulated[node], 1e-9, run.Said);
+        _lab.Summary("out")["cluster"]!["restarts"]!.GetValue<int>().ShouldBe(1);
+    }
+
+    [LongFact]
     public void Goes_on_without_the_clients_of_a_killed_process_to_the_optimum_of_the_others()
     {
         Running run = _lab.Start("run", "fed.yaml", "--out", "out", "--set", "runtime={ kind: cluster, processes: 4 }");

@@ -45,7 +45,7 @@ public sealed class Federated_mistakes : IDisposable
     [InlineData("method: { name: fedfix, interval: 1 }\nproblem: { loss: quadratic, data: toy.csv }\nclients: { round-times: F80, weights: [0.6, 0.1, 0.1, 0.1, 0.1] }\ngraph: ring:5", "clients.weights does not apply: on a graph, all clients have equal weights")]
     [InlineData(Toy + "{ name: fedfix, interval: 1, aggregation-weights: [0.6, 0.1, 0.1, 0.1, 0.1] }\ngraph: ring:5", "method.aggregation-weights: found a list, expected unbiased, estimated or identical: on a graph, Metropolis weights apply")]
     [InlineData(Toy + "fedavg\nruntime: { kind: cluster, time: virtual }", "runtime.time: found 'virtual' with fedavg, expected real; for virtual time, use sequential or actors")]
-    [InlineData(Toy + "{ name: fedfix, interval: 1 }\ngraph: ring:5\nruntime: cluster", "graph does not apply: on a cluster, all clients have one server")]
+    [InlineData(Toy + "{ name: fedfix, interval: 1 }\ngraph: ring:5\nruntime: cluster\nexchange: { clip: 1 }", "in real time, servers on a graph send model and update as one sum")]
     [InlineData(Toy + "fedavg\nruntime: cluster\ncluster: { float32: true }", "cluster.float32 does not apply: in real time, fedavg sends full vectors")]
     [InlineData(Toy + "fedavg\nruntime: { kind: cluster, processes: 6 }", "runtime.processes: found 6 processes for 5 nodes, expected at least one node for each")]
     [InlineData("method: { name: fedfix, interval: 1 }\nproblem: { loss: quadratic, data: toy.csv }\nclients: { round-times: measured }\nruntime: cluster", "method.aggregation-weights: found 'unbiased' with clients.round-times: measured, expected estimated: the times are unknown in advance")]

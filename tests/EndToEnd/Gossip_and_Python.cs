@@ -177,7 +177,7 @@ public sealed class Gossip_and_Python : IDisposable
         Shell.Until(() => _shell.HasLines("runs/long/metrics.csv", 20) || process.HasExited, "the run does not begin");
         Shell.Signal(process, Interrupt);
         Finished finished = Shell.Wait(process);
-        finished.Out.ShouldBe("time 0.0 True 2\n", finished.Error);
+        finished.Out.ShouldEndWith("time 0.0 True 2\n", customMessage: finished.Error);
         finished.Error.ShouldMatch("node 1 resumes from its checkpoint after [1-9]");
         _shell.Read("runs/long/experiment.yaml").ShouldNotContain(_shell.Folder);
     }

@@ -28,7 +28,9 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
         {
             NodeSetup.Refuse(experiment, options.Ledger);
             NodeSetup.OwnOf? given = nodes?.Invoke(layout);
-            string? said = experiment.Profile.HasServer ? $"there are {experiment.Clients.Count} clients" : null;
+            string? said = experiment is { Profile.HasServer: true, Clients.Count: not null }
+                ? $"there are {experiment.Clients.Count} clients"
+                : null;
             Gathering? others = site?.Others(given is null ? null : all => given(all, said), enter, options.Stop);
             SetupOptions setup = options with { Told = told, Sites = others };
             try

@@ -173,7 +173,8 @@ internal sealed class NodeHostLoop
 
     /// <summary>What the system frees when the process ends is left to it.</summary>
     private async Task<ClusterHost> Begin(NodeSetup setup, HostOptions options) =>
-        setup.Federated is { } federation ? await FederatedHost.Start(federation, setup.OwnNodes, options, Updates).ConfigureAwait(false)
+        setup.Federated is { Federation.Graph: not null } servers ? await NeighbourhoodHost.Start(servers, setup.OwnNodes, options).ConfigureAwait(false)
+        : setup.Federated is { } federation ? await FederatedHost.Start(federation, setup.OwnNodes, options, Updates).ConfigureAwait(false)
         : setup.Virtual is { } all ? await VirtualHost.Start(all, setup.Own, options, new(Experiment.Runtime.ThreadsEach(all.Nodes), Experiment.Actors.NodesPerActor ?? 0)).ConfigureAwait(false)
         : await LiveHost.Start(setup.Live!, setup.Own, options).ConfigureAwait(false);
 

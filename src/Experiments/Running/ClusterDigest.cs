@@ -49,7 +49,7 @@ public static class ClusterDigest
     internal static byte[] OfFederated(Experiment experiment, Federation federation)
     {
         byte[] rate = Encoding.UTF8.GetBytes(FormattableString.Invariant($"rate={federation.Method.Local.Rate:E8}\n"));
-        return Hash(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients, rate);
+        return Hash(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients, [.. rate, .. MemoryMarshal.AsBytes((federation.Graph?.Edges ?? []).AsSpan())]);
     }
 
     /// <summary>The same for learners on a graph, who agree on how many rounds there are, and on their domain; 32 bytes.</summary>

@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Processes;
 internal sealed class RunCounters
 {
     private readonly Dictionary<(string, int), long> _bytes = [];
-    private readonly Dictionary<int, (int Process, long Gradients, long Exchanges, long Resends)> _nodes = [];
+    private readonly Dictionary<int, (int Process, long Gradients, long Exchanges, long Resends, long Updates)> _nodes = [];
     private readonly Dictionary<int, long> _gradients = [];
     private long _exchanges;
 
@@ -21,6 +21,9 @@ internal sealed class RunCounters
 
     /// <summary>Exchanges; both ends together count once.</summary>
     public long Communications => _exchanges / 2;
+
+    /// <summary>The updates that servers on a graph have taken from their own clients.</summary>
+    public long Updates { get; private set; }
 
     /// <summary>Bytes sent from process to process.</summary>
     public long BytesSent { get; private set; }
@@ -35,6 +38,7 @@ internal sealed class RunCounters
     public void Continue(Measures.Row last)
     {
         (Time, Gradients, _exchanges, BytesSent) = (last.Time, Count("gradients"), 2 * Count("exchanges"), Count("bytes"));
+        Updates = Count("updates");
 
         long Count(string column) => double.IsNaN(last[column]) ? 0 : last.Count(column);
     }
@@ -53,13 +57,14 @@ internal sealed class RunCounters
 
     private void Take(NodeReport node, int process)
     {
-        bool isSame = _nodes.TryGetValue(node.Node, out (int Process, long Gradients, long Exchanges, long Resends) before) && before.Process == process;
+        bool isSame = _nodes.TryGetValue(node.Node, out (int Process, long Gradients, long Exchanges, long Resends, long Updates) before) && before.Process == process;
         // a new life starts its counts of exchanges anew, and that of gradients at its checkpoint
         long more = Math.Max(0, node.Gradients - (isSame ? before.Gradients : node.EarlierGradients));
         Gradients += more;
         _gradients[node.Node] = Math.Max(node.Gradients, GradientsOf(node.Node) + more);
         _exchanges += Math.Max(0, node.Exchanges - (isSame ? before.Exchanges : 0));
         Resends += Math.Max(0, node.Resends - (isSame ? before.Resends : 0));
-        _nodes[node.Node] = (process, node.Gradients, node.Exchanges, node.Resends);
+        Updates += Math.Max(0, node.Updates - (isSame ? before.Updates : 0));
+        _nodes[node.Node] = (process, node.Gradients, node.Exchanges, node.Resends, node.Updates);
     }
 }

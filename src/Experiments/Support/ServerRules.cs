@@ -96,16 +96,22 @@ internal static class ServerRules
                         ? new("clients.weights", "no weights: on a graph, all clients have equal weights")
                         : null,
             },
-            new Rule<ServerOptions>("servers-on-graph-in-real-time", Reason.NotBuilt)
+            new Rule<ServerOptions>("single-updates-on-graph-in-real-time", Reason.NotBuilt)
             {
                 Where = RunsOn.RealTime,
-                Example = Example.Server("graph=ring:4"),
-                Check = (e, method) =>
-                    e.Graph.Specs.Count > 0
-                        ? new("graph", "no graph: on a cluster, all clients have one server; for a graph, use sequential or actors")
-                        {
-                            Found = $"'{e.Graph.Specs[0]}' with {method.Name} on a cluster",
-                        }
+                Example = Example.Server("graph=ring:4", "exchange.clip=1"),
+                Check = (e, _) =>
+                    e.Graph.Specs.Count > 0 && KeyOfSingleUpdates(e) is var (key, instead)
+                        ? new(key, $"{instead}, or sequential or actors: in real time, servers on a graph send model and update as one sum")
+                        : null,
+            },
+            new Rule<ServerOptions>("measured-times-on-graph", Reason.NotBuilt)
+            {
+                Where = RunsOn.RealTime,
+                Example = Example.Server("graph=ring:4", "clients.round-times=measured"),
+                Check = (e, _) =>
+                    e.Graph.Specs.Count > 0 && e.Clients.IsMeasured
+                        ? new("clients.round-times", "given times: on a graph, a round waits as long as its updates take")
                         : null,
             },
             new Rule<ServerOptions>("weights-of-unknown-times", Reason.Unsound)
@@ -121,4 +127,15 @@ internal static class ServerRules
                         : null,
             },
         ];
+
+    /// <summary>A key that needs each update apart from its sender's model, and the value that does not; null where there is none.</summary>
+    private static (string Key, string Instead)? KeyOfSingleUpdates(Experiment e) =>
+        e switch
+        {
+            { Exchange.Clip: not null } => ("exchange.clip", "no clip"),
+            { Nodes.Attack: not null } => ("nodes.attack.kind", "no attack"),
+            { Privacy.IsOfRows: false } => ("privacy.protects", "rows"),
+            { Record.Events: true } => ("record.events", "false"),
+            _ => null,
+        };
 }

@@ -48,7 +48,7 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
             "rounds",
             model.Learner is { } learner
                 ? -report.Nodes.Select(node => learner(node).Rounds).DefaultIfEmpty(int.MaxValue).Min()
-                : report.Server?.Rounds ?? 0
+                : report.Server?.Rounds ?? report.Nodes.Select(node => node.Rounds).DefaultIfEmpty().Min()
         );
         own.Add("updates", report.Server?.Updates ?? 0);
         own.Add("epsilon", report.Epsilon ?? double.NaN);

@@ -2,7 +2,7 @@ namespace Gossip.Experiments.Studies;
 
 /// <summary>What one member or all have done.</summary>
 /// <param name="Gradients">Gradients taken.</param>
-/// <param name="Exchanges">Exchanges; each end counts a half.</param>
+/// <param name="Exchanges">Exchanges, of which each end counts a half; or the updates of servers on a graph.</param>
 /// <param name="Bytes">Bytes sent between processes.</param>
 /// <param name="SumBytes">The part of these bytes that went into sums.</param>
 internal readonly record struct RunCounts(double Gradients, double Exchanges, double Bytes, double SumBytes)

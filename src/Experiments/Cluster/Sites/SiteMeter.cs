@@ -35,7 +35,7 @@ internal sealed class SiteMeter
     /// <summary>About the bytes that one measurement sends along one edge of the tree.</summary>
     public long Bytes => (_isNetwork ? 2L * sizeof(float) : (_model.Term is null ? 3L : 5L) * sizeof(double)) * _model.Dimension + 700;
 
-    private bool IsServer => _experiment.Profile.HasServer;
+    private bool IsServer => _experiment is { Profile.HasServer: true, Graph.Specs.Count: 0 };
 
     /// <summary>The mean of the starting points, to which errors are relative; null where the run has no error to bound.</summary>
     public async Task<double[]?> Origin(SumRound round)

@@ -35,7 +35,7 @@ internal sealed class SiteTraining : IDisposable
     {
         (_model, _host, _lane, _meter, _record, _progress) = (model, host, lane, meter, record, progress);
         if (record.Rows is [.., var last])
-            (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges"), last.Count("bytes"), 0));
+            (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0));
         _limiter = new(_ => StopAtLimit());
     }
 
@@ -104,7 +104,7 @@ internal sealed class SiteTraining : IDisposable
     {
         RunCounts own = new(
             report.Nodes.Sum(node => node.Gradients - node.EarlierGradients),
-            report.Nodes.Sum(node => node.Exchanges) / 2.0,
+            report.Nodes.Sum(node => node.Exchanges / 2.0 + node.Updates),
             report.BytesSent,
             _lane.BytesSent
         );
@@ -199,7 +199,7 @@ internal sealed class SiteTraining : IDisposable
             ("gradients", _counts.Gradients),
             ("exchanges", _counts.Exchanges),
             ("rounds", pulse.Rounds),
-            ("updates", pulse.Updates),
+            ("updates", Experiment.Graph.Specs.Count > 0 ? _counts.Exchanges : pulse.Updates),
             ("bytes", _counts.Bytes),
             ("epsilon", pulse.Epsilon),
         ]);

@@ -94,7 +94,7 @@ public sealed class FederatedSetup : Setup
         options ??= new();
         options.Begin("reading the data");
         GraphFile? network = experiment.Graph.Specs.Count > 0 ? Networks.Graphs(experiment)[0] : null;
-        Problem problem = own is not null && Part(experiment, own, options) is { } part ? part : Read(experiment, network?.Graph, options);
+        Problem problem = own is not null && Part(experiment, network?.Graph, own, options) is { } part ? part : Read(experiment, network?.Graph, options);
         try
         {
             return Of(experiment, options, own, network, problem);
@@ -151,7 +151,7 @@ public sealed class FederatedSetup : Setup
     }
 
     /// <inheritdoc/>
-    internal override ClusterMeter Meter() => new FederatedMeter(this);
+    internal override ClusterMeter Meter() => Federation.Graph is null ? new FederatedMeter(this) : new NeighbourhoodMeter(this);
 
     /// <inheritdoc/>
     public override void Dispose()
@@ -278,9 +278,9 @@ public sealed class FederatedSetup : Setup
     }
 
     /// <summary>The problem as it is known to a process with some of the clients; null where that takes the data of all.</summary>
-    private static Problem? Part(Experiment experiment, Func<int, IReadOnlyList<int>> own, SetupOptions options)
+    private static Problem? Part(Experiment experiment, Graph? graph, Func<int, IReadOnlyList<int>> own, SetupOptions options)
     {
-        if (experiment.Clients.Count is not { } n) return null;
+        if ((experiment.Clients.Count ?? graph?.Nodes) is not { } n || n != (graph?.Nodes ?? n)) return null;
         IReadOnlyList<int> mine = own(n);
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
         LocalProblem part;

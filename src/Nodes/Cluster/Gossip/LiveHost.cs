@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using System.Diagnostics;
 using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
@@ -14,18 +13,15 @@ namespace Gossip.Nodes.Live;
 /// <summary>A process of a gossip run in real time: its nodes, and their Poisson clocks. It takes part in one epoch after another.</summary>
 public sealed class LiveHost : ProcessHost
 {
-    /// <summary>A mean that no stop has followed is out of date after this.</summary>
-    private static readonly TimeSpan MeanLasts = TimeSpan.FromMinutes(1);
-
     /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Offers that are repeated too early cost a copy each.</summary>
     private const double NumbersPerSecond = 1e7;
     private readonly LiveRun _definition;
     private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
+    private readonly SharedMean _mean = new();
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
-    private long _epochs, _meanAt;
-    private volatile double[]? _mean;
+    private long _epochs;
 
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
@@ -50,8 +46,7 @@ public sealed class LiveHost : ProcessHost
         {
             if (header.Kind == EdgeMessageKind.Model && vector.Length == definition.Dimension)
             {
-                (_meanAt, _mean) = (Stopwatch.GetTimestamp(), alone.Kernel.Method.Distrust is null ? LongVectors.Copy(vector) : null); // a liar could move a plain mean anywhere
-                Wire.TrySendControl(from, ReportWire.Header, new ReportWire { Query = header.Sequence, Refusal = "" }.ToBytes());
+                _mean.Take(Wire, from, header, alone.Kernel.Method.Distrust is null ? vector : []); // a liar could move a plain mean anywhere
                 return;
             }
             Units.Hear(header.Unit);
@@ -147,7 +142,7 @@ public sealed class LiveHost : ProcessHost
 
     private protected override void SaveNodes()
     {
-        Save save = _mean is { } mean && Stopwatch.GetElapsedTime(_meanAt) < MeanLasts ? new() { Mean = mean } : Save.Now;
+        Save save = _mean.Order();
         foreach (IActorRef actor in _actors) actor.Tell(save, ActorRefs.NoSender);
     }
 

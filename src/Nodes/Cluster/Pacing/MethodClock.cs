@@ -26,6 +26,9 @@ internal sealed class MethodClock(double unit)
     /// <summary>Changes the unit from now on.</summary>
     public void SetUnit(double unit) => Change(s => s with { Unit = unit });
 
+    /// <summary>Sets the clock on to a time if it is behind, and lets it wait at another.</summary>
+    public void KeepWithin(double least, double most) => Change(s => s with { Time = Math.Max(s.Time, least), Limit = most });
+
     /// <summary>Lets time go on.</summary>
     public void Run() => Change(s => s with { IsRunning = true });
 
@@ -73,6 +76,8 @@ internal sealed class MethodClock(double unit)
 
     private sealed record Segment(long Ticks, double Time, double Unit, double Speed, bool IsRunning)
     {
-        public double At(long ticks) => IsRunning ? Time + Speed * Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds / Unit : Time;
+        public double Limit { get; init; } = double.PositiveInfinity;
+
+        public double At(long ticks) => Math.Min(Limit, IsRunning ? Time + Speed * Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds / Unit : Time);
     }
 }

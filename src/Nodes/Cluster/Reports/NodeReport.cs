@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using System.Text.Json.Serialization;
+
 namespace Gossip.Nodes.Live;
 
 /// <summary>Where a node stands.</summary>
@@ -9,6 +12,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Resends">Offers that were sent again.</param>
 /// <param name="Edges">The edges whose clocks live at this node.</param>
 /// <param name="Rows">Its estimate x, or all its rows one after another, each of length d; behind them what its objective remembers.</param>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReport(
     int Node, double Time, long Gradients, long Exchanges, double GradientSeconds, long Resends, EdgeReport[] Edges, double[] Rows)
 {
@@ -17,4 +21,12 @@ public sealed record NodeReport(
 
     /// <summary>Gradients that its checkpoint brought from earlier lives.</summary>
     public long EarlierGradients { get; init; }
+
+    /// <summary>Of a server on a graph: the rounds that have ended.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Rounds { get; init; }
+
+    /// <summary>Of a server on a graph: the updates of its own client in this life.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Updates { get; init; }
 }

@@ -95,11 +95,7 @@ public sealed class FederatedHost : ProcessHost
     /// <summary>The members have changed.</summary>
     internal void Enter(MemberList roll, IReadOnlyList<Member> members)
     {
-        PeerAddress?[] lanes = new PeerAddress?[AllNodes];
-        foreach (Member member in members)
-            if (RolesOf(member) is { } roles)
-                foreach (int client in roles.Nodes) lanes[client] = roles.LaneOf(member);
-        Post.Know([.. lanes]);
+        Post.Know(FederatedWatch.LanesOf(this, members));
         _actor.Tell(roll, ActorRefs.NoSender);
         int staying = roll.Members.Count(m => !m.IsLeaving);
         string line = string.Create(CultureInfo.InvariantCulture, $"{roll.Members.Where(m => !m.IsLeaving).Sum(m => m.Clients.Except(roll.Excluded).Count())} of {AllNodes} clients take part, in {staying} {(staying == 1 ? "process" : "processes")}");
@@ -137,7 +133,8 @@ public sealed class FederatedHost : ProcessHost
         _actor = system.ActorOf(Props.Create(() => new FederatedActor(this)), "clients");
         Post.Know(OwnNodes.ToImmutableDictionary(node => node, _ => (_actor, Inbox)));
         Clocks.Set([], [_actor]);
-        return Props.Create(() => new FederatedWatch(this));
+        Action<MemberList, IReadOnlyList<Member>> enter = Enter;
+        return Props.Create(() => new FederatedWatch(this, enter));
     }
 
     private protected override void ReturnNodes()

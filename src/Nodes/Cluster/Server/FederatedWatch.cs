@@ -1,14 +1,26 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using Akka.Cluster;
 using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>A federated process's eye on the cluster: tells who is there, the oldest first.</summary>
-internal sealed class FederatedWatch(FederatedHost host) : MembershipListener(host)
+internal sealed class FederatedWatch(ProcessHost host, Action<MemberList, IReadOnlyList<Member>> enter) : MembershipListener(host)
 {
-    private readonly FederatedHost _host = host;
+    private readonly ProcessHost _host = host;
     private string _told = "";
+
+    /// <summary>Where the process of each client can be reached; null for clients without one.</summary>
+    public static ImmutableArray<PeerAddress?> LanesOf(ProcessHost host, IReadOnlyList<Member> members)
+    {
+        PeerAddress?[] lanes = new PeerAddress?[host.AllNodes];
+        foreach (Member member in members)
+            if (host.RolesOf(member) is { } roles)
+                foreach (int client in roles.Nodes) lanes[client] = roles.LaneOf(member);
+        return [.. lanes];
+    }
 
     protected override void Consider(Member?[] owners) => Tell();
 
@@ -33,6 +45,6 @@ internal sealed class FederatedWatch(FederatedHost host) : MembershipListener(ho
         string text = string.Join(';', roll.Members.Select(m => $"{m.Seat},{m.Incarnation},{m.IsReachable},{m.IsLeaving}").Append($"{roll.Excluded.Count}"));
         if (text == _told) return;
         _told = text;
-        _host.Enter(roll, members);
+        enter(roll, members);
     }
 }

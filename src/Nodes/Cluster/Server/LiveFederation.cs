@@ -1,9 +1,12 @@
+using System.ComponentModel;
+
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>What all processes of a federated run in real time agree on.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record LiveFederation
 {
-    /// <summary>The method, the clients, and what their updates count; with one server.</summary>
+    /// <summary>The method, the clients, and what their updates count.</summary>
     public required Federation Federation { get; init; }
 
     /// <summary>The server's first model; null for the origin.</summary>

@@ -1,0 +1,155 @@
+using System.Collections.Immutable;
+using Akka.Actor;
+using Akka.Cluster;
+using Gossip.Core;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+using Inbox = Gossip.Nodes.Live.Inbox;
+
+namespace Gossip.Nodes.Federated.Live;
+
+/// <summary>A process of servers on a graph in real time: each of its nodes is a <see cref="NeighbourhoodServer"/>. No process leads.</summary>
+internal sealed class NeighbourhoodHost : ProcessHost
+{
+    private const double CheckSeconds = 0.002;
+
+    private readonly SharedMean _mean = new();
+    private IActorRef _actor = ActorRefs.Nobody;
+    private volatile Membership _members = new(0, 0, 0);
+
+    private NeighbourhoodHost(LiveFederation all, HostOptions options, NodeCheckpoint[] starts)
+        : base(
+            options,
+            [.. starts.Select(start => start.Node)],
+            all.Digest,
+            Padding.Of(all.Federation.Dimension) + 1,
+            IncarnationAfter(starts.Max(start => start.Incarnation)),
+            CheckSeconds
+        )
+    {
+        (Federation, Agreed) = (all.Federation, all.Digest);
+        Workspaces = [.. starts.Take(Environment.ProcessorCount).Select(_ => new LocalRound(Federation))];
+        Inbox = new(Math.Max(1024, 8 * Federation.Graph!.Edges.Length));
+        Screen screen = NewScreen();
+        Servers = starts.ToDictionary(
+            start => start.Node,
+            start => new NeighbourhoodServer(start.Node, Federation, start, Post, task => Compute(task)) { Screen = screen }
+        );
+        Earlier = Servers.Values.ToDictionary(server => server.Node, server => (server.Gradients, server.Client.Updates));
+        foreach (NeighbourhoodServer server in Servers.Values.Where(server => server.Rounds > 0))
+            Notice(FormattableString.Invariant($"node {server.Node} resumes from its checkpoint after {server.Rounds} rounds"));
+        Clock.KeepWithin(Servers.Values.Min(server => server.Time), Servers.Values.Min(server => server.Tick));
+        Wire.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
+        {
+            if (header.Kind == EdgeMessageKind.Model && vector.Length == Federation.Dimension)
+                _mean.Take(Wire, from, header, vector);
+            else
+                Post.Deliver(header, vector);
+        };
+        _ = new ReportHandler(Wire, Report, Stop, Obey);
+    }
+
+    public Federation Federation { get; }
+
+    /// <summary>The digest of the experiment.</summary>
+    public ReadOnlyMemory<byte> Agreed { get; }
+
+    public IReadOnlyDictionary<int, NeighbourhoodServer> Servers { get; }
+
+    /// <summary>What each node's checkpoint brought from earlier lives.</summary>
+    public IReadOnlyDictionary<int, (long Gradients, long Updates)> Earlier { get; }
+
+    /// <summary>Memory for local rounds that are done at the same time.</summary>
+    public LocalRound[] Workspaces { get; }
+
+    public Inbox Inbox { get; }
+
+    /// <summary>The seconds that rounds have lately taken for a unit of time.</summary>
+    public double MeasuredUnit { get; set; }
+
+    public uint Incarnation => Roles.Incarnation;
+
+    /// <summary>Begins a local round.</summary>
+    public Action<RoundTask> Compute { get; set; } = _ => { };
+
+    internal override int AllNodes => Federation.Clients;
+
+    private protected override bool IsReady => _members.Id != 0;
+
+    /// <summary>Starts a process with its nodes. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
+    public static Task<NeighbourhoodHost> Start(LiveFederation all, IReadOnlyList<int> nodes, HostOptions options)
+    {
+        Federation federation = all.Federation;
+        NodeCheckpoint[] starts = [.. nodes.Select(node => Saved(node) ?? new(node, 0, 0, 0, all.Start ?? []))];
+        return Started(new NeighbourhoodHost(all, options.For(federation.Clients, nodes.Count, 0), starts));
+
+        NodeCheckpoint? Saved(int node) =>
+            options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, node, federation.Dimension, all.Digest.Span) : null;
+    }
+
+    /// <inheritdoc/>
+    internal override async Task<ProcessReport> Report(Detail detail)
+    {
+        TaskCompletionSource<FederatedLook> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _actor.Tell(new LookAtAll(answer, detail), ActorRefs.NoSender);
+        TimeSpan patience = TimeSpan.FromSeconds(5) + ClusterClient.TimeFor((long)Servers.Count * Federation.Dimension);
+        ImmutableArray<NodeReport> nodes = (await answer.Task.WaitAsync(patience).ConfigureAwait(false)).Nodes;
+        Membership members = _members;
+        return Reported(members.Id, members.Nodes, nodes) with
+        {
+            // The run's time is that of the rounds that have ended.
+            Time = nodes.Select(node => node.Time).DefaultIfEmpty().Min(),
+            Unit = Math.Max(Clock.Unit, MeasuredUnit),
+            Epochs = members.Number,
+            Dimension = Federation.Dimension,
+            RowNames = ["x"],
+        };
+    }
+
+    private protected override Props Populate(ActorSystem system)
+    {
+        _actor = system.ActorOf(Props.Create(() => new NeighbourhoodActor(this)), "servers");
+        Post.Know(OwnNodes.ToImmutableDictionary(node => node, _ => (_actor, Inbox)));
+        Clocks.Set([], [_actor]);
+        Action<MemberList, IReadOnlyList<Member>> enter = Enter;
+        return Props.Create(() => new FederatedWatch(this, enter));
+    }
+
+    private protected override void ReturnNodes()
+    {
+        _members = _members with { Id = 0, Nodes = 0 };
+        foreach (NeighbourhoodServer server in Servers.Values)
+        {
+            server.See(null);
+            // whoever computed for it has gone
+            server.Client.Computed();
+            server.Client.Restart(server.Time);
+        }
+    }
+
+    private protected override void SaveNodes() => _actor.Tell(_mean.Order(), ActorRefs.NoSender);
+
+    private protected override void DisposeNodes()
+    {
+        foreach (IDisposable each in Servers.Values.Concat<IDisposable>(Workspaces))
+            each.Dispose();
+    }
+
+    private void Enter(MemberList roll, IReadOnlyList<Member> members)
+    {
+        uint[] lives = new uint[AllNodes];
+        foreach (MemberEntry member in roll.Members.Where(member => !member.IsLeaving))
+        foreach (int node in member.Clients.Except(roll.Excluded))
+            lives[node] = member.Incarnation;
+        Post.Know(FederatedWatch.LanesOf(this, members));
+        ulong id = lives.Aggregate(CounterStream.Golden, (hash, life) => CounterStream.Mix(hash + life + CounterStream.Golden));
+        if (id == _members.Id)
+            return;
+        _actor.Tell(Array.ConvertAll(lives, life => life != 0), ActorRefs.NoSender);
+        _members = new(id, lives.Count(life => life != 0), _members.Number + 1);
+        Notice(FormattableString.Invariant($"membership {id:x16}: {_members.Nodes} of {AllNodes} nodes"));
+    }
+
+    /// <summary>Who takes part: a hash of the members' lives, 0 for none; how many nodes they have; and how many memberships there have been.</summary>
+    private sealed record Membership(ulong Id, int Nodes, long Number);
+}
