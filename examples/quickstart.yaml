@@ -12,6 +12,5 @@ problem:
   bias: true
 graph: barbell:16                           # two cliques of eight, joined by one edge
 method: dadao
-start: gradient
 stop: { error: 1.0e-8, time: 5000 }
 record: { every: 1 }

@@ -16,6 +16,7 @@ namespace Gossip.Methods.Kernels;
 public sealed unsafe class LinearKernel
 {
     private readonly KernelCompiler _compiler;
+    private readonly LinearKernel[] _stages;
 
     /// <summary>A method for vectors of length <paramref name="dimension"/>. Each function is compiled at its first use.</summary>
     public LinearKernel(LinearMethod method, int dimension)
@@ -23,6 +24,7 @@ public sealed unsafe class LinearKernel
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(dimension);
         (Method, Dimension, Stride) = (method, dimension, StrideOf(dimension));
         _compiler = new(method, Padding.Of(dimension), Stride);
+        _stages = [.. method.Stages.Select(stage => new LinearKernel(stage.Method with { Schedule = method.Schedule, Compression = method.Compression, Distrust = method.Distrust }, dimension))];
     }
 
     /// <summary>The method.</summary>
@@ -66,6 +68,35 @@ public sealed unsafe class LinearKernel
 
     /// <summary>A gradient event that changes the flowed rows by s times as much. (rows, f, v, s)</summary>
     private ExchangeKernel ScaledGradient => field ??= _compiler.ScaledGradient();
+
+    /// <summary>The kernel of one of the method's <see cref="LinearMethod.Stages"/>; this one after the last of them.</summary>
+    public LinearKernel OfStage(int stage) => stage < _stages.Length ? _stages[stage] : this;
+
+    /// <summary>When a stage ends; never after the last.</summary>
+    public double EndOf(int stage) => stage < _stages.Length ? Method.Stages[stage].End : double.PositiveInfinity;
+
+    /// <summary>Ends a stage at a node whose rows are valid at a time: they flow to the end, and change.</summary>
+    public void EndStage(int stage, double* rows, double time)
+    {
+        (LinearMethod method, double end, double[,] change) = Method.Stages[stage];
+        int count = method.Rows.Length;
+        double[,] flow = method.Flow.Matrix(Math.Max(0, end - time), count);
+        Span<double> column = stackalloc double[count], flowed = stackalloc double[count];
+        for (int c = 0; c < Dimension; c++)
+        {
+            for (int r = 0; r < count; r++) column[r] = rows[r * Stride + c];
+            Multiply(flow, column, flowed);
+            Multiply(change, flowed, column);
+            for (int r = 0; r < count; r++) rows[r * Stride + c] = column[r];
+        }
+
+        static void Multiply(double[,] matrix, ReadOnlySpan<double> x, Span<double> y)
+        {
+            y.Clear();
+            for (int r = 0; r < y.Length; r++)
+                for (int k = 0; k < x.Length; k++) y[r] += matrix[r, k] * x[k];
+        }
+    }
 
     /// <summary><see cref="Gradient"/> at a time, as far as the method's schedule lets it go then.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -21,6 +21,10 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// </summary>
     public const double NoiseTolerance = 7.2;
 
+    /// <summary>Whether the run begins as in <see cref="WithFallingMu"/>; null for not.</summary>
+    [Key("true: begin with a large mu that falls in stages, so that early results are good too; default false")]
+    public bool? FallingMu { get; init; }
+
     /// <inheritdoc/>
     public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive | Traits.Proximal;
 
@@ -31,13 +35,23 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public override double LargestChiProduct => DadaoTheory.LargestChiProduct;
 
     /// <inheritdoc/>
-    public override LinearMethod Build(IGossipFacts facts) => Create(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1);
+    public override LinearMethod Build(IGossipFacts facts) => FallingMu == true
+        ? WithFallingMu(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1) : Create(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1);
 
     /// <summary>β = 1/(2(1 + ω)); β̃ follows from the rates, which are higher.</summary>
     public override LinearMethod Build(IGossipFacts facts, double omega)
     {
-        LinearMethod exact = Build(facts);
-        return exact with { ExchangeGain = exact.ExchangeGain.SetItem(exact.Rows.IndexOf("z"), -DadaoConstants.Beta / (1 + omega)) };
+        LinearMethod whole = Build(facts);
+        return Shorter(whole) with { Stages = [.. whole.Stages.Select(stage => stage with { Method = Shorter(stage.Method) })] };
+
+        LinearMethod Shorter(LinearMethod exact) => exact with { ExchangeGain = exact.ExchangeGain.SetItem(exact.Rows.IndexOf("z"), -DadaoConstants.Beta / (1 + omega)) };
+    }
+
+    /// <summary><see cref="Create"/>, after stages in which μ falls from L/4 to the given one.</summary>
+    public static LinearMethod WithFallingMu(double mu, double l, double chi1)
+    {
+        LinearMethod last = Create(mu, l, chi1);
+        return DadaoStages.Of(mu, l, chi1) is [var first, ..] stages ? last with { Stages = stages, WarmStart = first.Method.WarmStart } : last;
     }
 
     /// <summary>The method for μ-strongly convex, L-smooth objectives and edge rates of the given χ₁ (or a bound).</summary>

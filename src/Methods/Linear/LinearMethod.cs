@@ -68,6 +68,9 @@ public sealed record LinearMethod
     /// <summary>Lies, and their clipping; null for none.</summary>
     public Trust.Distrust? Distrust { get; init; }
 
+    /// <summary>The stages that come before this method, in order; none for most. They take its schedule, compression and distrust.</summary>
+    public ImmutableArray<MethodStage> Stages { get; init; } = [];
+
     /// <summary>Whether there are gradient events at all.</summary>
     public bool TakesGradients => GradientGain.Any(g => g != 0);
 

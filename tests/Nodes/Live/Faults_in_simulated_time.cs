@@ -68,6 +68,19 @@ public class Faults_in_simulated_time
         run.Error().ShouldBeLessThan(1e-9);
     });
 
+    /// <summary>Four stages end at the times 12, 36, 84 and 180, while exchanges are under way.</summary>
+    [Fact]
+    public void Nodes_that_change_their_stage_one_by_one_keep_the_sum_of_z_and_reach_the_optimum() => Seeds(40, seed =>
+    {
+        string graph = Graphs[seed % (ulong)Graphs.Length];
+        using Simulation run = new(GraphSpec.Parse(graph, seed), chi1 => Methods.Linear.Dadao.WithFallingMu(0.02, 6, chi1), [.. Swarms.Dadao(graph, 3, seed).Objectives], [], Storm, seed);
+        run.Run(6000);
+        run.Error().ShouldBeLessThan(1e-9);
+        run.Settle();
+        run.BothEndsAgree();
+        run.Imbalance().ShouldBeLessThan(1e-10);
+    });
+
     [Fact]
     public void After_deaths_the_survivors_reach_the_exact_optimum_of_what_is_left() => Seeds(40, seed =>
     {

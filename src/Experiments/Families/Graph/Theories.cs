@@ -26,6 +26,8 @@ internal static class Theories
     {
         if (!IsProven(setup)) return Theory.None;
         DadaoConstants k = new(setup.Problem.Mu, setup.Problem.L, setup.Chi1);
+        // the proof begins with the last stage, at a state that nobody knows in advance
+        if (!setup.Definition.Method.Stages.IsEmpty) return new(k.Rate, double.NaN);
         return new(k.Rate, DadaoTheory.MeanSquaredDistance(k, Potential(setup, start, k), setup.Problem.Nodes, 0));
     }
 

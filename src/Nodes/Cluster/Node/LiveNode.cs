@@ -19,6 +19,9 @@ namespace Gossip.Nodes.Live;
 /// what was exchanged in earlier eras is gone at both ends. Eras are counted, and the higher count wins among nodes
 /// of one epoch, since some may have seen more changes than others.
 /// </para>
+/// <para>
+/// A method with stages changes them by each node's own time. An answer names the stage of its sender, and both ends apply w with the gains of that stage.
+/// </para>
 /// </summary>
 internal sealed unsafe class LiveNode : IDisposable
 {
@@ -32,6 +35,7 @@ internal sealed unsafe class LiveNode : IDisposable
     private readonly double* _rows, _message;
     private readonly int _padded;
     private AlignedBuffer _entries;
+    private int _stage;
 
     /// <summary>A node of an epoch, with rows at zero. <paramref name="post"/> takes its messages.</summary>
     public LiveNode(int id, MembershipView epoch, IMessageSender post, LiveOptions options)
@@ -92,7 +96,7 @@ internal sealed unsafe class LiveNode : IDisposable
 
     private Wariness Wary => field ??= new(Id, Kernel.Method.Distrust, Screen, Dimension);
 
-    private LinearKernel Kernel => Epoch.Kernel;
+    private LinearKernel Kernel => Epoch.Kernel.OfStage(_stage);
 
     /// <summary>The planned exchanges of a link in a unit of time; 0 where the epoch does not use it.</summary>
     public double Rate(Link link) => Epoch.Rated.Graph.IndexOf(Id, link.Peer) is >= 0 and var edge ? Epoch.Rated.Rates[edge] : 0;
@@ -126,14 +130,16 @@ internal sealed unsafe class LiveNode : IDisposable
     public void Advance(double time)
     {
         if (!(time > Time)) return;
+        Reach(time);
         Evaluate(Kernel, time - Time);
         Kernel.Flow(_rows, _entries.Pointer, null);
         Time = time;
     }
 
-    /// <summary>The estimate x at a time, length d or longer; the rows stay as they are.</summary>
+    /// <summary>The estimate x at a time, length d or longer; the rows stay as they are, unless a stage has ended.</summary>
     public void Estimate(double time, Span<double> x)
     {
+        Reach(time);
         Evaluate(Kernel, Math.Max(0, time - Time));
         Kernel.Estimate(_rows, _entries.Pointer, _message);
         Vector(_message).CopyTo(x);
@@ -142,6 +148,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Applies a gradient, length d, that was taken at the estimate of this or an earlier time.</summary>
     public void ApplyGradient(double time, ReadOnlySpan<double> gradient)
     {
+        Reach(time);
         Evaluate(Kernel, Math.Max(0, time - Time));
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
         Kernel.Step(_rows, _entries.Pointer, _message, time);
@@ -234,7 +241,7 @@ internal sealed unsafe class LiveNode : IDisposable
 
     private void Enter(MembershipView epoch)
     {
-        _gains[epoch.Id] = epoch.Kernel.Method.ExchangeGain;
+        KeepGains();
         foreach (Topology.Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(Id))
             if (!_links.ContainsKey(neighbour.Node))
                 _links[neighbour.Node] = new(Id, neighbour.Node, Dimension, _options.FirstRoundTrip, _options.LeastDeadline, Kernel.Method.Compression);
@@ -254,7 +261,21 @@ internal sealed unsafe class LiveNode : IDisposable
         }
         foreach (Link link in _links.Values) link.Begin();
         _gains.Clear();
-        _gains[Epoch.Id] = Kernel.Method.ExchangeGain;
+        KeepGains();
+    }
+
+    private void KeepGains()
+    {
+        for (int stage = 0; stage <= Epoch.Kernel.Method.Stages.Length; stage++) _gains[NameOf(stage)] = Epoch.Kernel.OfStage(stage).Method.ExchangeGain;
+    }
+
+    /// <summary>What an answer calls a stage of this epoch. The last one has the name of the epoch.</summary>
+    private ulong NameOf(int stage) => Epoch.Id + (ulong)(Epoch.Kernel.Method.Stages.Length - stage);
+
+    /// <summary>Ends the stages that are over before a time.</summary>
+    private void Reach(double time)
+    {
+        for (double end; (end = Epoch.Kernel.EndOf(_stage)) < time; Time = Math.Max(Time, end)) Epoch.Kernel.EndStage(_stage++, _rows, Time);
     }
 
     private void Begin(ReadOnlySpan<double> x)
@@ -304,9 +325,9 @@ internal sealed unsafe class LiveNode : IDisposable
         Examine(link);
         Jump(link.W, -1, Kernel.Method.ExchangeGain);
         if (Wary.Lies) Wary.Answer(link, Padded(link.W));
-        (link.Sequence, link.EpochOfW) = (offer.Sequence, Epoch.Id);
+        (link.Sequence, link.EpochOfW) = (offer.Sequence, NameOf(_stage));
         Applied?.Invoke(this, link);
-        _post.Send(Header(EdgeMessageKind.Answer, link, Epoch.Id), link.Coded?.Sent ?? Vector(link.W));
+        _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
     }
 
     private void Conclude(Link link, in EdgeHeader answer, ReadOnlySpan<double> w, double time, double now)
@@ -346,6 +367,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>rows ← F·rows and m = cᵀ·rows.</summary>
     private void Message(double time, double* m)
     {
+        Reach(time);
         Evaluate(Kernel, Math.Max(0, time - Time));
         Kernel.Message(_rows, _entries.Pointer, m);
         Time = Math.Max(Time, time);

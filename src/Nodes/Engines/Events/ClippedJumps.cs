@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods;
+using Gossip.Methods.Kernels;
 using Gossip.Methods.Trust;
 using Gossip.Nodes.Clocks;
 
@@ -12,7 +13,7 @@ internal sealed unsafe class ClippedJumps(Distrust distrust, NodeStates state, C
     private readonly AlignedBuffer _memory = new(2L * Padding.Of(state.Dimension));
     private readonly ClippedGossip _gossip = new(distrust, state.Dimension);
 
-    public void AtOne(in Event e, int node, double* own, double* peers)
+    public void AtOne(LinearKernel kernel, in Event e, int node, double* own, double* peers)
     {
         Span<double> difference = _memory.Slice(0, _padded);
         Vectors.Combine(new(peers, _padded), -1, new(own, _padded), difference);
@@ -20,13 +21,13 @@ internal sealed unsafe class ClippedJumps(Distrust distrust, NodeStates state, C
         (int sender, int receiver) = node == clocks.Ends[e.Clock].I ? (j, i) : (i, j);
         _gossip.Tell(sender, receiver, difference);
         _gossip.Clip(difference);
-        state.Kernel.Jump(state.Rows(node), _memory.Pointer + _padded, _memory.Pointer);
+        kernel.Jump(state.Rows(node), _memory.Pointer + _padded, _memory.Pointer);
     }
 
-    public void AtBoth(in Event e, double* ofI, double* ofJ)
+    public void AtBoth(LinearKernel kernel, in Event e, double* ofI, double* ofJ)
     {
-        AtOne(e, clocks.Ends[e.Clock].I, ofI, ofJ);
-        AtOne(e, clocks.Ends[e.Clock].J, ofJ, ofI);
+        AtOne(kernel, e, clocks.Ends[e.Clock].I, ofI, ofJ);
+        AtOne(kernel, e, clocks.Ends[e.Clock].J, ofJ, ofI);
     }
 
     public void Dispose() => _memory.Dispose();

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Methods.Kernels;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Clocks;
 
@@ -11,22 +12,22 @@ internal sealed unsafe class CodedJumps(Compression compression, NodeStates stat
     private readonly AlignedBuffer _w = new(Padding.Of(state.Dimension)), _zero = new(Padding.Of(state.Dimension));
     private readonly byte[] _code = new byte[compression.Coder.Bytes(state.Dimension)];
 
-    public void AtOne(in Event e, int node, double* own, double* peers)
+    public void AtOne(LinearKernel kernel, in Event e, int node, double* own, double* peers)
     {
         bool offers = node == ends[e.Clock].I;
         Span<double> r = state.References!.At(node, e.Clock), w = _w.Slice(0, _padded);
         CodedExchange exchange = compression.Of(e.Clock, BitConverter.DoubleToInt64Bits(e.Time), state.Dimension);
         exchange.Offer(new(offers ? own : peers, _padded), r, _code, w);
         exchange.Answer(new(offers ? peers : own, _padded), r, _code, w);
-        Jump(node, offers);
+        Jump(kernel, node, offers);
     }
 
-    public void AtBoth(in Event e, double* ofI, double* ofJ)
+    public void AtBoth(LinearKernel kernel, in Event e, double* ofI, double* ofJ)
     {
         (int i, int j) = ends[e.Clock];
-        AtOne(e, i, ofI, ofJ);
+        AtOne(kernel, e, i, ofI, ofJ);
         state.References!.At(i, e.Clock).CopyTo(state.References.At(j, e.Clock));
-        Jump(j, offers: false);
+        Jump(kernel, j, offers: false);
     }
 
     public void Dispose()
@@ -35,5 +36,5 @@ internal sealed unsafe class CodedJumps(Compression compression, NodeStates stat
         _zero.Dispose();
     }
 
-    private void Jump(int node, bool offers) => state.Kernel.Jump(state.Rows(node), (offers ? _w : _zero).Pointer, (offers ? _zero : _w).Pointer);
+    private void Jump(LinearKernel kernel, int node, bool offers) => kernel.Jump(state.Rows(node), (offers ? _w : _zero).Pointer, (offers ? _zero : _w).Pointer);
 }

@@ -1,3 +1,4 @@
+using Gossip.Methods.Kernels;
 using Gossip.Nodes.Clocks;
 
 namespace Gossip.Nodes.Virtual;
@@ -6,8 +7,8 @@ namespace Gossip.Nodes.Virtual;
 internal unsafe interface IJumps : IDisposable
 {
     /// <summary>An exchange at one of its nodes.</summary>
-    void AtOne(in Event e, int node, double* own, double* peers);
+    void AtOne(LinearKernel kernel, in Event e, int node, double* own, double* peers);
 
     /// <summary>An exchange at both of them.</summary>
-    void AtBoth(in Event e, double* ofI, double* ofJ);
+    void AtBoth(LinearKernel kernel, in Event e, double* ofI, double* ofJ);
 }

@@ -25,9 +25,7 @@ internal sealed unsafe class Shard : IDisposable
 
     private readonly int _id, _batch, _pattern, _padded, _nodeSize, _spins;
     private readonly IObjective[] _objectives;
-    private readonly Flow _flow;
     private readonly NodeStates _state;
-    private readonly LinearKernel _kernel;
     private readonly IEventSource _source;
     private readonly EdgeEnds? _ends;
     private readonly Outbox? _outbox;
@@ -45,7 +43,9 @@ internal sealed unsafe class Shard : IDisposable
     private readonly EdgeEnd[] _owed;
     private readonly List<EdgeEnd> _waiting = [];
     private readonly List<Deferred> _deferred = [];
-    private int _count, _position, _taken;
+    private LinearKernel _kernel;
+    private Flow _flow;
+    private int _count, _position, _taken, _stage;
     private double _until;
 
     /// <summary>
@@ -55,7 +55,7 @@ internal sealed unsafe class Shard : IDisposable
     /// </summary>
     public Shard(int id, int[] nodes, IObjective[] objectives, NodeStates state, ClockTable clocks, IEventSource source, int[] shardOf, int[] localOf, EdgeEnds? ends, int spins, Outbox? outbox)
     {
-        (_id, _nodes, _objectives, _state, _kernel, _source, _ends, _outbox) = (id, nodes, objectives, state, state.Kernel, source, ends, outbox);
+        (_id, _nodes, _objectives, _state, _kernel, _source, _ends, _outbox) = (id, nodes, objectives, state, state.Kernel.OfStage(0), source, ends, outbox);
         _flow = _kernel.Method.Flow;
         (_clockEnds, _shardOf, _localOf, _spins) = (clocks.Ends, shardOf, localOf, spins);
         _batch = nodes.Length == 1 ? 8 : 32;
@@ -98,6 +98,30 @@ internal sealed unsafe class Shard : IDisposable
     /// </summary>
     public bool Run(double until)
     {
+        // a shard that has no event of a stage left begins the next, whatever the others do
+        for (double end; (end = _state.Kernel.EndOf(_stage)) < until; EndStage(end))
+            if (!RunInStage(end)) return false;
+        return RunInStage(until);
+    }
+
+    private void EndStage(double end)
+    {
+        foreach (int node in _nodes)
+        {
+            _state.Kernel.EndStage(_stage, Rows(node), Slot(node)->Time);
+            Slot(node)->Time = end;
+        }
+        Enter(_stage + 1);
+    }
+
+    private void Enter(int stage)
+    {
+        (_stage, _kernel) = (stage, _state.Kernel.OfStage(stage));
+        _flow = _kernel.Method.Flow;
+    }
+
+    private bool RunInStage(double until)
+    {
         _until = until;
         bool exhausted = false;
         while (true)
@@ -124,6 +148,7 @@ internal sealed unsafe class Shard : IDisposable
         while (!_source.Next(time, int.MaxValue).IsEmpty)
         {
         }
+        while (_state.Kernel.EndOf(_stage) < time) Enter(_stage + 1);
         ReadState();
     }
 
@@ -326,7 +351,7 @@ internal sealed unsafe class Shard : IDisposable
         Finish(e, j, _w);
         if (_jumps is not null)
         {
-            _jumps.AtBoth(e, _x, _w);
+            _jumps.AtBoth(_kernel, e, _x, _w);
             return;
         }
         _kernel.Jump(rowsI, _x, _w);
@@ -371,7 +396,7 @@ internal sealed unsafe class Shard : IDisposable
     /// <summary>Both messages of an exchange are there. A plain jump is left for the node's next event, which goes over the rows anyway.</summary>
     private void Complete(EdgeEnd end)
     {
-        _jumps?.AtOne(end.Event, end.Node, end.Last, end.PeersMessage);
+        _jumps?.AtOne(_kernel, end.Event, end.Node, end.Last, end.PeersMessage);
         Slot(end.Node)->OwesJump = _jumps is null;
         _owed[_localOf[end.Node]] = end;
     }

@@ -84,8 +84,15 @@ public sealed unsafe class NodeStates : StateVectors
         entries = (double*)(((nint)entries + 63) & ~63);
         for (int i = 0; i < Nodes; i++)
         {
-            Kernel.Method.Flow.Evaluate(Vector512.Create(time - Times[i]), entries);
-            copy.Kernel.Flow(copy.Rows(i), entries, null);
+            int stage = Kernel.Method.Stages.Count(earlier => earlier.End <= Times[i]);
+            for (; Kernel.EndOf(stage) < time; stage++)
+            {
+                Kernel.EndStage(stage, copy.Rows(i), copy.Times[i]);
+                copy.Times[i] = Kernel.EndOf(stage);
+            }
+            LinearKernel kernel = Kernel.OfStage(stage);
+            kernel.Method.Flow.Evaluate(Vector512.Create(time - copy.Times[i]), entries);
+            kernel.Flow(copy.Rows(i), entries, null);
             copy.Times[i] = time;
         }
         return copy;

@@ -1,0 +1,42 @@
+using System.Collections.Immutable;
+
+namespace Gossip.Methods.Linear;
+
+/// <summary>
+/// DADAO with a falling μ. With a small μ its momentum is large, and the error first rises. So stage k = 1, 2, … assumes μₖ = L/4ᵏ for
+/// 6√(L/μₖ) units of time, as long as μₖ is above the true μ. Then plain DADAO follows, from a better start.
+/// </summary>
+internal static class DadaoStages
+{
+    private const double Factor = 4;
+    private const double Length = 6;
+
+    /// <summary>The stages before the method of the true μ.</summary>
+    public static ImmutableArray<MethodStage> Of(double mu, double l, double chi1)
+    {
+        List<MethodStage> stages = [];
+        double end = 0;
+        for (double μ = l / Factor; μ > mu; μ /= Factor)
+        {
+            end += Length * Math.Sqrt(l / μ);
+            double next = Math.Max(μ / Factor, mu);
+            stages.Add(new(Dadao.Create(μ, l, chi1), end, Change((μ - next) / 2)));
+        }
+        return [.. stages];
+    }
+
+    /// <summary>
+    /// y and ỹ gain Δν·x̃ as ν falls. That keeps y + z + νx̃, which drives the flow and is amplified by 1/ν. The momentum stays:
+    /// dropping it at each change made least squares slower than without stages.
+    /// </summary>
+    private static double[,] Change(double Δν) =>
+        new double[,]
+        {
+            { 1, 0, 0, 0, 0, 0 },
+            { 0, 1, 0, 0, 0, 0 },
+            { 0, Δν, 1, 0, 0, 0 },
+            { 0, Δν, 0, 1, 0, 0 },
+            { 0, 0, 0, 0, 1, 0 },
+            { 0, 0, 0, 0, 0, 1 },
+        };
+}
