@@ -26,7 +26,7 @@ internal static class ForecastCommand
         Experiment experiment = Experiment.Read(file, parsed.GetValue(Execution.Set) ?? []);
         if (experiment.Privacy is not null) return RunPrivate(experiment, parsed.GetValue(Options.Json));
         if (experiment.Method is not GossipOptions)
-            throw InputException.At(experiment.Place("method", "name"), $"'{experiment.Method.Name}'", "a gossip method on a graph: federated and online methods have no predictions");
+            throw InputException.At(experiment.Place("method", "name"), $"'{experiment.Method.Name}'", "a gossip method on a graph: federated and online methods have no predictions, and newton and lbfgs need none");
         ForecastFacts facts = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
         {
             GossipSetup setup = GossipSetup.Of(experiment, new() { OnlyPredicts = true, Told = told, Stop = stop });

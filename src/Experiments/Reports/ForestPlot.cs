@@ -8,6 +8,8 @@ internal static class ForestPlot
     private const int MostLines = 150;
     private const double Width = 680, Left = 270, Right = 655, Top = 14, Line = 18, Foot = 46;
 
+    private static readonly double[] s_ratios = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100];
+
     /// <summary>Writes the figure, unless it would have no line or too many.</summary>
     public static void Write(Markup page, FitFacts fit)
     {
@@ -43,15 +45,17 @@ internal static class ForestPlot
     {
         if (!areRatios)
             return axis.Ticks().Select(tick => (tick, ValueAxis.Label(tick)));
-        double[] mantissas = axis.High - axis.Low < 5 ? [1, 2, 5] : [1];
-        double[] round =
-        [
-            .. from power in Enumerable.Range(-6, 13)
-            from mantissa in mantissas
-            let at = Math.Log(mantissa * Math.Pow(10, power))
-            where at >= axis.Low && at <= axis.High
-            select at,
-        ];
-        return (round.Length is >= 3 and <= 8 ? round : axis.Ticks()).Select(at => (at, Display.Number(Math.Exp(at))));
+        if (axis.High - axis.Low > 5)
+        {
+            ValueAxis decades = ValueAxis.Covering([axis.Low / Math.Log(10), axis.High / Math.Log(10)]);
+            IEnumerable<double> powers = (decades with { Low = Math.Floor(decades.Low), Step = Math.Max(1, decades.Step) }).Ticks();
+            return powers.Select(power => (At: power * Math.Log(10), Label(power))).Where(tick => IsShown(tick.At));
+        }
+        double[] round = [.. s_ratios.Select(ratio => Math.Log(ratio)).Where(IsShown)];
+        return (round.Length >= 3 ? round : axis.Ticks()).Select(at => (at, Display.Number(Math.Exp(at))));
+
+        bool IsShown(double at) => at >= axis.Low && at <= axis.High;
+
+        static string Label(double power) => Math.Abs(power) <= 3 ? Display.Number(Math.Pow(10, power)) : Display.PowerOfTen((int)power);
     }
 }

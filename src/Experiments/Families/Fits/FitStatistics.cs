@@ -138,9 +138,9 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
         return row;
     }
 
-    /// <summary>The power of ten next to a column's standard deviation; 1 for a column of zeros and ones.</summary>
+    /// <summary>The power of ten below a column's standard deviation; 1 for a column of zeros and ones.</summary>
     private static double UnitOf(double mean, double factor) =>
-        factor == 0 || Math.Abs(mean * (1 - mean) * factor * factor - 1) < 1e-6 ? 1 : Math.Pow(10, Math.Round(-Math.Log10(factor)));
+        factor == 0 || Math.Abs(mean * (1 - mean) * factor * factor - 1) < 1e-6 ? 1 : Math.Pow(10, Math.Floor(-Math.Log10(factor) + 1e-9));
 
     private long[][] Rows(Span<double> counts) => [.. counts.ToArray().Select(count => (long)count).Chunk(_problem.Shape.Classes)];
 }

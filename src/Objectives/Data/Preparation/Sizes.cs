@@ -15,7 +15,7 @@ internal static class Sizes
         int step = (int)Math.Max(1, tables.Sum(table => (long)table.Rows) / Some);
         double[] sizes = [.. Largest(tables, step).Where(size => size > 0).Order()];
         if (sizes.Length > 1 && sizes[^1] > Much * sizes[(sizes.Length - 1) / 2])
-            yield return FormattableString.Invariant($"some features are {sizes[^1] / sizes[(sizes.Length - 1) / 2]:G2} times as large as others, which slows every method down: problem.standardise: true scales them");
+            yield return FormattableString.Invariant($"some features are {sizes[^1] / sizes[(sizes.Length - 1) / 2]:G2} times as large as others, which slows gradient methods down: problem.standardise: true scales them");
     }
 
     /// <summary>The largest absolute value of each feature, in rows that are <paramref name="step"/> apart.</summary>
