@@ -46,8 +46,7 @@ internal static class RunOutput
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));
-        Summary summary = Summaries.Of(setup, run, folder.Path, privacy, stop);
-        summary = Write(setup, run, summary with { Advice = FarFromOptimum.After(setup, run, summary, stop) }, folder);
+        Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, privacy, stop), folder);
         OneProcess? alone = OneProcess.After(setup, summary, options);
         string? price = Price.Of(setup, summary, options);
         if (alone is null && price is null)

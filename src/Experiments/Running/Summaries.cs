@@ -65,7 +65,7 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop);
-        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy };
+        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = FarFromOptimum.After(setup, run, summary, stop) };
     }
 
     /// <summary>The page of a run.</summary>
