@@ -407,7 +407,7 @@ exchange:                   # compressed (docs/methods/compression.md), clipped 
   bits: null                # bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven
   clip: null                # against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)
   adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
-  secure: null              # true: secure aggregation, for fedavg, newton and lbfgs on a cluster; the server or the first site learns only the sum
+  secure: null              # true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates
                             #   (docs/how-to/privacy.md)
   range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
 

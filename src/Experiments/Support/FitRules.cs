@@ -113,7 +113,7 @@ internal static class FitRules
                     : null
             ),
             Fit("rounds-of-fit", Reason.NoEffect, ["stop.rounds=3"], (e, _) =>
-                e.Source.Has("stop.rounds") ? new("stop.rounds", "stop.time, which counts the passes") : null
+                e.Source.Has("stop.rounds") ? new("stop.rounds", "none: a fit counts passes; use stop.time") : null
             ),
             new Rule<NewtonOptions>("classical-errors-without-likelihood", Reason.Unsound)
             {
