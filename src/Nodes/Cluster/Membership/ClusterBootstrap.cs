@@ -12,6 +12,9 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class ClusterBootstrap : IMembership
 {
+    /// <summary>What is said of a process with another digest.</summary>
+    public const string OtherExperiment = "runs another experiment; start both from the same file, data and plug-ins";
+
     private readonly ICandidate _host;
     private readonly Cluster _cluster;
     private readonly ActorSystem _system;
@@ -93,7 +96,7 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
-            if (!greeting.IsQuestion) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} runs another experiment; start both from the same file, data and plug-ins");
+            if (!greeting.IsQuestion) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {OtherExperiment}");
             return;
         }
         _host.Remember(Akka.Actor.Address.Parse(greeting.Self));

@@ -27,6 +27,9 @@ public sealed record ProcessReport(
     /// <summary>What stands between it and its part in the run, in words; empty where nothing does.</summary>
     public string Standing { get; init; } = "";
 
+    /// <summary>Whether it belongs to a training loop of the user. Its <see cref="Standing"/> then says all, and its time is in steps.</summary>
+    public bool IsPeer { get; init; }
+
     /// <summary>Nodes of the whole experiment.</summary>
     public int AllNodes { get; init; }
 

@@ -3,7 +3,10 @@ namespace Gossip.Nodes.Wire;
 /// <summary>Another process: what waits for it, its connection if there is one, and its counters.</summary>
 internal sealed class Peer(PeerAddress address, ChunkPool pool, TransportOptions options)
 {
-    private long _messagesSent, _messagesReceived, _bytesSent, _bytesReceived;
+    private long _messagesSent,
+        _messagesReceived,
+        _bytesSent,
+        _bytesReceived;
 
     public readonly Lock Gate = new();
 
@@ -41,7 +44,18 @@ internal sealed class Peer(PeerAddress address, ChunkPool pool, TransportOptions
     {
         (int waiting, long bytes, long dropped) = Queue.Counts;
         Connection? current = Current;
-        return new PeerCounters(Address, current?.Theirs.Identity ?? "", current is not null, Interlocked.Read(ref _messagesSent),
-            Interlocked.Read(ref _messagesReceived), Interlocked.Read(ref _bytesSent), Interlocked.Read(ref _bytesReceived), dropped, waiting, bytes, Problem);
+        return new PeerCounters(
+            Address,
+            current?.Theirs.Identity ?? "",
+            current is not null,
+            Interlocked.Read(ref _messagesSent),
+            Interlocked.Read(ref _messagesReceived),
+            Interlocked.Read(ref _bytesSent),
+            Interlocked.Read(ref _bytesReceived),
+            dropped,
+            waiting,
+            bytes,
+            Problem
+        );
     }
 }

@@ -1,0 +1,138 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Akka.Actor;
+using Gossip.Core;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Peers;
+
+/// <summary>
+/// The process of a <see cref="PeerNode"/>. Akka.Cluster admits it and tells it of the other members, and the transport carries its messages.
+/// A peer that the cluster gives up trains on, and joins again.
+/// </summary>
+internal sealed class PeerHost : ClusterHost, IPeerLinks
+{
+    private const string OtherModel = "has another model; all peers need the same names, shapes and frozen weights";
+
+    private readonly Lock _gate = new();
+    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly PeerNode _node;
+    private readonly PeerSettings _settings;
+    private readonly Timer _beats;
+
+    private PeerHost(HostOptions options, PeerSettings settings, Fragments fragments, ReadOnlyMemory<byte> digest, IPeerDriver driver)
+        : base(options, [], digest, Fragments.Longest / 2, ProcessHost.IncarnationAfter(0))
+    {
+        (_settings, _node) = (settings, new(Lane.ToString(), settings, fragments, driver, this));
+        Wire.Received = Receive;
+        _ = new ReportHandler(Wire, Report, Stop, Obey);
+        _beats = new(_ => Do(node => node.Beat()), null, TimeSpan.Zero, PeerActor.Period);
+    }
+
+    internal override int AllNodes => _settings.Peers;
+
+    private protected override bool TakesLeave => true;
+
+    /// <summary>Starts a peer of the models with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
+    public static Task<PeerHost> Start(
+        HostOptions options,
+        PeerSettings settings,
+        Fragments fragments,
+        ReadOnlyMemory<byte> digest,
+        IPeerDriver driver
+    ) => Started(new PeerHost(options, settings, fragments, digest, driver));
+
+    /// <summary>Calls the node, one thread at a time.</summary>
+    public void Do(Action<PeerNode> call)
+    {
+        lock (_gate)
+            call(NodeNow());
+    }
+
+    /// <summary>Where the peer stands.</summary>
+    public PeerProgress Progress()
+    {
+        lock (_gate)
+            return new(_node.Phase, _node.Clock, [.. _node.Members], BytesSent, _node.Every)
+            {
+                OwnSteps = _node.Steps,
+                IsBroken = _node.IsBroken,
+            };
+    }
+
+    bool IPeerLinks.TrySend(string to, in PeerMessage message, ReadOnlySpan<byte> bytes)
+    {
+        EdgeHeader header = new(EdgeMessageKind.Message, message.Fragment, 0, 0, (ulong)message.Kind, message.Id, message.Clock, 0);
+        return Wire.TrySend(PeerAddress.Parse(to, "a peer"), header, MemoryMarshal.Cast<byte, double>(bytes));
+    }
+
+    internal override Task<ProcessReport> Report(Detail detail)
+    {
+        PeerProgress now = Progress();
+        ImmutableArray<PeerAddress> others = Others();
+        ProcessReport report = new(
+            Name,
+            Environment.ProcessId,
+            0,
+            now.Members.Count,
+            "",
+            now.Steps,
+            0,
+            double.NaN,
+            now.BytesSent,
+            others,
+            []
+        );
+        return Task.FromResult(
+            report with
+            {
+                Lane = Lane,
+                Standing = now.Describe(_settings.Peers),
+                Trouble = now.IsBroken ? "its weights are not finite" : "",
+                IsPeer = true,
+            }
+        );
+    }
+
+    /// <summary>Peers have no experiment file, so another digest means another model.</summary>
+    internal override void Fail(int code, string line) =>
+        base.Fail(code, line.Replace(ClusterBootstrap.OtherExperiment, OtherModel, StringComparison.Ordinal));
+
+    private protected override Props Populate(ActorSystem system) => Props.Create(() => new PeerActor(this));
+
+    private protected override bool ComesBack(string why) => true;
+
+    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
+
+    private protected override Task Finish()
+    {
+        Do(node => node.Leave());
+        return Task.CompletedTask;
+    }
+
+    private protected override void DisposeClocks() => _beats.Dispose();
+
+    private protected override void DisposeNodes() { }
+
+    private PeerNode NodeNow()
+    {
+        _node.Now = Stopwatch.GetElapsedTime(_began).TotalSeconds;
+        return _node;
+    }
+
+    private void Receive(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector)
+    {
+        PeerMessage message = new((PeerMessageKind)header.Era, header.From, header.Sequence, header.Time);
+        lock (_gate)
+            NodeNow().Receive(from.ToString(), message, MemoryMarshal.AsBytes(vector));
+    }
+
+    private void Obey(OperatorCommand order) =>
+        throw InputException.At(
+            order.Word,
+            "peers with their own training loops",
+            "a run of an experiment file; a loop ends by itself, or by Ctrl-C"
+        );
+}

@@ -1,0 +1,8 @@
+namespace Gossip.Nodes.Peers;
+
+/// <summary>Carries the messages of a peer.</summary>
+internal interface IPeerLinks
+{
+    /// <summary>Copies a message and returns at once; false if it was dropped. The length of the bytes is a multiple of 8.</summary>
+    bool TrySend(string to, in PeerMessage message, ReadOnlySpan<byte> bytes = default);
+}

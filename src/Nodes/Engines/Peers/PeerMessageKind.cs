@@ -1,0 +1,29 @@
+namespace Gossip.Nodes.Peers;
+
+/// <summary>The kinds of <see cref="PeerMessage"/>.</summary>
+internal enum PeerMessageKind
+{
+    /// <summary>Carries the sender's <see cref="PeerStanding"/>, twice a second and at every change.</summary>
+    Hello,
+
+    /// <summary>Proposes the exchange of a fragment.</summary>
+    Propose,
+
+    /// <summary>Agrees to a proposal. Both ends now take their snapshots.</summary>
+    Accept,
+
+    /// <summary>Refuses a proposal, or gives up an exchange.</summary>
+    Decline,
+
+    /// <summary>Carries the initiator's snapshot in 8 bits.</summary>
+    Offer,
+
+    /// <summary>Carries the difference of the two snapshots in 8 bits.</summary>
+    Answer,
+
+    /// <summary>Asks for a fragment in float32.</summary>
+    Fetch,
+
+    /// <summary>Carries a fragment in float32; no bytes if its numbers are not finite.</summary>
+    Weights,
+}

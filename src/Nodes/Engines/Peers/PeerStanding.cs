@@ -1,0 +1,45 @@
+using System.Text;
+using System.Text.Json;
+using Gossip.Core;
+
+namespace Gossip.Nodes.Peers;
+
+/// <summary>What a peer says of itself.</summary>
+/// <param name="Name">Its name in notices.</param>
+/// <param name="Since">When it started, in milliseconds of its machine's clock. The oldest peer founds the model, and computes the final mean.</param>
+/// <param name="Phase">Where it is in its life.</param>
+/// <param name="Lineage">The <paramref name="Since"/> of the peer whose initial weights its model comes from. Only equal lineages mix.</param>
+/// <param name="Clock">The common count of steps, as it has it.</param>
+/// <param name="IsBroken">Whether its weights are not finite.</param>
+internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, long Lineage, double Clock, bool IsBroken)
+{
+    private const int MostBytes = 4096;
+
+    /// <summary>Reads what <see cref="ToBytes"/> wrote; null for other bytes.</summary>
+    public static PeerStanding? Parse(ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            return bytes.Length <= MostBytes && JsonSerializer.Deserialize<PeerStanding>(bytes) is { Name: { } name } read
+                ? read with
+                {
+                    Name = ControlCharacters.Show(name),
+                }
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Whether it has the common weights, and can give them to others.</summary>
+    public bool HasModel() => Phase is >= PeerPhase.Ready and < PeerPhase.Left && !IsBroken;
+
+    /// <summary>JSON in ASCII, filled up with blanks to a multiple of 8 bytes.</summary>
+    public byte[] ToBytes()
+    {
+        string json = JsonSerializer.Serialize(this);
+        return Encoding.ASCII.GetBytes(json.PadRight((json.Length + 7) & -8));
+    }
+}
