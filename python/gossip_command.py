@@ -1,0 +1,16 @@
+"""The command `gossip` of the package: starts the program that the wheel carries."""
+
+import os
+import subprocess
+import sys
+
+import gossip
+
+
+def main() -> None:
+    # The scripts that the program starts get this Python, also where its environment is not activated.
+    os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ.get("PATH", "")])
+    program = gossip._program()
+    if os.name == "nt":
+        sys.exit(subprocess.call([program, *sys.argv[1:]]))
+    os.execv(program, [program, *sys.argv[1:]])
