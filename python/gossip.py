@@ -22,7 +22,7 @@ many rows a gradient takes on average, and `l2` the weight of a term (l2/2)|x|^2
 Where the loss is expensive and the model cheap, surrogates need `outputs(x, draw)`, `slopes(z, draw)` of each row's loss in its outputs z, and
 `backward(x, draw, slopes)`: the gradient, if these were the slopes.
 
-The same file runs experiments: `run`, `sweep`, `plan` and `forecast`.
+The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
 """
 import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
 from typing import Any, Dict, List, Tuple
@@ -551,6 +551,27 @@ class Table(dict):
         return pandas.DataFrame(self)
 
 
+def join(model: Any, optimizer: Any = None, *, seeds: Any = None, port: Any = None, peers: Any = None, every: Any = None,
+         invitation: Any = None, secret: Any = None, name: Any = None) -> Any:
+    """Lets a PyTorch training loop train one model with its peers (docs/how-to/join-with-your-loop.md):
+
+        with gossip.join(model, optimizer, seeds="10.0.0.1:4053", port=4053, peers=4) as peer:
+            ...    # the loop, unchanged
+
+    `seeds` are the peers to contact first, and `port` is for a peer that they name. Training begins when `peers` are there; more may come later.
+    A peer exchanges its whole model once in `every` steps. An `invitation` stands for `seeds` and `secret`. Without `optimizer`, the first
+    that steps the model counts. An argument that is None comes from its variable, such as GOSSIP_SEEDS.
+    """
+    try:
+        import gossip_join
+    except ModuleNotFoundError as error:
+        if error.name != "gossip_join":
+            raise
+        raise Error("gossip.join needs gossip_join.py beside gossip.py; copy it too, or install the package gossip-optimizer") from None
+    seeds = ",".join(seeds) if isinstance(seeds, (list, tuple)) else seeds
+    return gossip_join.Peer(model, optimizer, dict(seeds=seeds, port=port, peers=peers, every=every, invitation=invitation, secret=secret, name=name))
+
+
 def run(experiment=None, set={}, out=None, resume=None, processes=None):
     """Runs an experiment, a file or a dict of its keys, and returns its summary with the table `metrics`. A model of rows is in `model`, by the names of
     their columns; the arrays of a network or of your own program are in `parameters`.
@@ -641,12 +662,19 @@ def _here(experiment):
     return {"folder": os.getcwd(), **experiment} if isinstance(experiment, dict) else os.path.abspath(experiment)
 
 
-def _call(*words):
-    """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
-    beside = os.path.join(os.path.dirname(os.path.dirname(os.path.abspath(__file__))), "gossip")
-    program = beside if os.access(beside, os.X_OK) and os.path.isfile(beside) else shutil.which("gossip")
+def _program() -> str:
+    """The command: the one that this file came with, or else the one on the PATH."""
+    here, name = os.path.dirname(os.path.abspath(__file__)), "gossip.exe" if os.name == "nt" else "gossip"
+    own = os.path.join(here, "gossip_program", name), os.path.join(os.path.dirname(here), name)    # of a wheel; of a clone or a build
+    program = next((path for path in own if os.access(path, os.X_OK) and os.path.isfile(path)), None) or shutil.which("gossip")
     if not program:
         raise Error("gossip is not on the PATH")
+    return program
+
+
+def _call(*words):
+    """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
+    program = _program()
     with tempfile.TemporaryFile("w+") as output:
         # in a session of its own it hears Ctrl-C from here alone, once
         process = subprocess.Popen([program, *words], stdout=output, stderr=subprocess.PIPE, text=True, start_new_session=True)

@@ -28,6 +28,8 @@ internal static class App
             SweepCommand.Create(),
             InviteCommand.Create(),
             JoinCommand.Create(),
+            LaunchCommand.Create(),
+            PeerCommand.Create(),
             ClusterCommand.Create(),
             NodeCommand.Create(),
             StatusCommand.Create(),

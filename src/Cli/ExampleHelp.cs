@@ -30,6 +30,7 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
             "gossip join study.gossip --data ours.xlsx --name oslo",
             "gossip join study.gossip --data ours.xlsx --name oslo --dry-run",
         ],
+        ["launch"] = ["gossip launch --processes 4 train.py", "gossip launch --processes 2 -- train.py --epochs 3"],
         ["cluster"] = ["gossip cluster examples/cluster.yaml --processes 4", "gossip cluster examples/cluster.yaml --restart --out runs/kill-some"],
         ["node"] =
         [

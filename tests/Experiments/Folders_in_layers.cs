@@ -42,6 +42,7 @@ public partial class Folders_in_layers
             "Engines/Federated/Secure",
             "Engines/Federated",
             "Engines/Online",
+            "Engines/Peers",
             "Cluster/Wire",
             "Cluster/Sums",
             "Cluster/Studies",
@@ -53,6 +54,7 @@ public partial class Folders_in_layers
             "Cluster/Gossip",
             "Cluster/Server",
             "Cluster/VirtualTime",
+            "Cluster/Peers",
             "Cluster/Diagnostics",
         ],
         ["Experiments"] =
@@ -81,6 +83,7 @@ public partial class Folders_in_layers
             "Cluster/Sites",
             "Cluster/Monitoring",
             "Cluster/Launch",
+            "Cluster/Peers",
             "Tools",
             "Tools/Sweeps",
             "Tools/Listing",

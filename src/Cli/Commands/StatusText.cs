@@ -14,6 +14,7 @@ internal static class StatusText
     public static string Of(ClusterStatus status)
     {
         StringBuilder text = new();
+        if (status.IsOfPeers) return OfPeers(status);
         if (status.Processes.IsEmpty) Line(text, "the cluster's state is unknown");
         else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}, membership {status.Epoch}");
         if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}, unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
@@ -27,6 +28,19 @@ internal static class StatusText
             (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", $"{NumberFormat.Number(n.GradientSeconds * 1e3)} ms"]), status.NodeList.Length);
         Table(text, ["edge", "planned", "realised", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
             (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", double.IsNaN(e.LatencySeconds) ? "-" : $"{NumberFormat.Number(e.LatencySeconds * 1e3)} ms", $"{NumberFormat.Number(e.DeadlineSeconds * 1e3)} ms", $"{e.Backlog}"]), status.Edges.Length);
+        return WithVerdict(text, status);
+    }
+
+    private static string OfPeers(ClusterStatus status)
+    {
+        StringBuilder text = new();
+        Line(text, $"{status.Processes.Length} {(status.Processes.Length == 1 ? "peer" : "peers")}");
+        Table(text, ["peer", "state"], status.Processes.Select(p => (string[])[p.Name, p.State]));
+        return WithVerdict(text, status);
+    }
+
+    private static string WithVerdict(StringBuilder text, ClusterStatus status)
+    {
         text.Append('\n');
         foreach (string note in status.Notes) Line(text, $"note: {note}");
         foreach (string problem in status.Problems) Line(text, $"problem: {problem}");

@@ -135,8 +135,7 @@ internal sealed class ProgramCopy : IDisposable
         if (options.Data is not null) start.Environment["OBJECTIVE_DATA"] = options.Data;
         // sums over several threads have other bits, and copies would fight for the cores
         start.Environment.TryAdd("OMP_NUM_THREADS", "1");
-        // `import gossip` finds the module that came with this program, unless there is another
-        start.Environment["PYTHONPATH"] = string.Join(Path.PathSeparator, new[] { start.Environment.TryGetValue("PYTHONPATH", out string? own) ? own : null, Path.Combine(AppContext.BaseDirectory, "python") }.Where(path => !string.IsNullOrEmpty(path)));
+        PythonPath.AddTo(start);
         return start;
     }
 

@@ -1,4 +1,3 @@
-using System.IO.MemoryMappedFiles;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
@@ -10,10 +9,7 @@ namespace Gossip.Objectives.Programs;
 /// </summary>
 internal sealed unsafe class SharedVectors : IDisposable
 {
-    private const string Memory = "/dev/shm";
-
-    private readonly MemoryMappedFile _file;
-    private readonly MemoryMappedViewAccessor _view;
+    private readonly SharedFile _file;
     private readonly byte* _x, _y;
     private readonly int _dimension;
     private readonly long _each;
@@ -24,19 +20,13 @@ internal sealed unsafe class SharedVectors : IDisposable
         (_dimension, _isSingle) = (dimension, isSingle);
         _each = ((long)dimension * (isSingle ? sizeof(float) : sizeof(double)) + 63) & -64;
         long half = count * _each;
-        FileStream file = Directory.Exists(Memory) && Create(Memory, 2 * half) is { } made ? made
-            : Create(System.IO.Path.GetTempPath(), 2 * half) ?? throw InputException.At(System.IO.Path.GetTempPath(), $"no room for {2 * count} vectors of {dimension} numbers", $"{2 * half} bytes");
-        Path = file.Name;
-        _file = MemoryMappedFile.CreateFromFile(file, null, 2 * half, MemoryMappedFileAccess.ReadWrite, HandleInheritability.None, leaveOpen: false);
-        _view = _file.CreateViewAccessor();
-        byte* pointer = null;
-        _view.SafeMemoryMappedViewHandle.AcquirePointer(ref pointer);
-        _x = pointer;
+        _file = new(2 * half, $"{2 * count} vectors of {dimension} numbers");
+        _x = _file.Bytes;
         _y = _x + half;
     }
 
     /// <summary>The file's name.</summary>
-    public string Path { get; }
+    public string Path => _file.Path;
 
     /// <summary>Writes the k-th x, whose padding is left out; whether all of it is finite.</summary>
     public bool TryPut(ReadOnlySpan<double> x, int k = 0)
@@ -60,33 +50,9 @@ internal sealed unsafe class SharedVectors : IDisposable
     }
 
     /// <summary>Takes the file's name away once both have it, so that nothing is left whatever happens.</summary>
-    public void Hide()
-    {
-        if (!OperatingSystem.IsWindows()) File.Delete(Path);
-    }
+    public void Hide() => _file.Hide();
 
-    public void Dispose()
-    {
-        _view.SafeMemoryMappedViewHandle.ReleasePointer();
-        _view.Dispose();
-        _file.Dispose();
-        File.Delete(Path);
-    }
-
-    /// <summary>A new file with room for so many bytes; null where there is none.</summary>
-    private static FileStream? Create(string folder, long bytes)
-    {
-        FileStreamOptions options = new() { Mode = FileMode.CreateNew, Access = FileAccess.ReadWrite, Share = FileShare.ReadWrite | FileShare.Delete, PreallocationSize = bytes };
-        if (!OperatingSystem.IsWindows()) options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        try
-        {
-            return new(System.IO.Path.Combine(folder, $"gossip-{Guid.NewGuid():N}"), options);
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            return null;
-        }
-    }
+    public void Dispose() => _file.Dispose();
 
     /// <summary>Copies and looks in one pass: 0·v is 0 for all finite v, and NaN for others.</summary>
     private static bool Copy(double* from, double* to, int length)

@@ -106,6 +106,9 @@ public sealed record ClusterStatus
     /// <summary>The nodes that were taken out on purpose.</summary>
     public ImmutableArray<int> Excluded { get; init; } = [];
 
+    /// <summary>Whether the processes belong to training loops of the user. The state of each process then says all.</summary>
+    internal bool IsOfPeers { get; init; }
+
     /// <summary>From what processes said at two moments, the rates between them, and the lanes of all that were asked.</summary>
     public static ClusterStatus Of(IReadOnlyList<ProcessReport> first, IReadOnlyList<ProcessReport> second, EdgeRates rates, IEnumerable<PeerAddress> asked)
     {
@@ -123,6 +126,7 @@ public sealed record ClusterStatus
             Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
             Epsilon = second.Max(r => r.Epsilon),
             Measured = Studies.SiteRecord.Latest(second),
+            IsOfPeers = second.Any(r => r.IsPeer),
             Problems = [],
             Notes = [],
             Epoch = epoch.ToString("x16", CultureInfo.InvariantCulture),
@@ -161,7 +165,7 @@ public sealed record ClusterStatus
         foreach (ProcessReport report in reports)
         {
             if (report.Paused.Length > 0 && !report.IsHeld) yield return $"{report.Name}: {report.Paused}";
-            else if (report.Epoch == 0) yield return $"{report.Name}: {report.Standing}";
+            else if (report.Epoch == 0 && !report.IsPeer) yield return $"{report.Name}: {report.Standing}";
             else if (report.Epoch.ToString("x16", CultureInfo.InvariantCulture) != Epoch) yield return $"{report.Name}: has another membership than most";
             if (report.Server?.Standstill is { } why) yield return why;
             if (report.Trouble.Length > 0) yield return $"{report.Name}: {report.Trouble}";

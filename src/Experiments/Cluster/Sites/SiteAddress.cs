@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Cli.Commands;
+namespace Gossip.Experiments.Studies;
 
 /// <summary>Where a process listens, and whom it contacts first.</summary>
 /// <param name="Seeds">The members to contact first.</param>
@@ -17,15 +17,17 @@ internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host
     /// The address of a site, with defaults for all that it has not given. Akka knows a member under one address only, so all names are
     /// resolved: every site then calls each member by the same numbers.
     /// </summary>
-    public static SiteAddress Of(IReadOnlyList<PeerAddress> seeds, string? host, string? publicHost, int port)
+    public static SiteAddress Of(
+        IReadOnlyList<PeerAddress> seeds,
+        string? host,
+        string? publicHost,
+        int port,
+        string place = "the invitation's seeds"
+    )
     {
         (IPAddress Address, int Port)[] found = [.. seeds.SelectMany(seed => Resolve(seed.Host).Select(address => (address, seed.Port)))];
         if (found.Length == 0)
-            throw InputException.At(
-                "the invitation's seeds",
-                $"'{seeds[0].Host}', which this machine cannot resolve",
-                "a name that it knows, or an address"
-            );
+            throw InputException.At(place, $"'{seeds[0].Host}', which this machine cannot resolve", "a name that it knows, or an address");
         IPAddress? ownSeed = found.FirstOrDefault(seed => seed.Port == port && IsOfThisMachine(seed.Address)).Address;
         IPAddress? outer = publicHost is null ? null : Resolve(publicHost).FirstOrDefault();
         if (publicHost is not null && outer is null)

@@ -1,8 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Studies;
 
-namespace Gossip.Cli.Commands;
+namespace Gossip.Experiments.Studies;
 
 /// <summary>What lets the holder of an invitation in: its secret, or an own certificate of its authority.</summary>
 internal static class InvitedSecurity

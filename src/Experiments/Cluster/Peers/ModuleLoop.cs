@@ -1,0 +1,121 @@
+using System.Collections.Concurrent;
+using System.Runtime.InteropServices;
+using Gossip.Core;
+using Gossip.Nodes.Peers;
+using static TorchSharp.torch;
+
+namespace Gossip.Experiments.Peers;
+
+/// <summary>The driver of a TorchSharp module in this process. The loop's thread copies and adds; a thread of the node does the arithmetic.</summary>
+internal sealed class ModuleLoop : IPeerDriver, IDisposable
+{
+    private readonly ModuleTensors _tensors;
+    private readonly Action<string> _notice;
+    private readonly Dictionary<long, Tensor> _mirror = [];
+    private readonly BlockingCollection<Action> _orders = [];
+    private readonly BlockingCollection<Action<PeerNode>> _events = [];
+    private readonly PeerHost _host;
+    private readonly Task _node;
+    private bool _hasStarted;
+    private bool _hasEnded;
+
+    /// <summary>Starts the node, and returns when the module has the common weights.</summary>
+    public static ModuleLoop Join(nn.Module module, PeerOptions options, CancellationToken stop)
+    {
+        ModuleLoop loop = new(module, options);
+        try
+        {
+            loop.Obey(() => loop._hasStarted, stop);
+            return loop;
+        }
+        catch
+        {
+            loop.Dispose();
+            throw;
+        }
+    }
+
+    private ModuleLoop(nn.Module module, PeerOptions options)
+    {
+        _tensors = new(module);
+        _notice = options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}"));
+        Fragments fragments = new(_tensors.Weights, _tensors.Statistics);
+        for (int k = 0; k < fragments.Count; k++)
+            _mirror[fragments[k].Offset] = empty(fragments[k].Count, float32, CPU).DetachFromDisposeScope();
+        _host = Task.Run(() => PeerStart.Host(options, fragments, _tensors.Description, this)).GetAwaiter().GetResult();
+        _ = _host.Ended.ContinueWith(ended => _orders.Add(() => throw PeerStart.FailureOf(ended.Result)), TaskScheduler.Default);
+        _node = Task.Factory.StartNew(TellNode, TaskCreationOptions.LongRunning);
+    }
+
+    /// <summary>Where the peer stood when the node heard of the last step.</summary>
+    public PeerProgress Progress { get; private set; } = null!;
+
+    /// <summary>Tells the node of a step, and carries out the orders that have arrived.</summary>
+    public void Step()
+    {
+        _events.Add(node => node.Step());
+        for (int waiting = _orders.Count; waiting > 0; waiting--)
+            _orders.Take()();
+    }
+
+    /// <summary>Returns when the module has the final mean.</summary>
+    public void Finish(CancellationToken stop)
+    {
+        _events.Add(node => node.Finish());
+        Obey(() => _hasEnded, stop);
+    }
+
+    public void Dispose()
+    {
+        _events.CompleteAdding();
+        _node.GetAwaiter().GetResult();
+        Task.Run(Leave).GetAwaiter().GetResult();
+        foreach (Tensor part in _mirror.Values)
+            part.Dispose();
+    }
+
+    Span<float> IPeerDriver.Mirror(long offset, int count) => MemoryMarshal.Cast<byte, float>(_mirror[offset].bytes);
+
+    void IPeerDriver.Order(DriverOrder order, int fragment, long offset, int count) =>
+        _orders.Add(() =>
+        {
+            _tensors.ForEachPart(offset, _mirror[offset], (model, mirror) => CarryOut(order, model, mirror));
+            _events.Add(node => node.Done(fragment));
+        });
+
+    void IPeerDriver.Start() => _orders.Add(() => _hasStarted = true);
+
+    void IPeerDriver.End(string? failure) => _orders.Add(() => _hasEnded = failure is null ? true : throw new RunFailedException(failure));
+
+    void IPeerDriver.Notice(string line) => _notice(line);
+
+    private static void CarryOut(DriverOrder order, Tensor model, Tensor mirror) =>
+        _ = order switch
+        {
+            DriverOrder.Copy => mirror.copy_(model),
+            DriverOrder.Add => model.add_(mirror.to(model.device)),
+            _ => model.copy_(mirror),
+        };
+
+    private void Obey(Func<bool> isDone, CancellationToken stop)
+    {
+        while (!isDone())
+            _orders.Take(stop)();
+        Progress = _host.Progress();
+    }
+
+    private void TellNode()
+    {
+        foreach (Action<PeerNode> call in _events.GetConsumingEnumerable())
+        {
+            _host.Do(call);
+            Progress = _host.Progress();
+        }
+    }
+
+    private async Task Leave()
+    {
+        await _host.Stop(withAll: _hasEnded);
+        await _host.DisposeAsync();
+    }
+}

@@ -1,0 +1,69 @@
+using System.Globalization;
+using System.Text.Json.Serialization;
+using Gossip.Core;
+
+namespace Gossip.Experiments;
+
+/// <summary>How a training loop joins its peers. A property that is null is read from the variable that it names.</summary>
+public sealed record PeerOptions
+{
+    /// <summary>The peers to contact first, as <c>host:port,host:port</c>; <c>GOSSIP_SEEDS</c>.</summary>
+    public string? Seeds { get; init; }
+
+    /// <summary>The port to listen on, for a peer that a seed names; <c>GOSSIP_PORT</c>. Default: any free port.</summary>
+    public int? Port { get; init; }
+
+    /// <summary>How many peers, with this one, have to be there before training begins; <c>GOSSIP_PEERS</c>. Default: 1. More may come later.</summary>
+    public int? Peers { get; init; }
+
+    /// <summary>H, the steps in which a peer exchanges its whole model once; <c>GOSSIP_EVERY</c>. Default: 6. Slow links make it larger.</summary>
+    public double? Every { get; init; }
+
+    /// <summary>A file of <c>gossip invite</c>, which stands for the seeds and the secret; <c>GOSSIP_INVITATION</c>.</summary>
+    public string? Invitation { get; init; }
+
+    /// <summary>The secret of all peers, from <c>gossip secret</c>; <c>GOSSIP_SECRET</c> or <c>GOSSIP_SECRET_FILE</c>. Peers on one machine need none.</summary>
+    public string? Secret { get; init; }
+
+    /// <summary>This peer's name in notices, unique among the peers; <c>GOSSIP_NAME</c>. Default: the machine's name and the process's id.</summary>
+    public string? Name { get; init; }
+
+    /// <summary>Receives notices, such as whose data have left. Default: standard error.</summary>
+    [JsonIgnore]
+    public Action<string>? Notice { get; init; }
+
+    /// <summary>The same options, with the variables' values where nothing is given.</summary>
+    /// <exception cref="InputException">A number is out of range.</exception>
+    internal PeerOptions Completed() =>
+        this with
+        {
+            Seeds = Seeds ?? Variable("SEEDS"),
+            Port = (int?)Number(Port, "port", 0, 65535, isWhole: true),
+            Peers = (int?)Number(Peers, "peers", 1, 1000, isWhole: true),
+            Every = Number(Every, "every", 1, 1e9, isWhole: false),
+            Invitation = Invitation ?? Variable("INVITATION"),
+            Secret = Secret ?? Variable("SECRET"),
+            Name = Name ?? Variable("NAME") ?? $"{Environment.MachineName}-{Environment.ProcessId}",
+        };
+
+    internal static string? Variable(string name) =>
+        Environment.GetEnvironmentVariable($"GOSSIP_{name}") is { Length: > 0 } value ? value : null;
+
+    private static double? Number(double? given, string name, double least, double most, bool isWhole)
+    {
+        string variable = name.ToUpperInvariant();
+        if ((given?.ToString(CultureInfo.InvariantCulture) ?? Variable(variable)) is not { } text)
+            return null;
+        return
+            double.TryParse(text, CultureInfo.InvariantCulture, out double number)
+            && number >= least
+            && number <= most
+            && (!isWhole || double.IsInteger(number))
+            ? number
+            : throw InputException.At(
+                given is null ? $"GOSSIP_{variable}" : name,
+                $"'{text}'",
+                $"a {(isWhole ? "whole " : "")}number from {least} to {most:0}"
+            );
+    }
+}

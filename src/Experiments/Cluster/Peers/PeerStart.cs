@@ -1,0 +1,102 @@
+using System.Globalization;
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+using Gossip.Core;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Studies;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Peers;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Experiments.Peers;
+
+/// <summary>From the options of a training loop, in whatever language, to its running node.</summary>
+internal static class PeerStart
+{
+    private const int LongestName = 64;
+
+    /// <summary>Starts the node.</summary>
+    /// <param name="given">The user's options.</param>
+    /// <param name="fragments">The parts of the model.</param>
+    /// <param name="model">What all peers must agree on: the names and shapes of the model's tensors, and a hash of its frozen weights.</param>
+    /// <param name="driver">The training loop.</param>
+    /// <exception cref="InputException">An option is wrong, or the port is taken.</exception>
+    public static Task<PeerHost> Host(PeerOptions given, Fragments fragments, string model, IPeerDriver driver)
+    {
+        if (fragments.Mixed == 0)
+            throw InputException.At("model", "no trainable weights", "a parameter that requires gradients");
+        PeerOptions options = given.Completed();
+        if (options.Name!.Length > LongestName || options.Name.Any(char.IsControl))
+            throw InputException.At("name", $"'{options.Name}'", $"a name of 1 to {LongestName} visible characters");
+        PeerSettings settings = new(options.Name, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
+        {
+            Peers = options.Peers ?? 1,
+            Every = options.Every ?? PeerSettings.UsualEvery,
+        };
+        byte[] digest = SHA256.HashData(Encoding.UTF8.GetBytes($"gossip peer 1\n{model}"));
+        return PeerHost.Start(HostOptionsOf(options) with { Notice = driver.Notice }, settings, fragments, digest, driver);
+    }
+
+    /// <summary>What the loop hears of a node that has ended early.</summary>
+    public static Exception FailureOf(HostExit exit) => exit.Code == 2 ? new InputException(exit.Line) : new RunFailedException(exit.Line);
+
+    private static HostOptions HostOptionsOf(PeerOptions options)
+    {
+        Invitation? invitation = options.Invitation is { } file ? Invitation.Read(file) : null;
+        ClusterSecurity security = invitation is null
+            ? ClusterSecurity.Of(SourcesOf(options))
+            : InvitedSecurity.Of(invitation, SourcesOf(options));
+        SiteAddress address = AddressOf(options, options.Seeds is { } text ? PeerAddress.ParseAll(text, "seeds") : invitation?.Seeds ?? []);
+        bool isLocal = IPAddress.TryParse(address.Host, out IPAddress? host) && IPAddress.IsLoopback(host);
+        if (!isLocal && security is { Secret: null, Certificate: null })
+            throw InputException.At(
+                "secret",
+                "nothing",
+                "the same secret at all peers, such as in GOSSIP_SECRET; 'gossip secret' makes one"
+            );
+        return new()
+        {
+            Name = options.Name!,
+            Nodes = [],
+            Seeds = address.Seeds,
+            Host = address.Host,
+            PublicHost = address.PublicHost,
+            Port = address.Port,
+            LanePort = DataPort(),
+            Secret = security.Secret,
+            Certificate = security.Certificate,
+            StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1),
+        };
+    }
+
+    private static SiteAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds)
+    {
+        (string? host, string? publicHost) = (PeerOptions.Variable("HOST"), PeerOptions.Variable("PUBLIC_HOST"));
+        if (seeds.Count > 0)
+            return SiteAddress.Of(seeds, host, publicHost, options.Port ?? 0, "seeds");
+        return options.Peers > 1
+            ? throw InputException.At(
+                "seeds",
+                "nothing",
+                "the host:port of one peer, the same at all; 'gossip launch' sets it for local copies"
+            )
+            : new([], host ?? "127.0.0.1", publicHost, options.Port ?? 0);
+    }
+
+    private static int DataPort() =>
+        PeerOptions.Variable("DATA_PORT") is not { } text ? 0
+        : ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort port) ? port
+        : throw InputException.At("GOSSIP_DATA_PORT", $"'{text}'", "a port, 0 to 65535");
+
+    private static SecuritySources SourcesOf(PeerOptions options) =>
+        new()
+        {
+            Secret = options.Secret,
+            SecretFile = PeerOptions.Variable("SECRET_FILE"),
+            Certificate = PeerOptions.Variable("CERTIFICATE"),
+            CertificateKey = PeerOptions.Variable("CERTIFICATE_KEY"),
+            Password = PeerOptions.Variable("CERTIFICATE_PASSWORD"),
+            Authority = PeerOptions.Variable("AUTHORITY"),
+        };
+}

@@ -1,0 +1,63 @@
+using System.Diagnostics;
+using System.Text.RegularExpressions;
+
+namespace Gossip.EndToEnd.Tests;
+
+public sealed partial class Loops_in_Python_that_join : IDisposable
+{
+    private readonly Shell _shell = new();
+
+    [FullFact]
+    public void End_with_one_model_whatever_the_loop_uses() => ShouldAgree(Launch("plain", "torch"));
+
+    [FullFact]
+    public void End_with_one_model_under_the_trainer_of_Hugging_Face_with_LoRA() =>
+        ShouldAgree(Launch("trainer", "torch", "transformers", "peft", "accelerate"));
+
+    [FullFact]
+    public void Are_refused_with_other_frozen_weights() =>
+        Launch("frozen", "torch").ShouldMatch(@"\[p1\] .* has another model; all peers need the same names, shapes and frozen weights");
+
+    [Theory]
+    [InlineData("--processes: found '0'", "launch", "--processes", "0", "train.py")]
+    [InlineData("train.py: found no such file", "launch", "--processes", "2", "train.py")]
+    [InlineData("no-such-program: found no such program", "launch", "--processes", "2", "no-such-program")]
+    public void Are_not_launched_by_a_wrong_command(string message, params string[] arguments)
+    {
+        Finished refused = _shell.Gossip(arguments);
+        refused.Code.ShouldBe(2);
+        refused.Error.ShouldContain(message);
+    }
+
+    public void Dispose() => _shell.Dispose();
+
+    private static void ShouldAgree(string output)
+    {
+        string[] models = [.. Model().Matches(output).Select(match => match.Groups[1].Value)];
+        models.Length.ShouldBe(2, output);
+        models[0].ShouldBe(models[1]);
+    }
+
+    private string Launch(string loop, params string[] modules)
+    {
+        using Process launcher = _shell.Start(
+            "launch",
+            "--processes",
+            "2",
+            Python.With(modules),
+            Repository.PathOf("tests/EndToEnd/python/loops.py"),
+            loop
+        );
+        Task<string> output = launcher.StandardOutput.ReadToEndAsync(),
+            error = launcher.StandardError.ReadToEndAsync();
+        // Importing transformers alone takes a minute on a busy machine.
+        if (!launcher.WaitForExit(Effort.Patience(300)))
+            launcher.Kill(entireProcessTree: true);
+        launcher.WaitForExit();
+        launcher.ExitCode.ShouldBe(0, error.Result);
+        return output.Result;
+    }
+
+    [GeneratedRegex("model ([0-9a-f]{64})")]
+    private static partial Regex Model();
+}
