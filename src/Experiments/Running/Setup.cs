@@ -120,6 +120,22 @@ public abstract class Setup : IDisposable
         else problem.Term?.Prox(x, 0);
     }
 
+    /// <summary>The model that is reported for a mean of models; see <see cref="Snap"/>. Length d.</summary>
+    internal double[] Reported(Problem problem, ReadOnlySpan<double> mean)
+    {
+        if (problem.Term is null) return Core.LongVectors.Copy(mean[..Dimension]);
+        double[] x = Core.Padding.Copy(mean[..Dimension]);
+        Snap(problem, x);
+        return x[..Dimension];
+    }
+
+    /// <summary>Writes a reported model, and its coefficients where the problem has a term.</summary>
+    internal void WriteReported(RunFolder folder, double[] x)
+    {
+        folder.WriteModel(Data!.Scored, x);
+        if (Data.Term is not null) folder.Write(RunFolder.Coefficients, Constraints.Coefficient.Writer(Constraints.Coefficient.Of(Data, x), each => each));
+    }
+
     /// <summary>A node's name in its graph or its data, or else its number.</summary>
     internal string NameOf(int node) => Drawn?.Graph is { Names.IsEmpty: false } graph ? graph.NameOf(node) : Data?.Owners?[node] ?? $"{node}";
 

@@ -176,22 +176,6 @@ public sealed class FederatedSetup : Setup
             ? Math.Floor(time / Federation.Times.Nominal.Max()) * nodes.Sum(Federation.Method.Local.StepsOf)
             : 0;
 
-    /// <summary>The model that is reported for a mean of models; see <see cref="Problem.Snap"/>. Length d.</summary>
-    internal double[] Reported(Problem problem, ReadOnlySpan<double> mean)
-    {
-        double[] x = LongVectors.New(Padding.Of(Dimension));
-        mean[..Dimension].CopyTo(x);
-        Snap(problem, x);
-        return x[..Dimension];
-    }
-
-    /// <summary>Writes a reported model, and its coefficients where the problem has a term.</summary>
-    internal void WriteReported(RunFolder folder, double[] x)
-    {
-        folder.WriteModel(Problem, x);
-        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(Problem, x), each => each));
-    }
-
     /// <summary>What measures a server's model, or the mean of many: by F in any case.</summary>
     internal Recorder Measuring(Problem problem) => new(this, problem, Theory.None) { IsScored = true, IsOfMean = true };
 

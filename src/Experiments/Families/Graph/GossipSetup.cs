@@ -199,13 +199,7 @@ public sealed class GossipSetup : Setup
     };
 
     /// <summary>The model of a mean of some nodes' estimates, or of all; see <see cref="Problem.Snap"/>. Length d.</summary>
-    internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null)
-    {
-        if (Problem.Term is null) return LongVectors.Copy(mean[..Dimension]);
-        double[] x = Padding.Copy(mean[..Dimension]);
-        Snap(nodes is null ? Problem : PartOf(nodes), x);
-        return x[..Dimension];
-    }
+    internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null) => Reported(nodes is null || Problem.Term is null ? Problem : PartOf(nodes), mean);
 
     /// <summary>The mean estimate of the honest ones among some nodes, or among all.</summary>
     internal double[] MeanOf(StateVectors state, IReadOnlyList<int>? nodes = null) => state.Mean([.. Enumerable.Range(0, state.Nodes).Where(k => Experiment.Nodes.Attack?.Has(nodes?[k] ?? k) != true)]);
@@ -255,12 +249,6 @@ public sealed class GossipSetup : Setup
             Sparsity = state is null || Problem.Term is null ? null : Sparsity.Of(Coefficient.Of(Problem, Reported(MeanOf(state, nodes), nodes))),
             Dispatch = dispatch,
         };
-    }
-
-    private void WriteReported(RunFolder folder, double[] x)
-    {
-        folder.WriteModel(Problem.Scored, x);
-        if (Problem.Term is not null) folder.Write(RunFolder.Coefficients, Coefficient.Writer(Coefficient.Of(Problem, x), each => each));
     }
 
     /// <summary>A runtime at time 0 whose nodes live in the processes at the given lanes.</summary>
