@@ -343,23 +343,49 @@ def differences(loss, x):
     return slopes
 
 
-def from_torch(module, loss, loader, optimizer=None, together=None):
-    """Models of a PyTorch module with loss(outputs, targets). The rows of a DataLoader are dealt out to the nodes; a list has one for each node.
+def from_torch(module, loss, loader, optimizer=None, together=None, training: bool = False):
+    """Models of a PyTorch module with loss(outputs, targets). The rows that a DataLoader's sampler allows are dealt out to the nodes; a list has a loader
+    for each node. A batch is a pair, or a dict that is given to the module by name. Its targets are then its "labels", and loss may be None for outputs.loss.
 
-    A batch follows from seed, node and draw. Dropout and running statistics do not take part, as they are no parameters.
+    A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics for measuring and saving
+    are then computed from the node's rows. The run's folder gets model.pt, the module's state_dict.
 
     With an optimizer, such as lambda parameters: torch.optim.SGD(parameters, lr=0.1), nodes take all steps of a local round on their device, and begin
     each round with a new one (method.local.optimizer: program). `together` is how many nodes take their steps in one batch, by torch.func.vmap; without
     it, all nodes do on a GPU if the optimizer is a usual one of torch.optim, and each alone otherwise."""
     import torch
     from torch.utils.data import TensorDataset, default_collate
+    if isinstance(optimizer, torch.optim.Optimizer):
+        raise TypeError("optimizer: found an optimizer, expected a function that makes one from parameters; gossip.join takes the optimizer of your own loop")
     module.to(device).eval()
     if hasattr(torch.backends, "mha"):
         torch.backends.mha.set_fastpath_enabled(False)    # it has no slopes where nodes are trained together
     parameters = {name: value for name, value in module.named_parameters() if value.requires_grad}
     sizes = [value.numel() for value in parameters.values()]
-    begin = {name: value.detach().cpu().numpy().astype(float) for name, value in parameters.items()}
-    is_single = all(value.dtype == torch.float32 for value in parameters.values())
+    begin = {name: value.detach().cpu().double().numpy().copy() for name, value in parameters.items()}
+    is_single = all(value.dtype != torch.float64 for value in parameters.values())
+    norms = [part for part in module.modules() if isinstance(part, torch.nn.modules.batchnorm._BatchNorm)]
+    checkpointed = [part for part in module.modules() if getattr(part, "gradient_checkpointing", False)]
+    if not training and (norms or any(isinstance(part, torch.nn.modules.dropout._DropoutNd) and part.p > 0 for part in module.modules())):
+        print("note: BatchNorm and dropout are in evaluation mode, which can cost much accuracy; from_torch(..., training=True) trains with them", file=sys.stderr)
+
+    def on_device(batch: Any) -> Any:
+        return {name: on_device(value) for name, value in batch.items()} if hasattr(batch, "items") else batch.to(device) if torch.is_tensor(batch) else batch
+
+    def outputs_of(inputs: Any) -> Any:
+        return module(**inputs) if isinstance(inputs, dict) else module(inputs)
+
+    def loss_of(outputs: Any, targets: Any) -> Any:
+        return outputs.loss if loss is None else loss(outputs, targets)
+
+    def descend(node: int, draw: int, inputs: Any, targets: Any) -> None:
+        """Adds the gradient of a batch to .grad. Checkpointing acts only in parts that are in training mode."""
+        torch.manual_seed(int(np.random.default_rng([seed, node, draw % 2 ** 63, 1]).integers(2 ** 63)))
+        module.train(training)
+        for part in checkpointed:
+            part.training = True
+        loss_of(outputs_of(inputs), targets).backward()
+        module.eval()
 
     def sent(x):
         """The arrays as tensors on the device. They travel in one piece, and on the CPU not at all."""
@@ -368,7 +394,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
 
     def fetched(values):
         """Tensors of the device as arrays by name."""
-        values = [value.detach() for value in values]
+        values = [value.detach().float() if is_single else value.detach() for value in values]
         if device != "cpu":
             values = torch.cat([value.flatten() for value in values]).cpu().split(sizes)
         return {name: value.numpy().reshape(own.shape) for (name, own), value in zip(parameters.items(), values)}
@@ -377,42 +403,52 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
         for value, new in zip(parameters.values(), sent(x)):
             value.data = new
 
+    made: list = []
+
     class Network:
         dtype = "float32" if is_single else "float64"
 
         def __init__(self, node):
             is_own = isinstance(loader, (list, tuple))
             self.node, self.loader = node, loader[node] if is_own else loader
-            self.own = np.arange(0 if is_own else node, len(self.loader.dataset), 1 if is_own else nodes)
-            self.rows, self.batch = len(self.own), self.loader.batch_size
+            self.data, rows, weights, self.batch = _rows_of(self.loader)
+            share = slice(None) if is_own else slice(node, None, nodes)
+            self.own, self.weights = rows[share], None if weights is None else weights[share] / weights[share].sum()
+            self.rows = len(self.own)
+            made.append(self)
+            if self.rows == 0:
+                raise ValueError(f"the loader has {len(rows)} rows, and none is left for this node")
 
         def start(self):
             return begin
 
         def take(self, rows):
-            data = self.loader.dataset
+            data = self.data
             if type(data) is TensorDataset and self.loader.collate_fn is default_collate:    # the same, without a look at each row
                 inputs, targets = (tensor[torch.from_numpy(rows).to(tensor.device)] for tensor in data.tensors)
             else:
-                inputs, targets = self.loader.collate_fn([data[int(row)] for row in rows])
-            return inputs.to(device), targets.to(device)
+                batch = self.loader.collate_fn([data[int(row)] for row in rows])
+                inputs, targets = (batch, batch.get("labels")) if hasattr(batch, "items") else batch
+            return on_device(inputs), on_device(targets)
 
         def drawn(self, draw):
-            return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.own, self.loader.batch_size))
+            return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.own, self.batch, p=self.weights))
 
         def loss(self, x, draw):
-            put(x)
+            self.prepare(x)
             with torch.no_grad():
                 inputs, targets = self.drawn(draw)
-                return loss(module(inputs), targets)
+                return loss_of(outputs_of(inputs), targets)
 
         def gradient(self, x, draw):
             put(x)
-            inputs, targets = self.drawn(draw)
-            slopes = torch.autograd.grad(loss(module(inputs), targets), list(parameters.values()), allow_unused=True)
-            return fetched([torch.zeros_like(value) if slope is None else slope for value, slope in zip(parameters.values(), slopes)])
+            module.zero_grad(set_to_none=True)
+            descend(self.node, draw, *self.drawn(draw))
+            return fetched([torch.zeros_like(value) if value.grad is None else value.grad for value in parameters.values()])
 
         def row_gradients(self, x, rows):
+            if training or self.weights is not None or len(set(self.own)) < self.rows or loss is None:
+                raise ValueError("privacy needs a loss of pairs, training=False, and a sampler that takes all its rows equally often")
             functional_call, vmap = _functional()
             copies = [value.expand(len(rows), *value.shape).requires_grad_() for value in sent(x)]
 
@@ -422,17 +458,35 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
             slopes = torch.autograd.grad(vmap(one)(copies, *self.take(self.own[rows])).sum(), copies, allow_unused=True)
             return {name: (torch.zeros_like(copy) if slope is None else slope).cpu().numpy() for name, copy, slope in zip(parameters, copies, slopes)}
 
-        def measure(self, x):
+        def prepare(self, x: Any, models: Any = None) -> None:
+            """Gives the module the weights x. Where BatchNorm trains, its statistics become those of some batches of these models' rows."""
             put(x)
+            for norm in norms if training else []:
+                norm.reset_running_stats()
+                norm.momentum, norm.training = None, True
+            with torch.no_grad():
+                for draw in range(32 if training and norms else 0):
+                    for model in models or [self]:
+                        outputs_of(model.drawn(draw)[0])
+            module.eval()
+
+        def measure(self, x):
+            self.prepare(x)
+            rows = self.own if self.weights is None else np.random.default_rng([seed, self.node]).choice(self.own, self.rows, p=self.weights)
             total, right = 0.0, 0
             with torch.no_grad():
-                for rows in np.array_split(self.own, -(-len(self.own) // 512)):
-                    inputs, targets = self.take(rows)
-                    outputs = module(inputs)
-                    total += float(loss(outputs, targets)) * len(rows)
-                    is_classifier = outputs.dim() == 2 and targets.dim() == 1 and not targets.is_floating_point()
-                    right += int((outputs.argmax(1) == targets).sum()) if is_classifier else math.nan
-            return {"loss": total / len(self.own), "accuracy": right / len(self.own)}
+                for some in np.array_split(rows, -(-self.rows // min(512, 16 * self.batch))):
+                    inputs, targets = self.take(some)
+                    outputs = outputs_of(inputs)
+                    total += float(loss_of(outputs, targets)) * len(some)
+                    scores = getattr(outputs, "logits", outputs)
+                    is_classifier = torch.is_tensor(scores) and torch.is_tensor(targets) and scores.dim() == 2 and targets.dim() == 1 and not targets.is_floating_point()
+                    right += int((scores.argmax(1) == targets).sum()) if is_classifier else math.nan
+            return {"loss": total / self.rows, "accuracy": right / self.rows}
+
+        def save(self, x: Any, folder: str) -> None:
+            self.prepare(x, made)
+            torch.save({name: value.cpu().clone() if torch.is_tensor(value) else value for name, value in module.state_dict().items()}, os.path.join(folder, "model.pt"))
 
     if optimizer is None:
         return Network
@@ -442,9 +496,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
             put(x)
             way = optimizer(list(parameters.values()))
             for step in range(steps):
-                inputs, targets = self.drawn(draw + step)
                 way.zero_grad(set_to_none=True)
-                loss(module(inputs), targets).backward()
+                descend(self.node, draw + step, *self.drawn(draw + step))
                 way.step()
             return fetched([value.detach().clone() for value in parameters.values()])
 
@@ -472,9 +525,36 @@ def from_torch(module, loss, loader, optimizer=None, together=None):
         """How many nodes are trained at once: one where that may come out differently, as where an optimizer of yours looks at all numbers together."""
         is_known = type(optimizer(list(parameters.values()))) in [getattr(torch.optim, name, None) for name in ("SGD", "Adam", "AdamW", "RMSprop", "Adagrad", "NAdam", "RAdam")]
         wanted = min(nodes, together or (nodes if device != "cpu" and is_known else 1))
-        return wanted if wanted > 1 and _agree(Trained(0), Trained(1), begin) else 1
+        return wanted if wanted > 1 and not training and _agree(Trained(0), Trained(1), begin) else 1
 
     return Trained
+
+
+@functools.cache
+def _rows_of(loader: Any) -> Tuple[Any, Any, Any, int]:
+    """A DataLoader's rows, the numbers of those that its sampler allows, their weights or None, and the size of its batches."""
+    import itertools, torch
+    from torch.utils.data import IterableDataset, RandomSampler, SequentialSampler, SubsetRandomSampler, WeightedRandomSampler
+    data, batches, most = loader.dataset, loader.batch_sampler, 1_000_000
+    if batches is None:
+        raise ValueError("the loader has batch_size=None; expected one that makes batches of single rows")
+    if isinstance(data, IterableDataset):
+        data = list(itertools.islice(data, most + 1))
+        if len(data) > most:
+            raise ValueError(f"the iterable data set has more than {most:,} rows, which would all be kept in memory; gossip.join takes streams")
+        return data, np.arange(len(data)), None, loader.batch_size
+    sampler = loader.sampler if loader.batch_size else None
+    if type(sampler) in (RandomSampler, SequentialSampler):
+        return data, np.arange(len(sampler.data_source)), None, loader.batch_size
+    if type(sampler) is SubsetRandomSampler:
+        return data, np.array([int(row) for row in sampler.indices]), None, loader.batch_size
+    if type(sampler) is WeightedRandomSampler:
+        weights = sampler.weights.numpy()
+        return data, np.flatnonzero(weights), weights[weights > 0], loader.batch_size
+    with torch.random.fork_rng([]):    # any other sampler: the rows of one pass, the same in every copy of the program
+        torch.manual_seed(seed)
+        one_pass = [list(batch) for batch in batches]
+    return data, np.sort([int(row) for batch in one_pass for row in batch]), None, max(map(len, one_pass))
 
 
 def _functional():

@@ -18,6 +18,10 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
     public void Are_refused_with_other_frozen_weights() =>
         Launch("frozen", "torch").ShouldMatch(@"\[p1\] .* has another model; all peers need the same names, shapes and frozen weights");
 
+    [FullFact]
+    public void Are_not_needed_for_samplers_dicts_and_BatchNorm_which_from_torch_takes() =>
+        Run(1, "modules.py", "", "torch", "transformers");
+
     [Theory]
     [InlineData("--processes: found '0'", "launch", "--processes", "0", "train.py")]
     [InlineData("train.py: found no such file", "launch", "--processes", "2", "train.py")]
@@ -38,15 +42,17 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
         models[0].ShouldBe(models[1]);
     }
 
-    private string Launch(string loop, params string[] modules)
+    private string Launch(string loop, params string[] modules) => Run(2, "loops.py", loop, modules);
+
+    private string Run(int copies, string script, string argument, params string[] modules)
     {
         using Process launcher = _shell.Start(
             "launch",
             "--processes",
-            "2",
+            $"{copies}",
             Python.With(modules),
-            Repository.PathOf("tests/EndToEnd/python/loops.py"),
-            loop
+            Repository.PathOf($"tests/EndToEnd/python/{script}"),
+            argument
         );
         Task<string> output = launcher.StandardOutput.ReadToEndAsync(),
             error = launcher.StandardError.ReadToEndAsync();
