@@ -14,14 +14,19 @@ public sealed class Work_beside_the_training : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    [Fact]
-    public void Is_left_out_with_a_note_and_the_run_replays()
+    [Theory]
+    [InlineData(Graph + "stop: { time: 2 }", "the error is not measured")]
+    [InlineData(
+        "clients: { count: 4 }\nmethod: { name: fedavg, local: { step-size: 0.1 } }\nstop: { time: 10 }",
+        "measurements are 5 units"
+    )]
+    public void Is_left_out_with_a_note_and_the_run_replays(string keys, string expected)
     {
         List<string> notes = [];
-        RunResult run = Runner.Run(Read(Graph + "stop: { time: 2 }"), new() { Folder = _temp["out"], Notice = notes.Add });
+        RunResult run = Runner.Run(Read(keys), new() { Folder = _temp["out"], Notice = notes.Add });
         run.Points[^1]["loss"].ShouldBeLessThan(Math.Log(200));
         run.Points[^1]["relative_squared_distance"].ShouldBe(double.NaN);
-        notes.ShouldContain(note => note.StartsWith("the error is not measured", StringComparison.Ordinal));
+        notes.ShouldContain(note => note.StartsWith(expected, StringComparison.Ordinal));
         Replay.Of(_temp["out"], stop: TestContext.Current.CancellationToken).FirstDifference.ShouldBeNull();
     }
 
@@ -39,6 +44,18 @@ public sealed class Work_beside_the_training : IDisposable
         (limited.Record.Every, limited.Record.Optimum).ShouldBe((every, optimum));
         Experiment stored = Experiment.Parse(limited.Source.Resolved(), _temp["stored.yaml"]);
         (stored.Record.Every, stored.Record.Optimum).ShouldBe((every, optimum));
+    }
+
+    [Theory]
+    [InlineData("time: 100", 1, 50)]
+    [InlineData("time: 100", 100, 5)]
+    [InlineData("rounds: 10", 1, 1)]
+    public void Follows_the_local_steps_of_clients(string stop, int steps, double every)
+    {
+        string keys =
+            $"clients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ step-size: 0.1, steps: {steps} }} }}\nstop: {{ {stop} }}";
+        using Setup setup = Setup.Of(Read(keys + "\nrecord: { optimum: never }"));
+        setup.Experiment.Record.Every.ShouldBe(every);
     }
 
     [Fact]

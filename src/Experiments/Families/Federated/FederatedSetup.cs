@@ -129,6 +129,8 @@ public sealed class FederatedSetup : Setup
         double[]? point = StartingPoints.OfServer(experiment, problem);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
         federation = federation with { Method = Protocols.In(experiment, federation) };
+        if (own is null && !options.OnlyPredicts && experiment.Stop.Goals?.ContainsKey("rounds") != true)
+            experiment = SideWork.Limited(experiment, problem, Enumerable.Range(0, times.Clients).Average(c => federation.Method.Local.StepsOf(c) / times.Mean(c)));
         PrivacyAccount? account = PrivacyAccount.Of(experiment, problem.Nodes, options);
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
         problem = Liars.Without(experiment, problem);
