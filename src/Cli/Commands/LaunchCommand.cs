@@ -131,7 +131,7 @@ internal static class LaunchCommand
 
         static async Task<bool> Succeeds(Process copy, int number)
         {
-            await copy.WaitForExitAsync();
+            await copy.WaitForExitAsync(CancellationToken.None);
             if (copy.ExitCode != 0)
                 await Console.Error.WriteLineAsync($"error: p{number} ended with code {copy.ExitCode}");
             return copy.ExitCode == 0;

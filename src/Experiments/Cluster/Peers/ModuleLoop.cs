@@ -61,7 +61,7 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
     /// <summary>Returns when the module has the final mean.</summary>
     public void Finish(CancellationToken stop)
     {
-        _events.Add(node => node.Finish());
+        _events.Add(node => node.Finish(), stop);
         Obey(() => _hasEnded, stop);
     }
 

@@ -17,7 +17,7 @@ internal sealed record Coefficient(string Name, double Scaled, double Value)
 
     /// <summary>All of a model x, without intercepts.</summary>
     public static Coefficient[] Of(Problem problem, double[] x) =>
-        problem.Features is { } map ? Of(problem.OfRows!, map, x) : [.. x.Select((value, k) => new Coefficient($"x{k + 1}", value, value))];
+        problem.Features is { } map ? Of(problem.OfRows!, map, x) : [.. new NumberedNames(x.Length).Zip(x, (name, value) => new Coefficient(name, value, value))];
 
     /// <summary>All of a model x of rows, without intercepts.</summary>
     public static Coefficient[] Of(RowsLoss loss, FeatureMap map, double[] x)

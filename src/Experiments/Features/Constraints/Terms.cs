@@ -46,7 +46,7 @@ internal static class Terms
     /// <summary>What the terms of an experiment act on.</summary>
     private static Coefficients CoefficientsOf(Experiment experiment, FeatureMap? features, int dimension)
     {
-        (string Name, string Source)[] all = [.. features?.All ?? Enumerable.Range(1, dimension).Select(k => ($"x{k}", $"x{k}"))];
+        (string Name, string Source)[] all = [.. features?.All ?? new NumberedNames(dimension).Select(name => (name, name))];
         return new([.. all.Select(each => each.Name)], [.. all.Select(each => each.Source)], dimension / (features?.Width ?? dimension),
             experiment.Source.PlaceOf(KeyOf(experiment)!), file => DataFile.ReadNumbers(experiment.Locate(file)))
         { Factors = features is null ? null : [.. features.Factors, .. features.Gates.SelectMany(gate => features.Factors.Append(1).Take(gate.Length))] };

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
@@ -11,6 +12,7 @@ using Gossip.Topology;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A process of a gossip run in real time: its nodes, and their Poisson clocks. It takes part in one epoch after another.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LiveHost : ProcessHost
 {
     /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Offers that are repeated too early cost a copy each.</summary>

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.ComponentModel;
 using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
@@ -13,6 +14,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// <summary>
 /// A process of a federated run in real time: its clients, and the server while it is the oldest process that lives.
 /// </summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class FederatedHost : ProcessHost
 {
     private const double CheckSeconds = 0.002;
