@@ -43,7 +43,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
     beta: null              # nesterov: the decay of the direction per exchange; default 0.9
   # for an online learner:
   curvature: null           # the curvature of the losses: convex | strongly-convex (sea-omd, oftl, ogd) | exp-concave (sea-omd)
-  domain:                   # the feasible set; default a ball of radius 1
+  domain:                   # the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file
     kind: null              # all | ball | box | ellipsoid | simplex
     ball: null              # ball: the radius; default 1
     box: null               # box: [low, high] for every coordinate (required)
@@ -53,7 +53,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   optimism: null            # the predicted next gradient: last-gradient (default; none for ogd, adagrad, ader) | none | average (of past gradients) |
                             #   hint (a line's key hint) | middle-gradient
   averaging: null           # the decay of the average per round; default 0.9
-  map: null                 # the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad); default euclidean
+  map: null                 # the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; also the default where sea-omd
+                            #   grows a box)
   diameter: null            # the diameter D; default the domain's
   gradient-bound: null      # the largest gradient norm G; default from the stream, unless it is live
   smoothness: null          # the smoothness L of the expected losses; default as for G
@@ -407,8 +408,8 @@ exchange:                   # compressed (docs/methods/compression.md), clipped 
   bits: null                # bits per number: 8 | 4 | 2; default: 64, uncompressed. Exact methods stay exact: measured, not proven
   clip: null                # against liars: the largest difference to a neighbour that a node takes (docs/how-to/lying-nodes.md)
   adaptive-clip: null       # for dgd, instead of clip: true clips to the second largest difference of each round
-  secure: null              # true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates
-                            #   (docs/how-to/privacy.md)
+  secure: null              # true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or
+                            #   shares (docs/how-to/privacy.md)
   range: null               # (secure: true) with secure: the largest size of a number in an update; default 8. Numbers are rounded to 22 bits
 
 privacy:                    # differential privacy; default: none (docs/how-to/privacy.md)
@@ -494,15 +495,16 @@ stop:                       # a run ends when it reaches the first of these limi
   stability-edge: null      # edge 2/η to reach
 
 record:                     # the output in addition to the summary
-  every: 1                  # time between rows of metrics.csv; stop.error is checked at these times | rounds between rows; default 500 rows per run
+  every: 1                  # time between rows of metrics.csv; stop.error is checked at these times. The default grows where measuring would be
+                            #   costly | rounds between rows; default 500 rows per run
   at: null                  # further times, such as [0.5, 10]
   events: false             # write events.csv
   state: false              # write state.csv: all rows of all nodes at the end; default true for a server and for online learners
   formats: null             # metrics.csv in further formats: [parquet, tensorboard] writes metrics.parquet and metrics.tfevents; default [csv]: csv |
                             #   parquet | tensorboard
   pictures: null            # the picture in further formats: [png] writes convergence.png; default [svg]: svg | png
-  optimum: always           # measure against the exact optimum: always (the default on a graph) | auto (the default with a server; where d <= 1000) |
-                            #   never: measure only the loss, as for networks
+  optimum: always           # measure against the exact optimum: always (the default on a graph, unless that would be costly) | auto (the default with
+                            #   a server; where d <= 1000) | never: measure only the loss, as for networks
   measures: null            # further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all: accuracy |
                             #   accuracy-least | accuracy-median | attacked-accuracy | earlier-accuracy | epsilon | gradient-norm | hessian-trace |
                             #   learned-l2 | loss | r2 | sharpness | stability-edge

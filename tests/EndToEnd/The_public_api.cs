@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Reflection;
+using System.Text.RegularExpressions;
 using PublicApiGenerator;
 
 namespace Gossip.EndToEnd.Tests;
@@ -53,6 +54,7 @@ public class The_public_api
     private static string[] Compare(string frozen, string addedPath, string now, bool approves)
     {
         string[] approved = [.. Members(frozen), .. File.Exists(addedPath) ? File.ReadAllLines(addedPath) : []], found = [.. Members(now)];
+        (approved, found) = (Array.ConvertAll(approved, WithoutHelp), Array.ConvertAll(found, WithoutHelp));
         approved.Except(found).ShouldBeEmpty("This is gone or changed. Keep it, and add the new form beside it");
         string[] added = [.. found.Except(approved)];
         // whoever implements an interface or a base class has to write what is new there
@@ -62,6 +64,10 @@ public class The_public_api
         File.AppendAllLines(addedPath, added);
         return [];
     }
+
+    /// <summary>The help text of a key or a choice follows the product. Its name, default and limits stay.</summary>
+    private static string WithoutHelp(string member) =>
+        Regex.Replace(member, @"(Gossip\.Core\.(?:Key\(|Choice\(""[^""]*"", ))""(?:[^""\\]|\\.)*""", "$1…");
 
     /// <summary>The namespace and the type.</summary>
     private static string TypeOf(string member) => string.Join(Separator, member.Split(Separator).Take(2));

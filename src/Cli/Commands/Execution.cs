@@ -129,8 +129,7 @@ internal static class Execution
         Console.Out.WriteLine($"  gradients       {Display.Count(summary.Gradients)}");
         Console.Out.WriteLine($"  exchanges       {Display.Count(summary.Communications)}");
         if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{ofLoss}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}, consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
-        PrintAccuracy(summary);
-        if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
+        PrintModel(summary);
         Print(summary.Dispatch?.Facts());
         if (double.IsFinite(summary.Error))
         {
@@ -143,8 +142,7 @@ internal static class Execution
     private static void PrintFit(Summary summary)
     {
         Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss ?? double.NaN)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
-        PrintAccuracy(summary);
-        if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
+        PrintModel(summary);
         Console.Out.WriteLine($"  seconds         {NumberFormat.Number(summary.Seconds)} ({summary.Runtime})");
     }
 
@@ -158,18 +156,18 @@ internal static class Execution
     {
         Console.Out.WriteLine($"  rounds          {Display.Count(rounds)}, of {Display.Count(summary.Updates!.Value)} updates");
         Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss ?? double.NaN)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
-        PrintAccuracy(summary);
+        PrintModel(summary);
         if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by {NumberFormat.Number(distance)}")}");
         PrintSpeed(summary, "updates");
     }
 
-    private static void PrintAccuracy(Summary summary)
+    private static void PrintModel(Summary summary)
     {
         if (summary.R2 is { } r2) Console.Out.WriteLine($"  R²              {NumberFormat.Number(r2)} on the nodes' rows");
-        if (summary.Accuracy is null && summary.TestAccuracy is null) return;
         string own = summary.Accuracy is { } accuracy ? $"{NumberFormat.Number(accuracy)} on the nodes' rows, on average" : "";
         string test = summary.TestAccuracy is { } held ? $"{NumberFormat.Number(held)} on the test set" : "";
-        Console.Out.WriteLine($"  accuracy        {own}{(own.Length > 0 && test.Length > 0 ? ", " : "")}{test}");
+        if (own.Length + test.Length > 0) Console.Out.WriteLine($"  accuracy        {own}{(own.Length > 0 && test.Length > 0 ? ", " : "")}{test}");
+        if (summary.Sparsity is { } kept) Console.Out.WriteLine($"  coefficients    {kept}");
     }
 
     private static void PrintOnline(Summary summary)

@@ -19,7 +19,8 @@ internal static class LaunchCommand
 
     private static readonly Argument<string[]> s_script = new("SCRIPT")
     {
-        Description = "A Python file or a program that calls gossip.join, then its arguments. Put -- before it if these begin with a dash.",
+        Description =
+            "A Python file, which the python3 on the PATH runs, or any program; then its arguments. Put -- before it if these begin with a dash.",
         Arity = ArgumentArity.OneOrMore,
     };
 

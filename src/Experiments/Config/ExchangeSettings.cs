@@ -17,7 +17,7 @@ public sealed record ExchangeSettings(
     public bool? AdaptiveClip { get; init; }
 
     /// <summary>Whether the server learns only sums.</summary>
-    [Key("true: secure aggregation, for fedavg on a cluster; the server learns only the sum of the updates (docs/how-to/privacy.md)")]
+    [Key("true: secure aggregation on a cluster, for fedavg, newton and lbfgs; nobody learns more than the sum of the updates or shares (docs/how-to/privacy.md)")]
     public bool? Secure { get; init; }
 
     /// <summary>c of secure aggregation.</summary>

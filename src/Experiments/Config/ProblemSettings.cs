@@ -127,7 +127,7 @@ public sealed record ProblemSettings(
     /// <inheritdoc/>
     public IEnumerable<Mistake> Mistakes()
     {
-        if (TestShare is not (null or (> 0 and < 1))) yield return new("test", "a file, or a share of the rows above 0 and below 1");
+        if (TestShare is not (null or (> 0 and < 1))) yield return new("test", "a file, or a share of the rows above 0 and below 1; null holds out nothing");
         if ((Means ?? Deviations) is not null && (Standardise || Scale != 1)) yield return new(Standardise ? "standardise" : "scale", "null: problem.means and problem.deviations replace it");
         if (Perturbation is not null && Features?.Gates is not null) yield return new("features.gates", "null: problem.perturbation moves inputs, and gates would not follow");
         if (Targets is []) yield return new("target", "a column, or a list of columns");

@@ -11,14 +11,14 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>record</c>: what a run leaves beside its summary.</summary>
 public sealed record RecordSettings(
-    [Key("time between rows of metrics.csv; stop.error is checked at these times", Above = 0, Not = typeof(LearnerOptions))] double Every = 1,
+    [Key("time between rows of metrics.csv; stop.error is checked at these times. The default grows where measuring would be costly", Above = 0, Not = typeof(LearnerOptions))] double Every = 1,
     [Key("rounds between rows; default 500 rows per run", Name = "every", Above = 0, For = typeof(LearnerOptions))] double? EveryRounds = null,
     [Key("further times, such as [0.5, 10]", Name = "at", Least = 0)] IReadOnlyList<double>? Further = null,
     [Key("write events.csv")] bool Events = false,
     [Key("write state.csv: all rows of all nodes at the end; default true for a server and for online learners")] bool? State = null,
     [Key("metrics.csv in further formats: [parquet, tensorboard] writes metrics.parquet and metrics.tfevents; default [csv]", Words = "csv | parquet | tensorboard")] IReadOnlyList<string>? Formats = null,
     [Key("the picture in further formats: [png] writes convergence.png; default [svg]", Words = "svg | png")] IReadOnlyList<string>? Pictures = null,
-    [Key("measure against the exact optimum: always (the default on a graph) | auto (the default with a server; where d <= 1000) | never: measure only the loss, as for networks", Words = "auto | always | never", Not = typeof(LearnerOptions))] string? Optimum = null,
+    [Key("measure against the exact optimum: always (the default on a graph, unless that would be costly) | auto (the default with a server; where d <= 1000) | never: measure only the loss, as for networks", Words = "auto | always | never", Not = typeof(LearnerOptions))] string? Optimum = null,
     [Key("further measures, each a column of its own, such as [gradient-norm, r2]; gossip list measures shows all", Name = "measures", NamesOf = typeof(Measure), Not = typeof(LearnerOptions))] IReadOnlyList<string>? Asked = null,
     [Key("averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or cohorts", Also = "mean-from", Least = 0, Below = 1, For = typeof(ServerOptions))] double? AverageFrom = null,
     [Key("for rows: write predictions.csv; default true for live streams", For = typeof(LearnerOptions))] bool? Predictions = null,

@@ -17,8 +17,7 @@ internal static partial class UnfinishedRun
     /// <summary>Moves the run into a new subfolder, and returns that subfolder's name.</summary>
     public static string SetAside(RunFolder folder)
     {
-        IEnumerable<string> names = Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? Name : $"{Name}-{number}");
-        string name = names.First(each => !Path.Exists(folder[each]));
+        string name = Names().First(each => !Path.Exists(folder[each]));
         RunFolder aside = new(Directory.CreateDirectory(folder[name]).FullName);
         foreach (string file in folder.Files().ToArray())
             File.Move(folder[file], aside[file]);
@@ -34,6 +33,13 @@ internal static partial class UnfinishedRun
         }
         return name;
     }
+
+    /// <summary>The folder of the last run that was set aside and can still be resumed; null for none.</summary>
+    public static string? LastSetAside(RunFolder folder) =>
+        Names().Select(name => folder[name]).TakeWhile(Path.Exists).LastOrDefault(path => IsIn(new(path)));
+
+    private static IEnumerable<string> Names() =>
+        Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? Name : $"{Name}-{number}");
 
     [GeneratedRegex("""^folder: (?>["']?)(?!/|[A-Za-z]:)""", RegexOptions.Multiline)]
     private static partial Regex RelativeFolder();

@@ -98,7 +98,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     {
         string[] paths = [.. new[] { RunFolder.Checkpoint, RunFolder.PreviousCheckpoint }.Select(name => folder[name]).Where(File.Exists)];
         if (paths.Length == 0)
-            throw InputException.At(folder.Path, File.Exists(folder[RunFolder.Summary]) ? "a finished run" : "no checkpoint", "the folder of an interrupted run");
+            throw InputException.At(folder.Path, File.Exists(folder[RunFolder.Summary]) ? "a finished run" : "no checkpoint", $"the folder of an interrupted run{(UnfinishedRun.LastSetAside(folder) is { } aside ? $", such as {aside}" : "")}");
         string whole = ChecksummedFile.Newest(paths)
             ?? throw InputException.At(folder.Path, "damaged checkpoints", "an intact checkpoint.bin or checkpoint.previous.bin");
         BinaryReader reader = ChecksummedFile.Open(whole);

@@ -112,6 +112,14 @@ internal static class FitRules
                     ? new(key, $"none: {method.Name} takes sums along one tree, without clocks or a state of each node")
                     : null
             ),
+            Fit("measures-of-fit", Reason.NotBuilt, ["record.measures=[gradient-norm]"], (e, method) =>
+                e.Record.Measures.Except(["loss", "accuracy"]).Any()
+                    ? new(
+                        "record.measures",
+                        $"loss or accuracy: {method.Name} takes no other measure, and records its distance to the optimum"
+                    )
+                    : null
+            ),
             Fit("rounds-of-fit", Reason.NoEffect, ["stop.rounds=3"], (e, _) =>
                 e.Source.Has("stop.rounds") ? new("stop.rounds", "none: a fit counts passes; use stop.time") : null
             ),

@@ -8,6 +8,8 @@ namespace Gossip.Experiments.Support;
 /// <summary>What methods on a graph refuse, by their <see cref="Traits"/>.</summary>
 internal static class GraphRules
 {
+    private const string AtSites = "dadao, a2cid2, ad-psgd, newton and lbfgs do, also at sites";
+
     public static Rule[] All => [.. Rule.At(Moment.Keys, OfKeys()), .. Rule.At(Moment.Start, OfRuns())];
 
     private static Rule[] OfKeys() =>
@@ -20,7 +22,7 @@ internal static class GraphRules
                     !method.Is(Traits.RunsLive)
                         ? new(
                             "method.name",
-                            $"runtime.time: virtual (gossip cluster --time virtual): {method.Name} does not run on a cluster in real time"
+                            $"runtime.time: virtual (gossip cluster --time virtual): {method.Name} does not run on a cluster in real time; {AtSites}"
                         )
                         : null,
             },
@@ -30,7 +32,10 @@ internal static class GraphRules
                 Example = Example.Graph("method=gossip"),
                 Check = (_, method) =>
                     !method.Is(Traits.RunsLive)
-                        ? new("method.name", $"runtime: sequential or actors (gossip run): {method.Name} does not run on a cluster")
+                        ? new(
+                            "method.name",
+                            $"runtime: sequential or actors (gossip run): {method.Name} does not run on a cluster; {AtSites}"
+                        )
                         : null,
             },
             new Rule<GossipOptions>("gradient-start", Reason.NoEffect)

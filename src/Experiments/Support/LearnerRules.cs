@@ -112,6 +112,9 @@ internal static class LearnerRules
                 Check = (e, _) =>
                     e.Graph.Specs.Count == 0 && e.Problem.Stream!.Heterogeneity != 0
                         ? new("problem.stream.heterogeneity", "a graph as well, with nodes that differ")
+                        {
+                            Found = $"{e.Problem.Stream.Heterogeneity}",
+                        }
                         : null,
             },
             new Rule<LearnerOptions>("learner-of-several-vectors-on-graph", Reason.NotBuilt)

@@ -32,6 +32,7 @@ internal static class Disclosure
     {
         if (e.Privacy is null) yield break;
         if (!e.HasSecretNoise) yield return "privacy is simulated: the seed gives the noise away; set privacy.generator: system before you share a model";
+        else if (!e.Runtime.IsReal && e.Audit is null) yield return "epsilon covers the model, but not the losses and accuracies that this run prints and stores";
         if (e.Method is FedAvg { Protocol: not null }) yield return "the server adds the noise, and is trusted: epsilon covers its models, but not the updates that it receives or its checkpoints";
         if (e.Audit is not null) yield return "the audit trains anew, with secret noise; it says nothing of an earlier model whose noise came from the seed";
         if (KeysFromRows.OfEnd(e) is { } end) yield return $"{end} is measured on the rows, so epsilon does not cover when the run ends";

@@ -45,7 +45,10 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 : $"{coefficients} coefficients are too many for Hessians: it sends only gradients";
         return new(
             L2Of(rows),
-            [("  free-intercept: true", "leaves it out of l2")],
+            [
+                ("  free-intercept: true", "leaves it out of l2"),
+                ("  # reference: first", "with l2: 0 and without test, this gives R's glm"),
+            ],
             [s_weights, ($"method: {name}", why), (Stop(time), "the most passes over the rows; the fit ends by itself at the optimum")]
         );
     }

@@ -17,7 +17,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked
     public Convexity Curvature { get; init; }
 
     /// <summary>X.</summary>
-    [Key("the feasible set; default a ball of radius 1", Word = "kind")]
+    [Key("the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file", Word = "kind")]
     public Domain Domain { get; init; } = new Ball(1);
 
     /// <summary>M.</summary>
@@ -29,7 +29,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked
     public double? Averaging { get; init; }
 
     /// <summary>What steps are measured in.</summary>
-    [Key("the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad)")]
+    [Key("the geometry of the steps: euclidean | entropy (on the simplex) | diagonal (adagrad; also the default where sea-omd grows a box)")]
     public Distance Map { get; init; }
 
     /// <summary>D in the place of the domain's.</summary>

@@ -28,7 +28,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
         (_settings, _node) = (settings, new(Lane.ToString(), settings, fragments, driver, this));
         Wire.Received = Receive;
         _ = new ReportHandler(Wire, Report, Stop, Obey);
-        _beats = new(_ => Do(node => node.Beat()), null, TimeSpan.Zero, PeerActor.Period);
+        _beats = new(_ => Do(node => node.Beat()), null, TimeSpan.Zero, EntranceActor.Period);
     }
 
     internal override int AllNodes => _settings.Peers;

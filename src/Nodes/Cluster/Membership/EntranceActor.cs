@@ -1,0 +1,49 @@
+using Akka.Actor;
+using Akka.Cluster;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>The actor of a process without nodes. It finds the way into the cluster, and looks at the members several times a second.</summary>
+internal abstract class EntranceActor : UntypedActor, IWithTimers
+{
+    public static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
+
+    private const string Beat = "beat";
+
+    private readonly ClusterBootstrap _entrance;
+
+    protected EntranceActor(ClusterHost host) => _entrance = new(host, Cluster, Context.System, Self);
+
+    public ITimerScheduler Timers { get; set; } = null!;
+
+    protected Cluster Cluster { get; } = Cluster.Get(Context.System);
+
+    /// <summary>Acts on the members as they are now.</summary>
+    protected abstract void Look();
+
+    protected override void PreStart()
+    {
+        Cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.MemberRemoved));
+        Timers.StartPeriodicTimer(Beat, Beat, TimeSpan.Zero, Period);
+    }
+
+    protected override void PostStop() => Cluster.Unsubscribe(Self);
+
+    protected override void OnReceive(object message)
+    {
+        switch (message)
+        {
+            case Beat:
+                _entrance.Beat();
+                Look();
+                break;
+            // Members that train already also send orders and timings, which concern nodes only.
+            case string line when line == DiscoveryResponse.Question || JoinProbe.Parse(line, out _) is not null:
+                _entrance.Heard(line, Sender);
+                break;
+            case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:
+                _entrance.Expelled(removed.Member);
+                break;
+        }
+    }
+}
