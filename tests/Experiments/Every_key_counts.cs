@@ -12,7 +12,7 @@ public sealed class Every_key_counts : IDisposable
     private static readonly string[] s_beside = ["name", "folder", "plugins", "runtime", "actors", "cluster", "checkpoint"];
 
     /// <summary>Keys that count only where tables have gaps or texts, which others test.</summary>
-    private static readonly string[] s_ofSomeTables = ["problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "reading"];
+    private static readonly string[] s_ofSomeTables = ["problem.missing", "problem.categories", "problem.dates", "problem.not-missing", "problem.encoding", "problem.reference", "reading"];
 
     /// <summary>A value of each key that is not its default; two where the first is that of some kind of run.</summary>
     private static readonly Dictionary<string, string> s_values = new()
@@ -67,7 +67,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
         ["exchange.clip"] = "0.001", ["exchange.adaptive-clip"] = "true", ["exchange.secure"] = "true", ["exchange.range"] = "1",
-        ["stop.error"] = "10", ["stop.time"] = "2", ["stop.rounds"] = "2",
+        ["stop.error"] = "10", ["stop.time"] = "2|1", ["stop.rounds"] = "2",
         ["record.every"] = "0.7", ["record.at"] = "[0.3]", ["record.events"] = "true", ["record.state"] = "true|false", ["record.formats"] = "[parquet]", ["record.pictures"] = "[png]", ["record.optimum"] = "never",
         ["record.average-from"] = "0.9", ["record.predictions"] = "true", ["record.comparators"] = "3", ["record.measures"] = "[gradient-norm]",
     };
@@ -155,8 +155,9 @@ public sealed class Every_key_counts : IDisposable
 
     public void Dispose() => _temp.Dispose();
 
-    /// <summary>A picture takes longer than all other keys: one kind of each family draws it.</summary>
-    private static bool IsTried(string kind, string key) => Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd";
+    /// <summary>A picture takes longer than all other keys: one kind of each family draws it. The μ of the quadratics is too near L to fall in stages.</summary>
+    private static bool IsTried(string kind, string key) => (kind, key) != ("quadratic", "method.falling-mu")
+        && (Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd");
 
     /// <summary>What comes out of an experiment; null where it is refused, or ignored with a note. What is accepted is accepted again as it was understood.</summary>
     private string? Of(string kind, Func<Experiment, string> comesOut, params string[] changes)
@@ -166,6 +167,7 @@ public sealed class Every_key_counts : IDisposable
         try
         {
             experiment = Experiment.Parse(s_kinds[kind], _temp["run.yaml"], changes);
+            if (experiment.Method is Methods.Fits.FitOptions && Fits.FitNotes.Before(experiment).Any()) return null;
             told = comesOut(experiment);
         }
         catch (InputException)

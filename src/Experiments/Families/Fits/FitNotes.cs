@@ -19,6 +19,7 @@ internal static class FitNotes
             ("problem.batch", experiment.Problem.Batch is not null),
             ("problem.mu", experiment.Problem.Mu is not null),
             ("problem.l", experiment.Problem.L is not null),
+            ("record.optimum", experiment.Source.Has("record.optimum")),
             ("edge-rates", experiment.Rates != new RateSettings()),
             ("start", experiment.Start is not { Kind: StartSettings.Zero, From: StartSettings.Auto or StartSettings.Origin }),
         ];
