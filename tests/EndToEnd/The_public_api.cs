@@ -79,6 +79,8 @@ public class The_public_api
     /// <summary>Each member with the types that it stands in, and what each of these is derived from.</summary>
     private static IEnumerable<string> Members(string text)
     {
+        // long texts are written in pieces
+        text = Regex.Replace(text, "\" \\+\n *\"", "");
         string[] lines = [.. text.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
         Stack<string> outer = [];
         for (int k = 0; k < lines.Length; k++)
