@@ -12,7 +12,8 @@ A class becomes the objectives of all nodes:
 
 Online learners (problem: { stream: { command: ... } }) ask for `loss(x, draw)`, the loss that belongs to a draw alone, instead of `measure`.
 
-It may also have `mu`, `l` (strong convexity and smoothness), `hash` (of its data), `train(x, draw, steps)` and `save(x, folder)`. A third parameter
+It may also have `mu`, `l` (strong convexity and smoothness), `hash` (of its data), `train(x, draw, steps)` and `save(x, folder)`. With
+`state_size`, `train` may get a fourth argument: so many numbers that Gossip keeps for the node, zero at first, to be changed in place. A third parameter
 of `gradient`, out, is where to write all of a long result without a copy. Answers may depend on nothing but the arguments: several copies of the program
 run at once, and any of them may be asked. Ready-made are `from_function`, `from_torch` and `from_jax`.
 
@@ -187,6 +188,8 @@ class _Server:
         if hasattr(model, "row_gradients"):
             optional += ("rows", int), ("batch", int), ("l2", float)
         said.update((key, kind(getattr(model, key))) for key, kind in optional if getattr(model, key, None) is not None)
+        if text == "state" and hasattr(model, "state_size"):
+            said["state"] = max(1, -(-int(model.state_size) // layout.size))
         if hasattr(model, "slopes"):
             said["outputs"] = int(np.size(model.outputs(start, 0)))
         return 0, json.dumps(said)
@@ -205,7 +208,8 @@ class _Server:
         self.x, self.y = map(layout.view, self.vectors)
         line = 64 // numbers.itemsize
         places = range(0, len(numbers) // 2 - layout.size + 1, -(-layout.size // line) * line)
-        self.all = [[layout.view(half[at:at + layout.size]) for at in places] for half in np.split(numbers, 2)]
+        self.rows = [[half[at:at + layout.size] for at in places] for half in np.split(numbers, 2)]
+        self.all = [[layout.view(row) for row in half] for half in self.rows]
         self.fills = len(inspect.signature(model.gradient).parameters) > 2
         _fill(self.y, start)
 
@@ -252,7 +256,15 @@ class _Server:
         return 0, ""
 
     def train(self, node, draw, steps, text):
-        _fill(self.y, self.model(node).train(self.x, draw, steps))
+        model = self.model(node)
+        if text != "state":
+            _fill(self.y, model.train(self.x, draw, steps))
+            return 0, ""
+        given, changed = (half[1:] for half in self.rows)
+        state = np.concatenate(given)
+        _fill(self.y, model.train(self.x, draw, steps, state[:model.state_size]))
+        for row, part in zip(changed, np.split(state, len(changed))):
+            row[:] = part
         return 0, ""
 
     def train_all(self, node, draw, steps, text):
@@ -351,7 +363,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     are then computed from the node's rows. The run's folder gets model.pt, the module's state_dict.
 
     With an optimizer, such as lambda parameters: torch.optim.SGD(parameters, lr=0.1), nodes take all steps of a local round on their device, and begin
-    each round with a new one (method.local.optimizer: program). `together` is how many nodes take their steps in one batch, by torch.func.vmap; without
+    each round with a new one (method.local.optimizer: program), which continues the last with method.local.state: keep. `together` is how many nodes take their steps in one batch, by torch.func.vmap; without
     it, all nodes do on a GPU if the optimizer is a usual one of torch.optim, and each alone otherwise."""
     import torch
     from torch.utils.data import TensorDataset, default_collate
@@ -492,13 +504,19 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         return Network
 
     class Trained(Network):
-        def train(self, x, draw, steps):
+        state_size = property(lambda self: kept().size)
+
+        def train(self, x, draw, steps, state=None):
             put(x)
             way = optimizer(list(parameters.values()))
+            if state is not None:
+                kept().load(way, state)
             for step in range(steps):
                 way.zero_grad(set_to_none=True)
                 descend(self.node, draw + step, *self.drawn(draw + step))
                 way.step()
+            if state is not None:
+                kept().store(way, state)
             return fetched([value.detach().clone() for value in parameters.values()])
 
         @staticmethod
@@ -521,6 +539,10 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         together = property(lambda self: most())
 
     @functools.cache
+    def kept() -> "_OptimizerState":
+        return _OptimizerState(optimizer, list(parameters.values()))
+
+    @functools.cache
     def most():
         """How many nodes are trained at once: one where that may come out differently, as where an optimizer of yours looks at all numbers together."""
         is_known = type(optimizer(list(parameters.values()))) in [getattr(torch.optim, name, None) for name in ("SGD", "Adam", "AdamW", "RMSprop", "Adagrad", "NAdam", "RAdam")]
@@ -528,6 +550,52 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         return wanted if wanted > 1 and not training and _agree(Trained(0), Trained(1), begin) else 1
 
     return Trained
+
+
+class _OptimizerState:
+    """How the state of a torch.optim optimizer lies in a vector. For each parameter, a 1 says that it has state, and its values follow."""
+
+    def __init__(self, make: Any, parameters: List[Any]) -> None:
+        import torch
+        copies = [value.detach().clone().requires_grad_() for value in parameters]
+        for copy in copies:
+            copy.grad = torch.zeros_like(copy)
+        probe = make(copies)
+        probe.step()
+        self.parameters = parameters
+        # for each parameter: the key, shape and type of each value, and its device, which is None for a plain number
+        self.entries: List[List[Tuple[str, Any, Any, Any]]] = [[] for _ in copies]
+        for entries, copy in zip(self.entries, copies):
+            for key, value in probe.state[copy].items():
+                if torch.is_tensor(value):
+                    entries.append((key, value.shape, value.dtype, value.device))
+                elif isinstance(value, (int, float)):
+                    entries.append((key, (), type(value), None))
+                elif value is not None:
+                    raise TypeError(f"the optimizer's state '{key}' is a {type(value).__name__}; method.local.state: keep takes tensors and numbers")
+        self.size = sum(1 + sum(math.prod(shape) for _, shape, _, _ in entries) for entries in self.entries)
+
+    def parts(self, vector: Any) -> Any:
+        """Each parameter with its entries, and with its flag and values as views of the vector."""
+        at = 0
+        for parameter, entries in zip(self.parameters, self.entries):
+            sizes = [1] + [math.prod(shape) for _, shape, _, _ in entries]
+            flag, *values = (vector[at + end - size:at + end] for size, end in zip(sizes, np.cumsum(sizes)))
+            at += sum(sizes)
+            yield parameter, entries, flag, values
+
+    def load(self, optimizer: Any, vector: Any) -> None:
+        import torch
+        for parameter, entries, flag, values in self.parts(vector):
+            for (key, shape, kind, place), value in zip(entries if flag[0] else [], values):
+                optimizer.state[parameter][key] = kind(value[0]) if place is None else torch.tensor(value, dtype=kind, device=place).view(shape)
+
+    def store(self, optimizer: Any, vector: Any) -> None:
+        for parameter, entries, flag, values in self.parts(vector):
+            state = optimizer.state.get(parameter)
+            flag[0] = bool(state)
+            for (key, _, _, place), value in zip(entries if state else [], values):
+                value[:] = state[key] if place is None else state[key].detach().cpu().double().flatten().numpy()
 
 
 @functools.cache

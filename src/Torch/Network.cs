@@ -36,11 +36,11 @@ public sealed class Network : IModel
     }
 
     /// <inheritdoc/>
-    public double[] Start { get; }
+    public double[] Start { get; private set; }
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Notes => _options.Script is { } script
-        ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust"]
+        ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options)]
         : [];
 
     /// <summary>The parameters' names and shapes in their order in x.</summary>
@@ -101,9 +101,20 @@ public sealed class Network : IModel
     /// <summary>Gives it back.</summary>
     internal void Return(ThreadModule replica) => Bag(replica.Device).Add(replica);
 
+    /// <summary>Frees the start and the idle modules, for a run that trains modules of its own.</summary>
+    internal void Shed()
+    {
+        Start = [];
+        _replicas.Clear();
+    }
+
     private ConcurrentBag<ThreadModule> Bag(torch.Device device) => _replicas.GetOrAdd(device.ToString(), _ => []);
 
-    private ThreadModule MakeOn(torch.Device device) => new(_make(), device, IsSingle);
+    /// <summary>A new module. Its layers draw their first weights from the generator that dropout uses too.</summary>
+    internal ThreadModule MakeOn(torch.Device device)
+    {
+        lock (ModuleModes.Generator) return new(_make(), device, IsSingle);
+    }
 
     private static (Func<torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
     {

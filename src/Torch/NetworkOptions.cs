@@ -36,6 +36,9 @@ public sealed record NetworkOptions
     /// <summary>The root seed, for the first parameters of built-in architectures.</summary>
     public ulong Seed { get; init; } = 1;
 
+    /// <summary>Whether the method takes its gradients in training mode.</summary>
+    internal bool Trains { get; init; }
+
     /// <summary>Where a key of these options stands, for messages.</summary>
     public Func<string, string> Place { get; init; } = key => key;
 }

@@ -53,6 +53,9 @@ internal sealed class ThreadModule
     /// <summary>d.</summary>
     public int Dimension { get; }
 
+    /// <summary>The module, and the flat tensors of its parameters and of their gradients.</summary>
+    public (torch.nn.Module Module, torch.Tensor X, torch.Tensor Gradient) Parts => (_module, _x, _gradient);
+
     /// <summary>Parameters that are frozen, and buffers: with x they are all that a module of the same kind needs.</summary>
     public IReadOnlyList<NamedValues> Constants()
     {

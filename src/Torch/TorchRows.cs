@@ -59,13 +59,13 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     public string ContentHash { get; private protected set; }
 
     /// <summary>The model.</summary>
-    private protected Network Network { get; }
+    internal Network Network { get; }
 
     /// <summary>Whether the loss is that of moved rows.</summary>
     private protected bool IsMoved { get; set; }
 
     /// <summary>Where the rows are.</summary>
-    private protected torch.Device Device { get; }
+    internal torch.Device Device { get; }
 
     /// <inheritdoc/>
     public virtual double Value(ReadOnlySpan<double> x)
@@ -169,6 +169,12 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
         // any row of each stretch: labels may alternate
         torch.Tensor Sample(int rows) => torch.tensor(Enumerable.Range(0, (int)((rows + every - 1) / every)).Select(k => (k * every + (long)(CounterStream.Mix((ulong)k) % (ulong)every)) % rows).ToArray());
     }
+
+    /// <summary>All rows and their targets, on the device.</summary>
+    internal (torch.Tensor Rows, torch.Tensor Targets) Data => (_rows, _targets);
+
+    /// <inheritdoc cref="Sum"/>
+    internal torch.Tensor LossOf(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica, rows, targets);
 
     /// <summary>Σφ over some rows, as a tensor that knows its gradient.</summary>
     private protected abstract torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets);

@@ -64,6 +64,7 @@ internal static partial class ProgramProblems
             Nodes = nodes,
             Seed = experiment.Seed,
             IsOnline = isOnline,
+            KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
             Shares = devices?.Count ?? 1,
             Patience = TimeSpan.FromSeconds(settings.Timeout),

@@ -70,7 +70,7 @@ public sealed record LocalOptions : IChecked, IScheduled
         if (Correction is Scaffold && Optimizer is not Sgd) yield return new("optimizer", "sgd, which scaffold is made for");
         if (BatchNoise is not null && !(Batch > 1)) yield return new("batch", "2 or more rows: batch-noise needs their variance");
         if (BatchNoise is not null && (Optimizer is not Sgd || Correction is not NoCorrection)) yield return new("batch-noise", "no batch-noise: it needs plain sgd steps, without a correction");
-        if (State is not null && Optimizer.Rows == 0) yield return new("state", $"no state: {Catalogue.NameOf(Optimizer)} has none");
+        if (State is not null && Optimizer is { Rows: 0 } and not ProgramOptimizer) yield return new("state", $"no state: {Catalogue.NameOf(Optimizer)} has none");
         if (State == OptimizerState.Keep && Correction is FedSpeed) yield return new("state", "restart: fedspeed has its own state, and the two amplify each other");
     }
 }

@@ -26,10 +26,12 @@ public sealed class ObjectiveProgram : IDisposable
             for (int k = 0; k < _copies.Length; k++) _copies[k] = new(options, options.Devices[k]);
             ProgramDescription[] said = [.. nodes.Select(Describe)];
             _said = said[0];
-            Together = Math.Clamp(_said.Together, 1, (nodes.Count + options.Shares - 1) / options.Shares);
-            foreach (ProgramCopy copy in _copies) copy.Open(nodes[0], _said, Together);
+            Together = options.KeepsState ? 1 : Math.Clamp(_said.Together, 1, (nodes.Count + options.Shares - 1) / options.Shares);
+            foreach (ProgramCopy copy in _copies) copy.Open(nodes[0], _said, options.KeepsState ? 1 + _said.State : Together);
             Start = _copies[0].Vectors.Answer();
             if (!Start.All(double.IsFinite)) throw _copies[0].Failure(" starts from a point that is not finite");
+            for (int k = 1; k < said.Length; k++)
+                if (said[k].State != _said.State) throw _copies[0].Failure($" has another size of the optimizer's state at node {nodes[k]} than at node {nodes[0]}");
             for (int k = 1; k < said.Length; k++)
                 if (said[k].Dimension != _said.Dimension) throw _copies[0].Failure($" has {said[k].Dimension} numbers at node {nodes[k]} and {_said.Dimension} at node {nodes[0]}; all nodes need the same model");
             Objectives = [.. nodes.Zip(said, (node, description) => new ProgramObjective(this, node, description))];
@@ -107,7 +109,7 @@ public sealed class ObjectiveProgram : IDisposable
     private ProgramDescription Describe(int node)
     {
         ProgramCopy copy = _copies[0];
-        copy.Ask(new(Operation.Describe, node));
+        copy.Ask(new(Operation.Describe, node), _options.KeepsState ? ProgramDescription.WithState : "");
         ProgramDescription said = ProgramDescription.Parse(copy.Text) ?? throw copy.Failure($" described itself by '{copy.Text}', which has no dimension, or other parameters");
         return said.Protocol == ProgramOptions.Protocol ? said : throw copy.Failure($" speaks protocol {said.Protocol}, and this gossip {ProgramOptions.Protocol}; take the gossip.py that came with it");
     }

@@ -6,6 +6,11 @@ namespace Gossip.Objectives.Programs;
 /// <summary>What a program says of a node's objective. Only the protocol and the dimension are needed.</summary>
 internal sealed record ProgramDescription
 {
+    /// <summary>The text by which a description and a local round ask for the optimizer's state.</summary>
+    public const string WithState = "state";
+
+    private const int MostState = 1000;
+
     private static readonly JsonSerializerOptions s_json = new(JsonSerializerDefaults.Web);
 
     /// <summary>The protocol that it speaks.</summary>
@@ -48,6 +53,9 @@ internal sealed record ProgramDescription
     /// <summary>Whether it has an optimizer of its own.</summary>
     public bool Trains { get; init; }
 
+    /// <summary>How many vectors of length d the state of its optimizer has, where it was asked for that; else 0.</summary>
+    public int State { get; init; }
+
     /// <summary>How many nodes it trains at once.</summary>
     public int Together { get; init; } = 1;
 
@@ -62,7 +70,7 @@ internal sealed record ProgramDescription
     {
         try
         {
-            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, Batch: null or > 0, Dtype: "float64" or "float32" } said
+            return JsonSerializer.Deserialize<ProgramDescription>(json, s_json) is { Dimension: > 0, State: >= 0 and <= MostState, Batch: null or > 0, Dtype: "float64" or "float32" } said
                 && said.Parameters?.Values.Any(shape => shape is null || shape.Any(size => size < 0)) != true && said.Arrays.Sum(array => array.Size) == said.Dimension ? said : null;
         }
         catch (Exception error) when (error is JsonException or OverflowException)

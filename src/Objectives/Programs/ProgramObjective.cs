@@ -7,7 +7,7 @@ using Gossip.Objectives.Privacy;
 namespace Gossip.Objectives.Programs;
 
 /// <summary>The objective of a node, as a program serves it.</summary>
-internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IMeasured, ITrainer, ISaver, INamedParameters, IContentHashed, IClippedRows, IDisposable
+internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IMeasured, ITrainer, IKeepingTrainer, ISaver, INamedParameters, IContentHashed, IClippedRows, IDisposable
 {
     /// <summary>A method whose x is as large diverges, and a gradient that overflows there is no fault of the program.</summary>
     private const double FarOut = 1e50;
@@ -33,6 +33,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public int Outputs => said.Outputs;
 
     public bool CanTrain => said.Trains;
+
+    public int StateRows => said.State;
 
     public double GradientSeconds => program.GradientSeconds;
 
@@ -98,6 +100,9 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public void Train(ReadOnlySpan<double> x, long draw, int steps, Span<double> trained) => Answer(new(Operation.Train, node, draw, steps), x, trained);
 
+    public void Train(ReadOnlySpan<double> x, long draw, int steps, Span<double> trained, Span<double> state) =>
+        Answer(new(Operation.Train, node, draw, steps), x, trained, ProgramDescription.WithState, state);
+
     public void TrainAll(IReadOnlyList<(ITrainer Objective, long Draw)> group, int steps, Func<int, Span<double>> x, Func<int, Span<double>> trained)
     {
         using (ProgramLoan loan = program.Borrow())
@@ -126,7 +131,7 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public void Dispose() => program.Dispose();
 
     /// <summary>What the program makes of x. Where x is no point any more that is NaN, and the run ends as diverged.</summary>
-    private void Answer(Request request, ReadOnlySpan<double> x, Span<double> y, string text = "")
+    private void Answer(Request request, ReadOnlySpan<double> x, Span<double> y, string text = "", Span<double> state = default)
     {
         using ProgramLoan loan = program.Borrow();
         if (!loan.Copy.Vectors.TryPut(x))
@@ -135,7 +140,11 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
             y[..Dimension].Fill(double.NaN);
             return;
         }
+        int rows = state.IsEmpty ? 0 : StateRows;
+        int length = Core.Padding.Of(Dimension);
+        for (int row = 0; row < rows; row++) loan.Copy.Vectors.TryPut(state.Slice(row * length, length), 1 + row);
         loan.Copy.Ask(request, text);
+        for (int row = 0; row < rows; row++) loan.Copy.Vectors.TryTake(state.Slice(row * length, length), 1 + row);
         if (loan.Copy.Vectors.TryTake(y)) return;
         int wrong = y.IndexOfAnyExceptInRange(double.MinValue, double.MaxValue);
         double largest = 0;

@@ -38,4 +38,7 @@ public sealed record ProgramOptions
 
     /// <summary>The data that a site has named for its program, which finds the path in OBJECTIVE_DATA; null for none.</summary>
     internal string? Data { get; init; }
+
+    /// <summary>Whether its optimizer is to keep its state between local rounds.</summary>
+    internal bool KeepsState { get; init; }
 }

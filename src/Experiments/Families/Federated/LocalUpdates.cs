@@ -48,13 +48,23 @@ internal static class LocalUpdates
             : problem.Objectives.Where(f => f is not RemoteObjective).Select(local.Optimizer.Misses).FirstOrDefault(each => each is not null);
         if (missed is not null) throw experiment.Refusal("method.local.optimizer", missed);
         if (local.Optimizer is ProgramOptimizer)
-            return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? update
+            return problem.Objectives.All(f => f is ITrainer { CanTrain: true } or RemoteObjective) ? WithState(experiment, problem, update)
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");
         if (local.Rate is not null) return update;
         if (!double.IsFinite(problem.Curvature.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
         double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
         if (local.NeedsAll) rate *= experiment.HasSecretNoise ? Trust.PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start, sites);
         return update with { Rate = rate };
+    }
+
+    /// <summary>The update by a program's optimizer, with room for the state that clients keep.</summary>
+    private static LocalUpdate WithState(Experiment experiment, Problem problem, LocalUpdate update)
+    {
+        if (!update.KeepsState)
+            return update;
+        return problem.Objectives.OfType<IKeepingTrainer>().FirstOrDefault() is { StateRows: > 0 and var rows }
+            ? update with { Optimizer = new ProgramOptimizer { StateRows = rows } }
+            : throw experiment.Refusal("method.local.state", "restart, or a model with state_size and train(x, draw, steps, state)");
     }
 
     /// <summary>How many gradients see as many rows as a client has.</summary>

@@ -7,7 +7,10 @@ namespace Gossip.Methods.Federated;
 public sealed record ProgramOptimizer : LocalOptimizer
 {
     /// <inheritdoc/>
-    public override int Rows => 0;
+    public override int Rows => StateRows;
+
+    /// <summary>The vectors of the program's state that a client keeps.</summary>
+    internal int StateRows { get; init; }
 
     /// <summary>Not to be asked for.</summary>
     public override void Step(double rate, int step, Span<double> x, ReadOnlySpan<double> g, Span<double> rows) =>

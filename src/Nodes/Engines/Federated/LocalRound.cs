@@ -75,7 +75,8 @@ internal sealed class LocalRound : IDisposable
         }
         else
         {
-            if (trained.IsEmpty) ((ITrainer)objective).Train(slot, round * steps, steps, x);
+            if (_local.KeepsState) ((IKeepingTrainer)objective).Train(slot, round * steps, steps, x, rows);
+            else if (trained.IsEmpty) ((ITrainer)objective).Train(slot, round * steps, steps, x);
             else x = trained;
             steps = 0;
         }

@@ -49,6 +49,10 @@ public static class Safetensors
         return vector;
     }
 
+    /// <summary>The names of the arrays in a file.</summary>
+    internal static IReadOnlySet<string> NamesIn(string path) =>
+        Header(path, InputFile.Bytes(path, "parameters of a model")).Header.EnumerateObject().Select(entry => entry.Name).ToHashSet();
+
     private static void Fill(Span<double> to, NamedArray array, JsonElement entry, ReadOnlySpan<byte> data, string path)
     {
         string place = $"{path}, {array.Name}";

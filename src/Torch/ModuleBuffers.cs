@@ -1,0 +1,48 @@
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using Gossip.Objectives;
+using TorchSharp;
+
+namespace Gossip.Torch;
+
+/// <summary>The floating-point buffers of a module, such as the statistics of BatchNorm.</summary>
+internal static class ModuleBuffers
+{
+    /// <summary>The tensors that the module computes with.</summary>
+    public static (string Name, torch.Tensor Tensor)[] Of(ThreadModule replica)
+    {
+        torch.nn.Module module = replica.Parts.Module;
+        IEnumerable<(string, torch.Tensor Tensor)> all = module is torch.jit.ScriptModule script ? OfScript(script) : module.named_buffers();
+        return [.. all.Where(buffer => buffer.Tensor.is_floating_point())];
+    }
+
+    /// <summary>Gives the module those of its buffers that a safetensors file has.</summary>
+    public static void Read(ThreadModule replica, string path)
+    {
+        IReadOnlySet<string> stored = Safetensors.NamesIn(path);
+        (string Name, torch.Tensor Tensor)[] buffers = [.. Of(replica).Where(buffer => stored.Contains(buffer.Name))];
+        // A mask may hold infinities, which a file of parameters must not. Training does not change it.
+        buffers = Array.FindAll(buffers, buffer => IsFinite(buffer.Tensor));
+        double[] values = Safetensors.Read(path, [.. buffers.Select(buffer => new NamedArray(buffer.Name, buffer.Tensor.shape))]);
+        using DisposeScope scope = torch.NewDisposeScope();
+        using IDisposable noGradients = torch.no_grad();
+        int at = 0;
+        foreach ((_, torch.Tensor buffer) in buffers)
+        {
+            torch.Tensor read = torch.empty(buffer.shape, torch.ScalarType.Float64);
+            MemoryMarshal.AsBytes(values.AsSpan(at, (int)buffer.numel())).CopyTo(read.bytes);
+            buffer.copy_(read);
+            at += (int)buffer.numel();
+        }
+    }
+
+    private static bool IsFinite(torch.Tensor tensor)
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        return tensor.isfinite().all().item<bool>();
+    }
+
+    /// <summary>Once a script has moved, TorchSharp itself names copies of its buffers.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "_named_buffers")]
+    private static extern (string name, torch.Tensor buffer)[] OfScript(torch.jit.ScriptModule module);
+}

@@ -1,0 +1,51 @@
+using System.Runtime.InteropServices;
+using TorchSharp;
+
+namespace Gossip.Torch;
+
+/// <summary>Finds out by trial whether a module has BatchNorm or dropout, since TorchScript hides its layers.</summary>
+internal static class ModuleModes
+{
+    private const int Rows = 8;
+
+    /// <summary>Held by whoever draws from libtorch's generator, which all threads share.</summary>
+    public static Lock Generator { get; } = new();
+
+    /// <summary>A note for a module that will not train as its author expects.</summary>
+    public static string[] Notes(Network network, NetworkOptions options)
+    {
+        ThreadModule replica = network.MakeOn(torch.CPU);
+        bool hasStatistics = ModuleBuffers.Of(replica).Any(buffer => buffer.Name.EndsWith("running_mean", StringComparison.Ordinal));
+        bool hasModes = HasModes(network, replica, options.ReturnsLoss);
+        string name = Path.GetFileName(options.Script)!;
+        if (hasModes && !options.Trains)
+            return [$"BatchNorm and dropout of {name} are in evaluation mode, which can cost much accuracy; method: peers trains with them"];
+        if (hasStatistics && !hasModes)
+            return [$"BatchNorm of {name} is fixed in one mode, as torch.jit.trace leaves it; torch.jit.script lets it train"];
+        return [];
+    }
+
+    private static bool HasModes(Network network, ThreadModule replica, bool returnsLoss)
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        using IDisposable noGradients = torch.no_grad();
+        lock (Generator)
+        {
+            torch.Tensor rows = torch.rand([Rows, .. network.Shape], network.Type, generator: new(1));
+            torch.Tensor targets = torch.zeros(network.Classes == 1 ? [Rows] : [Rows, network.Classes], network.Type);
+            torch.Tensor Output() => returnsLoss ? replica.Losses(rows, targets) : replica.Scores(rows);
+            try
+            {
+                torch.Tensor evaluated = Output();
+                bool isRandom = !evaluated.allclose(Output(), equal_nan: true);
+                replica.Parts.Module.train();
+                return !isRandom && !evaluated.allclose(Output(), equal_nan: true);
+            }
+            catch (ExternalException)
+            {
+                // The module rejects these rows, such as one that takes tokens.
+                return false;
+            }
+        }
+    }
+}
