@@ -302,6 +302,8 @@ def _reason(error):
     """What went wrong and where, in one line."""
     places = [place for place in traceback.extract_tb(error.__traceback__) if place.filename != __file__ and "-packages" not in place.filename]
     where = f" ({os.path.basename(places[-1].filename)}, line {places[-1].lineno})" if places else ""
+    if type(error).__name__ == "OutOfMemoryError":
+        return f"{device} is out of memory{where}; take smaller batches, or from_torch(..., together=1), or more devices. 'gossip doctor' checks the devices"
     return " ".join(f"{type(error).__name__}: {error}{where}".split())
 
 
@@ -370,6 +372,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     if isinstance(optimizer, torch.optim.Optimizer):
         raise TypeError("optimizer: found an optimizer, expected a function that makes one from parameters; gossip.join takes the optimizer of your own loop")
     module.to(device).eval()
+    if device.startswith("cuda"):
+        _prepare_cuda(module, training)
     if hasattr(torch.backends, "mha"):
         torch.backends.mha.set_fastpath_enabled(False)    # it has no slopes where nodes are trained together
     parameters = {name: value for name, value in module.named_parameters() if value.requires_grad}
@@ -401,7 +405,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
 
     def sent(x):
         """The arrays as tensors on the device. They travel in one piece, and on the CPU not at all."""
-        parts = torch.from_numpy(_joined(x)).to(device).split(sizes)
+        flat = torch.from_numpy(_joined(x))
+        parts = (flat.float() if is_single and device != "cpu" else flat).to(device).split(sizes)    # mps has no float64
         return [part.view(value.shape).to(value.dtype) for part, value in zip(parts, parameters.values())]
 
     def fetched(values):
@@ -550,6 +555,17 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         return wanted if wanted > 1 and not training and _agree(Trained(0), Trained(1), begin) else 1
 
     return Trained
+
+
+def _prepare_cuda(module: Any, training: bool) -> None:
+    """Keeps this process on its own GPU. TF32 and cuDNN's varying kernels stay off, unless the program has allowed TF32 for products, or benchmarks."""
+    import torch
+    if ":" in device:
+        torch.cuda.set_device(device)
+    torch.backends.cudnn.allow_tf32 = torch.backends.cuda.matmul.allow_tf32
+    torch.backends.cudnn.deterministic = not torch.backends.cudnn.benchmark
+    if not training and any(isinstance(part, torch.nn.RNNBase) for part in module.modules()):
+        torch.backends.cudnn.enabled = False    # it refuses to go back through a recurrent layer in evaluation mode
 
 
 class _OptimizerState:

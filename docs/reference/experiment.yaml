@@ -259,8 +259,8 @@ problem:                    # the objective and its data
     on-invalid-line: null   # (input) an invalid line ends the run (fatal), or is reported and skipped (skip): fatal | skip; default fatal
     command: null           # (command) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs in
                             #   the folder of this file, with your permissions (required)
-    devices: null           # (command) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices): the program runs once for each; default:
-                            #   once per thread, on the CPU
+    devices: null           # (command) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices) | auto (these, or else the CPU): the
+                            #   program runs once for each; default: once per thread, on the CPU
     timeout: null           # (command) seconds that an answer may take; default 300
     kind: null              # synthetic: the movement of the mean: alternating | corrupt | drift | iid | label-shift | random-order | shift; default
                             #   iid
@@ -277,14 +277,17 @@ problem:                    # the objective and its data
   hidden: null              # (model: mlp) the sizes of the hidden layers; default [128]
   shape: null               # (loss: torch) the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a
                             #   vector for others
-  device: null              # (loss: torch) cpu | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices); default cpu
-  dtype: null               # (loss: torch) the precision of computations: float32 | float64; default float32
+  device: null              # (loss: torch) cpu | auto | cuda:0 | ... | round-robin | mps, as for linear losses; default cpu | where rows live and
+                            #   gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... | round-robin (nodes take turns on all CUDA
+                            #   devices) | mps; default cpu (docs/how-to/use-gpus.md)
+  dtype: null               # (loss: torch) the precision of computations; tf32 and bfloat16 keep parameters in float32, and multiply with fewer bits:
+                            #   float32 | float64 | tf32 | bfloat16; default float32
   after: null               # (loss: torch) the task that this network has learned before: the folder of a finished run, or an experiment file, which
                             #   then runs first. Training starts from its model
   command: null             # (loss: process) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs
                             #   in the folder of this file, with your permissions (required)
-  devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices): the program runs once for each;
-                            #   default: once per thread, on the CPU
+  devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices) | auto (these, or else the CPU):
+                            #   the program runs once for each; default: once per thread, on the CPU
   timeout: null             # (loss: process) seconds that an answer may take; default 300
   regulariser:              # a penalty on the coefficients, such as { l1: 0.01 }; the intercept stays free (docs/how-to/constraints.md)
     kind: null              # elastic-net | group | l1 | nuclear
@@ -331,6 +334,7 @@ problem:                    # the objective and its data
   sheet: null               # the sheet of a workbook, by its name or its number from 1; default: the first visible one
   encoding: null            # the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252
   not-missing: null         # words such as None or NA that are categories in text columns; default: these two, as long as missing is refuse
+  deterministic: null       # (device) false lets GPUs take faster kernels, whose last bits may vary from run to run; default true
 
 local:                      # constraints that only some nodes know (docs/how-to/constraints.md)
   domain: null              # a set as in problem.domain for each of some nodes, as { 0: nonnegative, London: { equality: budget.csv } }; the solution

@@ -49,6 +49,7 @@ internal static class App
             ReplayCommand.Create(),
             DashboardCommand.Create(),
             InstallCommand.Create(),
+            DoctorCommand.Create(),
             ListCommand.Create(),
             SecretCommand.Create(),
             Verbose,

@@ -65,7 +65,8 @@ internal sealed class ExampleHelp(HelpAction usual) : SynchronousCommandLineActi
         ["forecast"] = ["gossip forecast examples/quickstart.yaml", "gossip forecast examples/quickstart.yaml --set graph=ring:16 --json"],
         ["replay"] = ["gossip replay runs/quickstart"],
         ["list"] = ["gossip list", "gossip list fedbuff", "gossip list --schema > experiment.schema.json"],
-        ["install"] = ["gossip install torch"],
+        ["install"] = ["gossip install torch", "gossip install torch --cuda"],
+        ["doctor"] = ["gossip doctor", "gossip doctor --device cuda:0 examples/neural-network.yaml --json > doctor.json"],
         ["secret"] = ["gossip secret > secret.txt"],
         ["dashboard"] = ["gossip dashboard runs/quickstart", "gossip dashboard --endpoints 127.0.0.1:4054 --secret-file secret.txt --http 127.0.0.1:8081"],
     };

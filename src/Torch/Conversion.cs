@@ -16,6 +16,21 @@ internal static class Conversion
         for (int k = Vector<float>.Count * whole; k < x.Length; k++) y[k] = (float)x[k];
     }
 
+    /// <summary>y ← scale·x.</summary>
+    public static void Widen(double scale, ReadOnlySpan<float> x, Span<double> y)
+    {
+        ReadOnlySpan<Vector<float>> from = MemoryMarshal.Cast<float, Vector<float>>(x);
+        Span<Vector<double>> to = MemoryMarshal.Cast<double, Vector<double>>(y);
+        Vector<double> factor = Vector.Create(scale);
+        int whole = Math.Min(from.Length, to.Length / 2);
+        for (int k = 0; k < whole; k++)
+        {
+            Vector.Widen(from[k], out Vector<double> low, out Vector<double> high);
+            (to[2 * k], to[2 * k + 1]) = (low * factor, high * factor);
+        }
+        for (int k = Vector<float>.Count * whole; k < x.Length; k++) y[k] = x[k] * scale;
+    }
+
     /// <summary>y ← y + scale·x.</summary>
     public static void AddWidened(double scale, ReadOnlySpan<float> x, Span<double> y)
     {

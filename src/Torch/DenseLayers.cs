@@ -24,5 +24,5 @@ internal static class DenseLayers
     }
 
     private static Matrix<double> MatrixOf(torch.Tensor tensor) =>
-        Matrix<double>.Build.Dense((int)tensor.shape[0], (int)tensor.shape[1], MemoryMarshal.Cast<byte, double>(tensor.detach().t().to(torch.ScalarType.Float64).cpu().contiguous().bytes).ToArray());
+        Matrix<double>.Build.Dense((int)tensor.shape[0], (int)tensor.shape[1], MemoryMarshal.Cast<byte, double>(tensor.detach().t().cpu().to(torch.ScalarType.Float64).contiguous().bytes).ToArray());
 }

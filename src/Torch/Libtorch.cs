@@ -1,3 +1,5 @@
+using System.Diagnostics;
+using System.Reflection;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using TorchSharp;
@@ -8,51 +10,86 @@ namespace Gossip.Torch;
 public static class Libtorch
 {
     private static readonly Lazy<string?> Loading = new(Load);
+    private static readonly Lazy<LibtorchFolder?> Choosing = new(Choose);
     private static readonly Lazy<nint> Optimize = new(FindOptimize);
 
     /// <summary>Whether only libtorch itself is missing, which can be fetched: the program was published without it.</summary>
-    public static bool IsToBeFetched => LibtorchPackage.Here is { } package && IsOwn(package.Binding) && !IsOwn(package.Files[^1]) && !IsFetched;
+    public static bool IsToBeFetched => LibtorchPackage.Here is { } package && IsOwn(package.Binding) && !HasOwn && Outside is null;
 
     /// <summary>Why they cannot be loaded; null where they are.</summary>
     public static string? Failure => Loading.Value;
 
+    /// <summary>Whether a GPU has been asked for. It decides which libtorch is taken, until one is loaded.</summary>
+    internal static bool WantsGpu { get; set; }
+
+    /// <summary>The installation of another package manager that is taken; null where the program's own libraries are.</summary>
+    internal static LibtorchFolder? Outside => Choosing.Value;
+
+    /// <summary>Whether the libraries were built for CUDA.</summary>
+    internal static bool HasCuda => Outside?.HasCuda ?? IsOwn(LibtorchFolder.FileName("torch_cuda"));
+
     /// <summary>Loads them. Throws <see cref="InputException"/> where that is not possible, in the name of <paramref name="place"/>.</summary>
-    public static void Require(string place)
+    public static void Require(string place) => Require(place, "torch");
+
+    /// <summary>The same for another word that needs them.</summary>
+    internal static void Require(string place, string word)
     {
+        if (IsToBeFetched && word != "torch" && !OperatingSystem.IsMacOS())
+            throw new InputException($"{place}: '{word}' needs libtorch for CUDA, which is not installed; run 'gossip install torch --cuda', and then 'gossip doctor'");
         if (IsToBeFetched)
-            throw new InputException($"{place}: 'torch' needs libtorch, which is not installed; run 'gossip install torch' ({LibtorchPackage.Here!.Megabytes} MB)") { Installable = "torch" };
-        if (Failure is { } failure) throw InputException.At(place, $"'torch', but libtorch does not load here: {failure}", Cure(failure));
+            throw new InputException($"{place}: '{word}' needs libtorch, which is not installed; run 'gossip install torch' ({LibtorchPackage.Here!.Megabytes} MB)") { Installable = "torch" };
+        if (Failure is { } failure) throw InputException.At(place, $"'{word}', but libtorch does not load here: {failure}", $"{Cure(failure)}; 'gossip doctor' checks it");
     }
 
     private static bool IsFetched => LibtorchPackage.Here is { } package && File.Exists(Path.Combine(LibtorchPackage.Folder, package.Files[^1]));
 
-    /// <summary>Whether a library came with the program, beside it or where the packages that it refers to have theirs.</summary>
-    private static bool IsOwn(string file) =>
-        ((AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") as string)?.Split(Path.PathSeparator) ?? []).Append(AppContext.BaseDirectory).Any(folder => File.Exists(Path.Combine(folder, file)));
+    private static bool HasOwn => IsOwn(LibtorchFolder.FileName("torch")) || IsFetched;
+
+    private static bool IsOwn(string file) => OwnPath(file) is not null;
+
+    /// <summary>A library that came with the program, beside it or where the packages that it refers to have theirs; null where none did.</summary>
+    private static string? OwnPath(string file) =>
+        ((AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") as string)?.Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries) ?? []).Append(AppContext.BaseDirectory).Select(folder => Path.Combine(folder, file)).FirstOrDefault(File.Exists);
+
+    /// <summary>The named folder; else one that has what the program's own libraries lack. Two copies of libtorch in one process would end it.</summary>
+    private static LibtorchFolder? Choose()
+    {
+        using Process self = Process.GetCurrentProcess();
+        bool isLoaded = self.Modules.Cast<ProcessModule>().Any(module => module.ModuleName == LibtorchFolder.FileName("torch_cpu"));
+        if (isLoaded || IsOwn(LibtorchFolder.FileName("torch_cuda"))) return null;
+        if (LibtorchFolder.Named() is { } named) return named;
+        return HasOwn && !WantsGpu ? null : LibtorchFolder.Found().FirstOrDefault(folder => folder.Fits && (folder.HasCuda || !HasOwn));
+    }
 
     private static string? Load()
     {
         try
         {
             // those that are loaded are not searched for again
-            if (LibtorchPackage.Here is { } package && IsFetched && !IsOwn(package.Files[^1]))
-                foreach (string file in package.Files) NativeLibrary.Load(Path.Combine(LibtorchPackage.Folder, file));
+            foreach (string file in Outside?.Files ?? FilesByPath()) NativeLibrary.Load(file);
             // first by itself: TorchSharp would search packages and copy half a gigabyte before it gave up
             if (OperatingSystem.IsLinux())
             {
-                NativeLibrary.Load("LibTorchSharp", typeof(torch).Assembly, null);
+                NativeLibrary.Load(OwnPath("libLibTorchSharp.so") ?? "libLibTorchSharp.so");
                 SilenceWarnings();
                 EndWithoutIt();
             }
+            // TorchSharp would load the program's own libtorch as well
+            if (Outside is not null) typeof(torch).GetField("nativeBackendLoaded", BindingFlags.NonPublic | BindingFlags.Static)!.SetValue(null, true);
             torch.InitializeDeviceType(DeviceType.CPU);
             torch.set_num_threads(1);
             return null;
         }
-        catch (Exception cause) when (cause is DllNotFoundException or BadImageFormatException or TypeInitializationException or NotSupportedException or EntryPointNotFoundException)
+        catch (Exception cause) when (cause is DllNotFoundException or BadImageFormatException or TypeInitializationException or TargetInvocationException or NotSupportedException or EntryPointNotFoundException)
         {
-            return FirstLine((cause as TypeInitializationException)?.InnerException ?? cause);
+            return LoadersWords(cause.GetBaseException());
         }
     }
+
+    /// <summary>The program's libraries that no search would find: fetched ones, and the Mac's OpenMP, which libtorch expects from Homebrew.</summary>
+    private static IEnumerable<string> FilesByPath() =>
+        IsFetched && !IsOwn(LibtorchFolder.FileName("torch")) ? LibtorchPackage.Here!.Files.Select(file => Path.Combine(LibtorchPackage.Folder, file))
+        : OwnPath("libomp.dylib") is { } openMp ? [openMp] : [];
 
     /// <summary>Libtorch warns on standard error, at every convolution, of processor features that it looked for and did not find.</summary>
     private static void SilenceWarnings()
@@ -90,19 +127,19 @@ public static class Libtorch
     private static nint FindOptimize() =>
         NativeLibrary.TryLoad("libtorch_cpu.so", out nint library) && NativeLibrary.TryGetExport(library, "_ZN5torch3jit24setGraphExecutorOptimizeEb", out nint function) ? function : 0;
 
-    private static string FirstLine(Exception cause)
+    private static string LoadersWords(Exception cause)
     {
         if (OperatingSystem.IsLinux() && !IsOwn("libLibTorchSharp.so"))
             return RuntimeInformation.OSArchitecture == Architecture.X64 ? "it is missing from the program's folder" : $"no build exists for {RuntimeInformation.RuntimeIdentifier}";
         string[] lines = [.. cause.Message.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
         // the loader's own words come after a general sentence
-        return (Line("version `") ?? Line("cannot open shared object") ?? lines[0]).TrimEnd('.');
-
-        string? Line(string part) => lines.FirstOrDefault(line => line.Contains(part, StringComparison.Ordinal));
+        return (cause is DllNotFoundException ? lines[^1] : lines[0]).TrimEnd('.');
     }
 
     private static string Cure(string failure) =>
-        failure.Contains("GLIBC", StringComparison.Ordinal) ? "a build with this project's own files (for older versions of libstdc++), or a newer libstdc++ or glibc"
+        Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
+        : failure.Contains("GLIBC", StringComparison.Ordinal) ? "a build with this project's own files (for older versions of libstdc++), or a newer libstdc++ or glibc"
+        : HasCuda ? "NVIDIA's libraries in LD_LIBRARY_PATH, or a build without -p:TorchBackend=cuda and 'gossip install torch --cuda'"
         : RuntimeInformation.OSArchitecture == Architecture.X64 ? "a build for this system with -p:TorchBackend=cpu, the default"
         : "linux-x64, win-x64 or osx-arm64";
 }

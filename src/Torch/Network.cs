@@ -15,24 +15,29 @@ namespace Gossip.Torch;
 public sealed class Network : IModel
 {
     private readonly NetworkOptions _options;
-    private readonly Func<torch.nn.Module> _make;
+    private readonly Func<torch.Device, torch.nn.Module> _make;
+    private readonly List<string> _notes = [];
     private readonly Placement _placement;
     private readonly ConcurrentDictionary<string, ConcurrentBag<ThreadModule>> _replicas = new();
 
     /// <summary>Makes it, once; mistakes in options and files are <see cref="InputException"/>s.</summary>
     public Network(NetworkOptions options, int features, int classes)
     {
+        (_options, Classes, _placement) = (options, classes, Placement.Parse(options.Device, options.Place("device"), needsFloat64: !options.IsSingle));
         Libtorch.Require(options.Place("loss"));
-        (_options, Classes, _placement) = (options, classes, Placement.Parse(options.Device, options.Place("device")));
+        if (options.MixesPrecision && !(options.IsSingle && Switches.CanMixPrecision)) throw InputException.At(options.Place("dtype"), "'bfloat16'", "float32: mixed precision needs 32-bit parameters, and Linux or macOS");
         Shape = [.. Shapes.Of(options, features).Select(size => (long)size)];
         (_make, string content) = Maker(options, Shape, classes);
         Description = string.Create(CultureInfo.InvariantCulture,
-            $"{content}, samples {string.Join('x', Shape)}, {classes} classes, hidden {string.Join(',', options.Hidden)}, float{(IsSingle ? 32 : 64)}, seed {options.Seed}");
-        ThreadModule first = MakeOn(_placement.Of(0));
+            $"{content}, samples {string.Join('x', Shape)}, {classes} classes, hidden {string.Join(',', options.Hidden)}, {(options.MixesPrecision ? "bfloat16" : IsSingle ? "float32" : "float64")}, seed {options.Seed}");
+        // on the CPU, since only the nodes tell which devices this process uses
+        ThreadModule first = MakeOn(torch.CPU);
         LosesByRow = Check(first) is [2];
         (Parameters, Constants, Dimension) = (first.Parameters, first.Constants(), first.Dimension);
         Start = options.Model is null ? first.Get() : FirstParameters.Of(Parameters, IsConvex, options.Seed);
         Return(first);
+        _notes.AddRange(_placement.Notes);
+        if (!_placement.IsCpu) Prepare(_placement.Of(options.FirstNode), features);
     }
 
     /// <inheritdoc/>
@@ -40,8 +45,8 @@ public sealed class Network : IModel
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Notes => _options.Script is { } script
-        ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options)]
-        : [];
+        ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options), .. _notes]
+        : _notes;
 
     /// <summary>The parameters' names and shapes in their order in x.</summary>
     public IReadOnlyList<NamedArray> Parameters { get; }
@@ -72,6 +77,9 @@ public sealed class Network : IModel
 
     /// <summary>Whether it computes in 32-bit floats.</summary>
     internal bool IsSingle => _options.IsSingle;
+
+    /// <summary>Whether its products compute in bfloat16.</summary>
+    internal bool MixesPrecision => _options.MixesPrecision;
 
     /// <summary>The type of its numbers.</summary>
     internal torch.ScalarType Type => IsSingle ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
@@ -113,17 +121,41 @@ public sealed class Network : IModel
     /// <summary>A new module. Its layers draw their first weights from the generator that dropout uses too.</summary>
     internal ThreadModule MakeOn(torch.Device device)
     {
-        lock (ModuleModes.Generator) return new(_make(), device, IsSingle);
+        lock (ModuleModes.Generator) return new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
     }
 
-    private static (Func<torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
+    /// <summary>Sets how GPUs compute, and tries the module on one of them: forward, backward, and whether the bits repeat.</summary>
+    private void Prepare(torch.Device device, int features)
     {
-        if (options.Module is { } own) return (own, "a module");
-        if (options.Script is not { } path) return (() => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
+        const int Rows = 16;
+        Switches.SetArithmetic(_options.AllowsTf32, _options.IsDeterministic);
+        // cuDNN refuses to go back through a recurrent layer in evaluation mode, which all modules are in
+        if (Parameters.Any(array => array.Name.Contains("weight_hh", StringComparison.Ordinal))) Switches.AvoidCudnn();
+        try
+        {
+            ThreadModule replica = Borrow(device, Start);
+            Check(replica);
+            Return(replica);
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(device);
+        }
+        // a module of the user's may read its features as indices
+        double[] rows = Architecture is null ? new double[Rows * features] : DeviceCheck.Normals(Rows * features);
+        int outputs = _options.ReturnsLoss ? Classes : 1;
+        Table table = new("a check of the device", new NumberedNames(features), rows, new double[Rows * outputs], outputs: outputs);
+        if (!DeviceCheck.Repeats(Objective(table, 0, _options.FirstNode), Start)) _notes.Add(DeviceCheck.DoesNotRepeat(device));
+    }
+
+    private static (Func<torch.Device, torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
+    {
+        if (options.Module is { } own) return (_ => own(), "a module");
+        if (options.Script is not { } path) return (_ => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
         byte[] bytes = InputFile.Bytes(path, "a TorchScript file written by torch.jit.save");
         try
         {
-            if (!Escapes.Held(() => Load().Dispose()))
+            if (!Escapes.Held(() => Load(torch.CPU).Dispose()))
                 throw InputException.At(path, "a program with unknown operators", $"only operators of libtorch {torch.__version__}");
         }
         catch (Exception error) when (error is ExternalException or ArgumentException)
@@ -132,7 +164,7 @@ public sealed class Network : IModel
         }
         return (Load, Convert.ToHexStringLower(SHA256.HashData(bytes)));
 
-        torch.nn.Module Load() => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes);
+        torch.nn.Module Load(torch.Device device) => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes, device) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes, device);
     }
 
     /// <summary>Tries the module on two samples; the shape of what it returns.</summary>
@@ -148,8 +180,11 @@ public sealed class Network : IModel
         {
             found = (_options.ReturnsLoss ? replica.Losses(rows, torch.zeros(Classes == 1 ? [2] : [2, Classes], Type, replica.Device)) : replica.Scores(rows)).shape;
         }
-        catch (Exception error) when (error is ExternalException or InvalidCastException or ArgumentException)
+        catch (Exception error) when (error is ExternalException or InvalidCastException or ArgumentException && !DeviceMemory.IsFull(error))
         {
+            // it has passed on the CPU
+            if (replica.Device.type != DeviceType.CPU)
+                throw InputException.At(place, $"a module that fails on {replica.Device} ({Words(error)})", "one that makes its tensors on the device of its input: tracing fixes the device, torch.jit.script does not. 'gossip doctor FILE' checks it");
             throw InputException.At(place, $"a module that rejects samples of shape [{shape}] ({Words(error)})", "one that accepts them, or another shape");
         }
         string returned = $"[{string.Join(", ", found)}] for two samples";

@@ -27,11 +27,23 @@ public sealed record NetworkOptions
     /// <summary>The shape of one sample, such as 1, 28, 28; null: channels of square images for cnn, resnet18 and transformer, a plain vector for others.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
-    /// <summary><c>cpu</c>, <c>cuda</c>, <c>cuda:1</c>, or <c>round-robin</c> over all CUDA devices.</summary>
+    /// <summary><c>cpu</c>, <c>cuda</c>, <c>cuda:1</c>, <c>round-robin</c> over all CUDA devices, <c>mps</c>, or <c>auto</c> for GPUs where there are some.</summary>
     public string Device { get; init; } = "cpu";
 
     /// <summary>Whether the model computes in 32-bit floats; else 64-bit.</summary>
     public bool IsSingle { get; init; } = true;
+
+    /// <summary>Whether CUDA may multiply 32-bit floats with 10 bits of their mantissa. It holds for the whole process.</summary>
+    public bool AllowsTf32 { get; init; }
+
+    /// <summary>Whether products and convolutions compute in bfloat16, while parameters and steps keep 32 bits.</summary>
+    public bool MixesPrecision { get; init; }
+
+    /// <summary>Whether CUDA takes kernels whose bits repeat, which may be slower. It holds for the whole process.</summary>
+    public bool IsDeterministic { get; init; } = true;
+
+    /// <summary>A node of this process, whose device is checked.</summary>
+    internal int FirstNode { get; init; }
 
     /// <summary>The root seed, for the first parameters of built-in architectures.</summary>
     public ulong Seed { get; init; } = 1;

@@ -1,32 +1,73 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Objectives.Programs;
 using TorchSharp;
 
 namespace Gossip.Torch;
 
-/// <summary>Which device each node computes on.</summary>
+/// <summary>Which device each node computes on. Choosing opens no device.</summary>
 internal sealed class Placement
 {
-    private readonly torch.Device[] _devices;
+    /// <summary>The word for all GPUs, or for the CPU where there is none.</summary>
+    public const string Auto = "auto";
 
-    private Placement(params torch.Device[] devices) => _devices = devices;
+    /// <summary>The GPUs, on which nodes take turns; none for the CPU, which needs no libtorch.</summary>
+    private readonly IReadOnlyList<torch.Device> _gpus;
+
+    private Placement(params IReadOnlyList<torch.Device> gpus) => _gpus = gpus;
+
+    /// <summary>Whether all nodes compute on the CPU.</summary>
+    public bool IsCpu => _gpus.Count == 0;
+
+    /// <summary>The names of its devices.</summary>
+    public IReadOnlyList<string> Names => IsCpu ? ["cpu"] : [.. _gpus.Select(gpu => gpu.ToString())];
+
+    /// <summary>What <see cref="Auto"/> has chosen, in a sentence; nothing for other words.</summary>
+    public IReadOnlyList<string> Notes { get; private init; } = [];
 
     /// <summary>The device of a node.</summary>
-    public torch.Device Of(int node) => _devices[node % _devices.Length];
+    public torch.Device Of(int node) => IsCpu ? torch.CPU : _gpus[node % _gpus.Count];
 
-    /// <summary>Reads <c>cpu</c>, <c>cuda</c>, <c>cuda:1</c> or <c>round-robin</c>; refuses devices that are not there.</summary>
-    public static Placement Parse(string text, string place)
+    /// <summary>
+    /// Reads <c>cpu</c>, <c>auto</c>, <c>cuda</c>, <c>cuda:1</c>, <c>round-robin</c> or <c>mps</c>; refuses devices that are not there.
+    /// A process with a <see cref="LocalRank"/> takes one device, wherever the word leaves a choice.
+    /// </summary>
+    public static Placement Parse(string text, string place, bool needsFloat64 = false)
     {
-        if (text == "cpu") return new(torch.CPU);
-        int count = torch.cuda.is_available() ? torch.cuda.device_count() : 0;
-        string there = count switch { 0 => "no CUDA device here", 1 => "only cuda:0 here", _ => $"cuda:0 to cuda:{count - 1} here" };
-        InputException Refused() => InputException.At(place, $"'{text}'", $"cpu, cuda:0, cuda:1, … or round-robin; libtorch sees {there}");
-        if (text == "round-robin") return count > 0 ? new([.. Enumerable.Range(0, count).Select(Cuda)]) : throw Refused();
-        int index = 0;
-        if (text != "cuda" && !(text.StartsWith("cuda:", StringComparison.Ordinal) && int.TryParse(text.AsSpan(5), NumberStyles.None, CultureInfo.InvariantCulture, out index)))
-            throw Refused();
-        return index < count ? new(Cuda(index)) : throw Refused();
+        if (text == "cpu") return new();
+        Libtorch.WantsGpu = true;
+        if (text == Auto && (Libtorch.IsToBeFetched || LibtorchPackage.Here is null)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
+        Libtorch.Require(place, text);
+        return AmongLoaded(text, place, needsFloat64);
     }
 
-    private static torch.Device Cuda(int index) => new(DeviceType.CUDA, index);
+    /// <summary>Not inlined: TorchSharp looks for libraries as soon as a method that names it is compiled.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static Placement AmongLoaded(string text, string place, bool needsFloat64)
+    {
+        int count = torch.cuda.is_available() ? torch.cuda.device_count() : 0;
+        torch.Device[] all = [.. Enumerable.Range(0, count).Select(index => new torch.Device(DeviceType.CUDA, index))];
+        torch.Device[] apple = torch.mps_is_available() && !needsFloat64 ? [new(DeviceType.MPS)] : [];
+        return text switch
+        {
+            Auto when (count > 0 ? LocalRank.Share(all) : apple) is var gpus =>
+                new(gpus) { Notes = [gpus.Count > 0 ? $"problem.device: auto computes on {string.Join(", ", gpus)}" : $"problem.device: auto computes on the CPU, since {Seen(count)}"] },
+            "mps" when needsFloat64 => throw InputException.At(place, "'mps'", "another device, or problem.dtype: float32; Apple's GPUs have no float64. 'gossip doctor' lists the devices"),
+            "mps" => apple.Length > 0 ? new(apple) : throw InputException.At(place, "'mps'", "another device: mps needs a Mac with Apple silicon. 'gossip doctor' lists the devices"),
+            "round-robin" when count > 0 => new(LocalRank.Share(all)),
+            "cuda" when count > 0 => new(LocalRank.Share(all)[0]),
+            _ when text.StartsWith("cuda:", StringComparison.Ordinal) && int.TryParse(text.AsSpan(5), NumberStyles.None, CultureInfo.InvariantCulture, out int index) && index < count => new(all[index]),
+            _ => throw InputException.At(place, $"'{text}'", $"cpu, cuda:0, cuda:1, … or round-robin; {Seen(count)}. auto takes a GPU where there is one, and 'gossip doctor' checks them"),
+        };
+    }
+
+    /// <summary>The devices that are there. Where there is none, it tells a build for the CPU from a missing driver.</summary>
+    internal static string Seen(int count) => "libtorch sees " + count switch
+    {
+        0 when Libtorch.HasCuda => "no CUDA device, although it is built for CUDA: check the driver with nvidia-smi, and CUDA_VISIBLE_DEVICES",
+        0 => "no CUDA device, as it is built for the CPU: run 'gossip install torch --cuda', or set GOSSIP_LIBTORCH",
+        1 => "only cuda:0 here",
+        _ => $"cuda:0 to cuda:{count - 1} here",
+    };
 }

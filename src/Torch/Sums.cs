@@ -12,4 +12,25 @@ internal static class Sums
 
     /// <summary>a + b.</summary>
     public static torch.Tensor Plus(this torch.Tensor a, torch.Tensor b) => a.add(b, One);
+
+    /// <summary>factor·a.</summary>
+    public static torch.Tensor Times(this torch.Tensor a, double factor)
+    {
+        using Scalar held = factor;
+        return a.mul(held);
+    }
+
+    /// <summary>a ← factor·a.</summary>
+    public static torch.Tensor Scale(this torch.Tensor a, double factor)
+    {
+        using Scalar held = factor;
+        return a.mul_(held);
+    }
+
+    /// <summary>a ← a + factor·b.</summary>
+    public static torch.Tensor Add(this torch.Tensor a, double factor, torch.Tensor b)
+    {
+        using Scalar held = factor;
+        return a.add_(b, held);
+    }
 }

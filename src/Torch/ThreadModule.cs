@@ -31,6 +31,7 @@ internal sealed class ThreadModule
         _x = torch.zeros(Dimension, type, device);
         _gradient = torch.zeros(Dimension, type, device);
         if (device.type != DeviceType.CPU) _host = torch.zeros(Dimension, type, torch.CPU);
+        if (device.type == DeviceType.CUDA) _host = Pinned(_host!);
         using IDisposable off = torch.no_grad();
         long at = 0;
         foreach ((_, Parameter value) in parameters)
@@ -56,6 +57,9 @@ internal sealed class ThreadModule
     /// <summary>The module, and the flat tensors of its parameters and of their gradients.</summary>
     public (torch.nn.Module Module, torch.Tensor X, torch.Tensor Gradient) Parts => (_module, _x, _gradient);
 
+    /// <summary>See <see cref="NetworkOptions.MixesPrecision"/>.</summary>
+    public bool MixesPrecision { get; init; }
+
     /// <summary>Parameters that are frozen, and buffers: with x they are all that a module of the same kind needs.</summary>
     public IReadOnlyList<NamedValues> Constants()
     {
@@ -68,7 +72,7 @@ internal sealed class ThreadModule
 
         static double[] ValuesOf(torch.Tensor tensor)
         {
-            using torch.Tensor wide = tensor.to(torch.ScalarType.Float64).cpu().contiguous();
+            using torch.Tensor wide = tensor.cpu().to(torch.ScalarType.Float64).contiguous();
             return MemoryMarshal.Cast<byte, double>(wide.bytes).ToArray();
         }
     }
@@ -77,9 +81,12 @@ internal sealed class ThreadModule
     public double[] Get()
     {
         double[] x = new double[Dimension];
-        Read(_x, x, add: false, 1);
+        Get(x);
         return x;
     }
+
+    /// <summary>Writes the parameters as they are.</summary>
+    public void Get(Span<double> x) => Read(_x, x[..Dimension], add: false, 1);
 
     /// <summary>Sets all parameters.</summary>
     public void Set(ReadOnlySpan<double> x)
@@ -102,6 +109,9 @@ internal sealed class ThreadModule
     /// <summary>y ← y + scale·(the gradients since they were last cleared).</summary>
     public void AddGradient(double scale, Span<double> y) => Read(_gradient, y[..Dimension], add: true, scale);
 
+    /// <summary>y ← scale·(the gradients since they were last cleared).</summary>
+    public void WriteGradient(double scale, Span<double> y) => Read(_gradient, y[..Dimension], add: false, scale);
+
     /// <summary>Adds the product of a loss's Hessian with v [d] to the gradients: it is the gradient of ∇lossᵀv (Pearlmutter, 1994).</summary>
     public void BackTwice(torch.Tensor loss, torch.Tensor v) =>
         torch.cat([.. torch.autograd.grad([loss], _trained, retain_graph: true, create_graph: true).Select(part => part.flatten())]).dot(v).backward();
@@ -110,7 +120,7 @@ internal sealed class ThreadModule
     public torch.Tensor Scores(torch.Tensor batch)
     {
         if (_isScript) Libtorch.RunScriptsAsWritten();
-        return ((torch.nn.IModule<torch.Tensor, torch.Tensor>)_module).call(batch);
+        return Forward(() => ((torch.nn.IModule<torch.Tensor, torch.Tensor>)_module).call(batch));
     }
 
     /// <summary>Listens to the next pass.</summary>
@@ -120,7 +130,28 @@ internal sealed class ThreadModule
     public torch.Tensor Losses(torch.Tensor batch, torch.Tensor targets)
     {
         Libtorch.RunScriptsAsWritten();
-        return ((torch.nn.IModule<torch.Tensor, torch.Tensor, torch.Tensor>)_module).call(batch, targets);
+        return Forward(() => ((torch.nn.IModule<torch.Tensor, torch.Tensor, torch.Tensor>)_module).call(batch, targets));
+    }
+
+    /// <summary>A pass through the module, whose result has the parameters' type also with mixed precision.</summary>
+    private torch.Tensor Forward(Func<torch.Tensor> pass)
+    {
+        if (!MixesPrecision) return pass();
+        Switches.MixPrecision(Device.type, isOn: true);
+        try
+        {
+            return pass().to(_x.dtype);
+        }
+        finally
+        {
+            Switches.MixPrecision(Device.type, isOn: false);
+        }
+    }
+
+    /// <summary>A copy in memory that CUDA reads and writes directly.</summary>
+    private static torch.Tensor Pinned(torch.Tensor host)
+    {
+        using (host) return host.pin_memory();
     }
 
     /// <summary>Gives a module a device and a type; returns what it trains.</summary>
@@ -131,12 +162,18 @@ internal sealed class ThreadModule
             module.to(device, type);
             return [.. module.named_parameters().Where(p => p.parameter.requires_grad)];
         }
-        // a script's parameters of another type or device are new ones, which ask for no gradient yet
-        string[] trained = [.. OfScript(script).Where(p => p.parameter.requires_grad).Select(p => p.name)];
-        using (torch.no_grad()) script.to(device, type);
-        (string, Parameter)[] moved = [.. OfScript(script).Where(p => trained.Contains(p.name))];
-        foreach ((_, Parameter value) in moved) value.requires_grad = true;
-        return moved;
+        // a script is loaded onto its device. Its cast turns integers into floats too, so these are put back
+        (torch.jit.ScriptModule Part, string Name, torch.Tensor Value)[] tensors =
+        [
+            .. script.named_modules().Select(each => (torch.jit.ScriptModule)each.module).Prepend(script)
+                .SelectMany(part => part.named_attributes(recurse: false).Where(each => each.name is not null).Select(each => (part, each.name, each.buffer.detach()))),
+        ];
+        if (tensors.Any(each => each.Value.is_floating_point() && each.Value.dtype != type))
+        {
+            using (torch.no_grad()) script.to(type);
+            foreach ((torch.jit.ScriptModule part, string name, torch.Tensor value) in tensors.Where(each => !each.Value.is_floating_point())) part.set_attribute(name, value);
+        }
+        return [.. OfScript(script).Where(p => p.parameter.requires_grad)];
     }
 
     /// <summary>The parameters that a script computes with, of which TorchSharp itself names copies once they are moved.</summary>
@@ -151,8 +188,9 @@ internal sealed class ThreadModule
             _host.copy_(from);
             from = _host;
         }
-        if (!add) y.Clear();
-        if (_isSingle) Conversion.AddWidened(scale, MemoryMarshal.Cast<byte, float>(from.bytes), y);
+        if (!add && !_isSingle) y.Clear();
+        if (!add && _isSingle) Conversion.Widen(scale, MemoryMarshal.Cast<byte, float>(from.bytes), y);
+        else if (_isSingle) Conversion.AddWidened(scale, MemoryMarshal.Cast<byte, float>(from.bytes), y);
         else Conversion.Add(scale, MemoryMarshal.Cast<byte, double>(from.bytes), y);
     }
 }

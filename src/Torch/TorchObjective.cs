@@ -42,7 +42,7 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
         List<double[]> found = [];
         Look(x, (replica, rows, _) =>
         {
-            torch.Tensor scores = replica.Scores(rows).to(torch.ScalarType.Float64).cpu().contiguous();
+            torch.Tensor scores = replica.Scores(rows).cpu().to(torch.ScalarType.Float64).contiguous();
             found.AddRange(MemoryMarshal.Cast<byte, double>(scores.bytes).ToArray().Chunk(Classes));
         });
         return [.. found];
@@ -56,7 +56,7 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
         Look(x, (replica, rows, labels) =>
         {
             torch.Tensor scores = replica.Scores(rows);
-            sum += (IsMoved ? Sum(replica, rows, labels) : Sum(scores, labels)).to(torch.ScalarType.Float64).item<double>();
+            sum += (IsMoved ? Sum(replica, rows, labels) : Sum(scores, labels)).Download()[0];
             right += scores.argmax(1).eq(labels).sum().item<long>();
         });
         return (sum / Rows + Penalty(x), (double)right / Rows);
@@ -93,11 +93,11 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor shift = torch.empty(rows.shape, torch.ScalarType.Float64);
             delta.CopyTo(MemoryMarshal.Cast<byte, double>(shift.bytes));
-            torch.Tensor moved = rows.Plus(shift.to(rows.dtype, Device)).requires_grad_();
+            torch.Tensor moved = rows.Plus(shift.to(rows.dtype).to(Device)).requires_grad_();
             torch.Tensor slope = torch.autograd.grad([Sum(replica.Scores(moved), labels)], [moved])[0];
-            MemoryMarshal.Cast<byte, double>(slope.to(torch.ScalarType.Float64).cpu().contiguous().bytes).CopyTo(gradient);
+            MemoryMarshal.Cast<byte, double>(slope.cpu().to(torch.ScalarType.Float64).contiguous().bytes).CopyTo(gradient);
         });
-        return rows.Plus(found.to(rows.dtype, Device));
+        return rows.Plus(found.to(rows.dtype).to(Device));
     }
 
     private static torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);

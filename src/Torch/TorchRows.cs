@@ -11,21 +11,31 @@ namespace Gossip.Torch;
 /// f(x) = (1/m) Σᵣ φᵣ(x) + (l2/2)|x|² over a node's rows and their targets, with x all of the model's parameters. Rows and targets stay on the
 /// node's device; x goes there and ∇f comes back. Modules belong to nobody: each thread borrows one.
 /// </summary>
-internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts
+internal abstract partial class TorchRows : IRowLosses, INamedParameters, IContentHashed, IClippedRows, IHessianProducts, IWritesRowGradients
 {
-    private torch.Tensor _rows, _targets;
+    /// <summary>They go to the device at their first use, so a process holds there only the rows of the nodes that it runs.</summary>
+    private Lazy<(torch.Tensor Rows, torch.Tensor Targets)> _held;
 
     /// <summary>Rows of a table with their targets, as the model wants these.</summary>
     private protected TorchRows(Network network, Table data, torch.Tensor targets, double l2, torch.Device device)
     {
         (Network, Device, Rows, L2) = (network, device, data.Rows, l2);
-        int each = network.IsSingle ? sizeof(float) : sizeof(double);
-        if ((long)data.Rows * data.Width * each > int.MaxValue) throw InputException.At(data.Source, $"{data.Rows} rows of {data.Width} numbers for one node", "at most 2 GB: more nodes, or fewer rows");
         torch.Tensor rows = torch.empty([data.Rows, .. network.Shape], network.Type);
-        if (network.IsSingle) data.CopyTo(MemoryMarshal.Cast<byte, float>(rows.bytes));
-        else data.CopyTo(MemoryMarshal.Cast<byte, double>(rows.bytes));
-        ContentHash = Hash(network, rows, targets, l2);
-        (_rows, _targets) = (To(rows), To(targets));
+        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        hash.AppendData(System.Text.Encoding.UTF8.GetBytes(network.Description));
+        hash.AppendData(BitConverter.GetBytes(l2));
+        foreach ((int first, int count) in DeviceMemory.Stretches(data.Rows, data.Width))
+        {
+            using torch.Tensor part = rows.narrow(0, first, count);
+            TableTensors.Fill(part, data, first);
+            hash.AppendData(part.bytes);
+        }
+        hash.AppendData(targets.bytes);
+        ContentHash = Convert.ToHexStringLower(hash.GetHashAndReset());
+        if (device.type != DeviceType.CPU) DeviceMemory.CountRows(rows.numel() * rows.element_size() + targets.numel() * targets.element_size());
+        _held = new(() => (Moved(rows), Moved(targets)));
+
+        torch.Tensor Moved(torch.Tensor host) => device.type == DeviceType.CPU ? host : host.to(device, disposeAfter: true).DetachFromDisposeScope();
     }
 
     /// <inheritdoc/>
@@ -34,8 +44,8 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <inheritdoc/>
     public int Rows { get; private set; }
 
-    /// <summary>Rows of one pass over all of them; more would only take memory.</summary>
-    public virtual int RowsAtOnce => 512;
+    /// <summary>A GPU takes a whole batch for each copy of the model, and divides it into passes itself.</summary>
+    public int RowsAtOnce => Device.type == DeviceType.CPU ? RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
     public double L2 { get; }
@@ -58,6 +68,13 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <inheritdoc/>
     public string ContentHash { get; private protected set; }
 
+    /// <summary>Rows of one pass over all of them; more would only take memory.</summary>
+    private protected virtual int RowsOfPass => 512;
+
+    private torch.Tensor Features => _held.Value.Rows;
+
+    private torch.Tensor Targets => _held.Value.Targets;
+
     /// <summary>The model.</summary>
     internal Network Network { get; }
 
@@ -71,36 +88,34 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     public virtual double Value(ReadOnlySpan<double> x)
     {
         double sum = 0;
-        Look(x, (replica, rows, targets) => sum += Sum(replica, rows, targets).to(torch.ScalarType.Float64).item<double>());
+        Look(x, (replica, rows, targets) => sum += Sum(replica, rows, targets).Download()[0]);
         return sum / Rows + Penalty(x);
     }
 
     /// <inheritdoc/>
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
+        if (L2 == 0)
+        {
+            WriteRowGradients(x, [], 1.0 / Rows, gradient);
+            return;
+        }
         gradient.Clear();
         Conversion.Add(L2, x[..Dimension], gradient);
-        ThreadModule replica = Network.Borrow(Device, x);
-        for (int first = 0; first < Rows; first += RowsAtOnce)
-        {
-            using DisposeScope scope = torch.NewDisposeScope();
-            int count = Math.Min(RowsAtOnce, Rows - first);
-            Sum(replica, _rows.narrow(0, first, count), _targets.narrow(0, first, count)).backward();
-        }
-        replica.AddGradient(1.0 / Rows, gradient);
-        Network.Return(replica);
+        Differentiate(x, [], 1.0 / Rows, gradient, add: true);
     }
 
     /// <inheritdoc/>
     public void AddRowGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> gradient)
     {
-        // borrowed first: a module that is made for it outlives what is made for these rows
-        ThreadModule replica = Network.Borrow(Device, x);
-        using DisposeScope scope = torch.NewDisposeScope();
-        torch.Tensor index = Index(rows);
-        Sum(replica, _rows.index_select(0, index), _targets.index_select(0, index)).backward();
-        replica.AddGradient(scale, gradient);
-        Network.Return(replica);
+        if (!rows.IsEmpty) Differentiate(x, rows, scale, gradient, add: true);
+    }
+
+    /// <inheritdoc/>
+    public void WriteRowGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> gradient)
+    {
+        gradient[Dimension..].Clear();
+        Differentiate(x, rows, scale, gradient, add: false);
     }
 
     /// <inheritdoc/>
@@ -109,7 +124,7 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
         List<double> all = new(Rows);
         Look(x, (replica, rows, targets) =>
         {
-            for (int r = 0; r < rows.shape[0]; r++) all.Add(Sum(replica, rows.narrow(0, r, 1), targets.narrow(0, r, 1)).to(torch.ScalarType.Float64).item<double>());
+            for (int r = 0; r < rows.shape[0]; r++) all.Add(Sum(replica, rows.narrow(0, r, 1), targets.narrow(0, r, 1)).Download()[0]);
         });
         all.CopyTo(losses);
     }
@@ -117,23 +132,24 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <inheritdoc/>
     public bool TryAddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
-        ThreadModule replica = Network.Borrow(Device, x);
+        ThreadModule replica = Borrow(x);
         using DisposeScope all = torch.NewDisposeScope();
         torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
         try
         {
-            for (int first = 0; first < Rows; first += RowsAtOnce)
+            for (int first = 0; first < Rows; first += RowsOfPass)
             {
                 using DisposeScope scope = torch.NewDisposeScope();
-                int count = Math.Min(RowsAtOnce, Rows - first);
-                replica.BackTwice(Sum(replica, _rows.narrow(0, first, count), _targets.narrow(0, first, count)), along);
+                int count = Math.Min(RowsOfPass, Rows - first);
+                replica.BackTwice(Sum(replica, Features.narrow(0, first, count), Targets.narrow(0, first, count)), along);
             }
             replica.AddGradient(scale / Rows, result);
             Conversion.Add(scale * L2, v[..Dimension], result);
             return true;
         }
-        catch (ExternalException)
+        catch (ExternalException error)
         {
+            if (DeviceMemory.IsFull(error)) throw DeviceMemory.Full(Device);
             // libtorch differentiates some operators only once, such as its attention
             return false;
         }
@@ -150,8 +166,15 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
     {
         const int Together = 64;
-        for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
-            if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || IsMoved || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
+        try
+        {
+            for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
+                if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || IsMoved || Network.MixesPrecision || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(Device);
+        }
     }
 
     /// <summary>See <see cref="Network.Pool"/>.</summary>
@@ -160,8 +183,15 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
         if (all[0] is TorchLoss { Network.LosesByRow: false }) return null;
         long every = 1 + (all.Sum(each => (long)each.Rows) - 1) / most;
         TorchRows pool = (TorchRows)all[0].MemberwiseClone();
-        (pool._rows, pool._targets) = (Joined(each => each._rows), Joined(each => each._targets));
-        pool.Rows = (int)pool._rows.shape[0];
+        try
+        {
+            pool._held = new((Joined(each => each.Features), Joined(each => each.Targets)));
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(pool.Device);
+        }
+        pool.Rows = (int)pool.Features.shape[0];
         return pool;
 
         torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => (every == 1 ? of(each) : of(each).index_select(0, each.To(Sample(each.Rows)))).to(pool.Device))]);
@@ -171,7 +201,7 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     }
 
     /// <summary>All rows and their targets, on the device.</summary>
-    internal (torch.Tensor Rows, torch.Tensor Targets) Data => (_rows, _targets);
+    internal (torch.Tensor Rows, torch.Tensor Targets) Data => _held.Value;
 
     /// <inheritdoc cref="Sum"/>
     internal torch.Tensor LossOf(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica, rows, targets);
@@ -182,25 +212,30 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <summary>Looks at all rows with the parameters x, part by part and without gradients.</summary>
     private protected void Look(ReadOnlySpan<double> x, Action<ThreadModule, torch.Tensor, torch.Tensor> look)
     {
-        ThreadModule replica = Network.Borrow(Device, x);
-        using (torch.no_grad())
+        try
         {
-            for (int first = 0; first < Rows; first += RowsAtOnce)
+            ThreadModule replica = Borrow(x);
+            using IDisposable off = torch.no_grad();
+            for (int first = 0; first < Rows; first += RowsOfPass)
             {
                 using DisposeScope scope = torch.NewDisposeScope();
-                int count = Math.Min(RowsAtOnce, Rows - first);
-                look(replica, _rows.narrow(0, first, count), _targets.narrow(0, first, count));
+                int count = Math.Min(RowsOfPass, Rows - first);
+                look(replica, Features.narrow(0, first, count), Targets.narrow(0, first, count));
             }
+            Network.Return(replica);
         }
-        Network.Return(replica);
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(Device);
+        }
     }
 
     /// <summary>What <paramref name="see"/> makes of each part of the rows with the parameters x, when it is asked for.</summary>
-    private protected IEnumerable<T> Parts<T>(double[] x, Func<ThreadModule, torch.Tensor, T> see) => Enumerable.Range(0, 1 + (Rows - 1) / RowsAtOnce).Select(part =>
+    private protected IEnumerable<T> Parts<T>(double[] x, Func<ThreadModule, torch.Tensor, T> see) => Enumerable.Range(0, 1 + (Rows - 1) / RowsOfPass).Select(part =>
     {
-        ThreadModule replica = Network.Borrow(Device, x);
+        ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
-        T seen = see(replica, _rows.narrow(0, part * RowsAtOnce, Math.Min(RowsAtOnce, Rows - part * RowsAtOnce)));
+        T seen = see(replica, Features.narrow(0, part * RowsOfPass, Math.Min(RowsOfPass, Rows - part * RowsOfPass)));
         Network.Return(replica);
         return seen;
     });
@@ -208,6 +243,7 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <summary>(l2/2)|x|².</summary>
     private protected double Penalty(ReadOnlySpan<double> x)
     {
+        if (L2 == 0) return 0;
         double square = 0;
         for (int k = 0; k < Dimension; k++) square += x[k] * x[k];
         return L2 / 2 * square;
@@ -216,11 +252,11 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
     /// <summary>False where a row overflows, which would spoil the sum of all.</summary>
     private bool TryAddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
     {
-        ThreadModule replica = Network.Borrow(Device, x);
+        ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
         torch.Tensor index = Index(rows), losses, lengths;
         using (RowNorms norms = replica.Listen())
-            lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(_rows.index_select(0, index)), _targets.index_select(0, index), reduction: torch.nn.Reduction.None));
+            lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(Features.index_select(0, index)), Targets.index_select(0, index), reduction: torch.nn.Reduction.None));
         bool isFinite = lengths.isfinite().all().item<bool>();
         using Scalar longest = clip;
         if (isFinite) (losses * lengths.reciprocal().mul(longest).clamp_max(Sums.One)).sum().backward();
@@ -229,23 +265,42 @@ internal abstract class TorchRows : IRowLosses, INamedParameters, IContentHashed
         return isFinite;
     }
 
-    private torch.Tensor Index(ReadOnlySpan<int> rows)
+    /// <summary>Adds or writes scale·Σ∇φ over some rows, or over all where none are given.</summary>
+    private void Differentiate(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> gradient, bool add)
     {
-        torch.Tensor index = torch.zeros([rows.Length], torch.ScalarType.Int64);
-        Span<long> to = MemoryMarshal.Cast<byte, long>(index.bytes);
-        for (int k = 0; k < to.Length; k++) to[k] = rows[k];
-        return To(index);
+        try
+        {
+            // borrowed first: a module that is made for it outlives what is made for these rows
+            ThreadModule replica = Borrow(x);
+            using DisposeScope scope = torch.NewDisposeScope();
+            using (BusyClock.Measure(Device)) Backward(replica, rows.IsEmpty ? null : Index(rows), asMean: false);
+            if (add) replica.AddGradient(scale, gradient);
+            else replica.WriteGradient(scale, gradient);
+            Network.Return(replica);
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(Device);
+        }
     }
+
+    /// <summary>Adds to a module's gradients the sum or the mean over the rows of an index, or over all rows.</summary>
+    private void Backward(ThreadModule replica, torch.Tensor? index, bool asMean)
+    {
+        long all = index?.shape[0] ?? Rows;
+        for (long first = 0; first < all; first += RowsOfPass)
+        {
+            using DisposeScope scope = torch.NewDisposeScope();
+            long count = Math.Min(RowsOfPass, all - first);
+            torch.Tensor Part(torch.Tensor of) => index is null ? of.narrow(0, first, count) : of.index_select(0, index.narrow(0, first, count));
+            torch.Tensor sum = Sum(replica, Part(Features), Part(Targets));
+            (asMean ? sum.Times(1.0 / all) : sum).backward();
+        }
+    }
+
+    private ThreadModule Borrow(ReadOnlySpan<double> x) => Network.Borrow(Device, x);
+
+    private torch.Tensor Index(ReadOnlySpan<int> rows) => DeviceMemory.Upload(rows, Device);
 
     private torch.Tensor To(torch.Tensor tensor) => Device.type == DeviceType.CPU ? tensor : tensor.to(Device);
-
-    private static string Hash(Network network, torch.Tensor rows, torch.Tensor targets, double l2)
-    {
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        hash.AppendData(System.Text.Encoding.UTF8.GetBytes(network.Description));
-        hash.AppendData(BitConverter.GetBytes(l2));
-        hash.AppendData(rows.bytes);
-        hash.AppendData(targets.bytes);
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
 }

@@ -126,7 +126,7 @@ public sealed class Processes_come_and_go : IDisposable
             ("part: found no file for node 6, expected a data file with the number 6 in its name", Node(_secret, "part.yaml", "--nodes", "6", "--seeds", seed)),
             ("runs another experiment", Node(_secret, "alone.yaml", "--nodes", "7", "--seeds", seed)),
             ("--nodes: found node 8, expected 0 to 7", Node(open, "lab.yaml", "--nodes", "6-8")),
-            ("--device: found 'cuda:0', expected cpu", Node(open, "lab.yaml", "--nodes", "6", "--device", "cuda:0")),
+            ("problem.device: found 'cuda:0', expected cpu", Node(open, "lab.yaml", "--nodes", "6", "--device", "cuda:0")),
             ("GOSSIP_SEEDS: found 'nowhere', expected host:port", Node(new() { ["GOSSIP_SEEDS"] = "nowhere" }, "lab.yaml", "--nodes", "6")),
             ("0.0.0.0 without a certificate or a cluster secret", Node(open, "lab.yaml", "--nodes", "6", "--host", "0.0.0.0", "--public-host", "localhost")),
         ];

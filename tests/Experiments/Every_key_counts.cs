@@ -27,7 +27,7 @@ public sealed class Every_key_counts : IDisposable
         ["problem.stream.kind"] = "drift", ["problem.stream.file"] = "other.csv", ["problem.stream.input"] = "stdin", ["problem.stream.loss"] = "linear", ["problem.stream.delta"] = "0.1", ["problem.stream.outputs"] = "2", ["problem.stream.dimension"] = "3",
         ["problem.stream.sigma"] = "0.1", ["problem.stream.amplitude"] = "3", ["problem.stream.segments"] = "3", ["problem.stream.corrupted-rounds"] = "3", ["problem.stream.periods"] = "3", ["problem.stream.heterogeneity"] = "0.3", ["problem.stream.batch"] = "2", ["problem.stream.order"] = "random",
         ["problem.stream.passes"] = "2", ["problem.stream.label-shift-periods"] = "1", ["problem.stream.feature-rotation"] = "1", ["problem.stream.features"] = "2", ["problem.stream.classes"] = "3", ["problem.stream.on-invalid-line"] = "skip",
-        ["problem.model"] = "softmax", ["problem.module"] = "m.pt", ["problem.returns"] = "loss", ["problem.hidden"] = "[3]", ["problem.shape"] = "[2]", ["problem.device"] = "cuda:0", ["problem.dtype"] = "float64",
+        ["problem.model"] = "softmax", ["problem.module"] = "m.pt", ["problem.returns"] = "loss", ["problem.hidden"] = "[3]", ["problem.shape"] = "[2]", ["problem.device"] = "cuda:0", ["problem.deterministic"] = "false", ["problem.dtype"] = "float64",
         ["problem.after"] = "earlier.yaml", ["method.server.energy"] = "0.5", ["record.curvature.name"] = "ek-fac", ["record.curvature.damping"] = "1", ["record.curvature.absolute"] = "true",
         ["problem.command"] = "model.py", ["problem.devices"] = "cuda:0", ["problem.timeout"] = "7",
         ["problem.stream.command"] = "model.py", ["problem.stream.devices"] = "cuda:0", ["problem.stream.timeout"] = "7",

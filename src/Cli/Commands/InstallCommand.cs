@@ -12,10 +12,12 @@ internal static class InstallCommand
 
     private static readonly Argument<string> Part = new("PART") { Description = "torch: libtorch, for neural networks." };
 
+    private static readonly Option<bool> Cuda = new("--cuda") { Description = "The build for NVIDIA's GPUs instead: PyTorch by pip, several gigabytes, unless your Python has it." };
+
     public static Command Create()
     {
-        Command command = new("install", "Install what is too large for the program itself, from your NuGet sources.") { Part };
-        command.SetAction(parsed => parsed.GetValue(Part) is Torch ? Install() : throw InputException.At("gossip install", $"'{parsed.GetValue(Part)}'", Torch));
+        Command command = new("install", "Install what is too large for the program itself, from your NuGet sources.") { Part, Cuda };
+        command.SetAction(parsed => parsed.GetValue(Part) is not Torch ? throw InputException.At("gossip install", $"'{parsed.GetValue(Part)}'", Torch) : parsed.GetValue(Cuda) ? InstallForCuda() : Install());
         return command;
     }
 
@@ -25,6 +27,12 @@ internal static class InstallCommand
         if (part != Torch || Console.IsInputRedirected || Console.IsErrorRedirected) return false;
         Console.Error.Write($"This needs libtorch, which is not installed. Install it now ({LibtorchInstaller.Size})? [y/N] ");
         return Console.ReadLine()?.Trim() is "y" or "Y" or "yes" && Install() == ExitCode.Done;
+    }
+
+    private static int InstallForCuda()
+    {
+        Console.Error.WriteLine(PyTorchInstaller.Install());
+        return ExitCode.Done;
     }
 
     private static int Install()

@@ -20,7 +20,7 @@ internal static class NodeOptions
     public static readonly NodeOption PublicHost = new("public-host", "NAME", "The name or address at which others reach this process. Default: --host.");
     public static readonly NodeOption Port = new("port", "PORT", "The port for control messages. Default: any free port.");
     public static readonly NodeOption DataPort = new("data-port", "PORT", "The port for vectors. Default: any free port.", also: "lane-port");
-    public static readonly NodeOption Device = new("device", "DEVICE", "The device for gradients: cpu, or for networks also cuda:0, cuda:1, … or round-robin.");
+    public static readonly NodeOption Device = new("device", "DEVICE", "The device for gradients: cpu, auto, cuda:0, cuda:1, …, round-robin or mps.");
     public static readonly NodeOption Checkpoint = new("checkpoint", "DIR", "A folder for checkpoints, from which the next start continues.");
     public static readonly NodeOption Events = new("events", "FILE", "Record all gradients and exchanges with their times in this file.");
     public static readonly NodeOption Secret = new("secret", "TEXT", "The cluster's secret. Other users can read options; prefer GOSSIP_SECRET or a file.");
@@ -75,13 +75,15 @@ internal static class NodeOptions
         Seeds.Of(parsed) is not { } text ? layout is not null && PublicHost.Of(parsed) is { } own && Port.Port(parsed) is > 0 and var port ? PodIdentity.Peers(own, port, layout.Replicas) : []
             : PeerAddress.ParseAll(text, Seeds.Place(parsed));
 
-    /// <summary>Reads an experiment, given more settings, so that networks and programs are on this process's device.</summary>
+    /// <summary>Reads an experiment, given more settings, so that rows, networks and programs are on this process's device.</summary>
     public static Experiment OnDevice(ParseResult parsed, Func<IReadOnlyList<string>, Experiment> read)
     {
         Experiment experiment = read([]);
         if (Device.Of(parsed) is not { } device) return experiment;
         if (experiment.Problem.Network is not null) return read([$"problem.device={device}"]);
         if (experiment.Problem.Program is not null) return read([$"problem.devices={device}"]);
-        return device == "cpu" ? experiment : throw InputException.At(Device.Place(parsed), $"'{device}'", "cpu, the only device for these objectives");
+        if (experiment.Problem.Stream?.Program is not null) return read([$"problem.stream.devices={device}"]);
+        if (experiment.Problem is { IsOfNodes: false, Stream: null or { File: not null } }) return read([$"problem.device={device}"]);
+        return device is "cpu" or "auto" ? experiment : throw InputException.At(Device.Place(parsed), $"'{device}'", "cpu, the only device for objectives without rows; see 'gossip doctor --help'");
     }
 }

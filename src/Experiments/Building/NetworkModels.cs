@@ -7,14 +7,14 @@ using Gossip.Torch;
 
 namespace Gossip.Experiments.Running;
 
-/// <summary>From the section <c>problem</c> to a neural network. Nobody else here calls the room of TorchSharp, which is loaded by the first call.</summary>
+/// <summary>From the section <c>problem</c> to a neural network. The room of TorchSharp is loaded by the first call.</summary>
 internal static class NetworkModels
 {
     /// <summary>What makes the network once features and classes are known.</summary>
     [MethodImpl(MethodImplOptions.NoInlining)]
-    public static Func<int, int, IModel> Of(Experiment experiment)
+    public static Func<int, int, IModel> Of(Experiment experiment, int firstNode = 0)
     {
-        NetworkOptions options = Options(experiment);
+        NetworkOptions options = Options(experiment) with { FirstNode = firstNode };
         return (features, classes) => new Network(options, features, classes);
     }
 
@@ -42,8 +42,11 @@ internal static class NetworkModels
             ReturnsLoss = settings.ReturnsLoss,
             Hidden = settings.Hidden ?? [128],
             Shape = settings.Shape,
-            Device = settings.Device,
-            IsSingle = settings.Type == "float32",
+            Device = experiment.OnlyMeasures ? DeviceChoice.Cpu : settings.Device,
+            IsSingle = settings.Type != "float64",
+            AllowsTf32 = settings.Type == "tf32",
+            MixesPrecision = settings.Type == "bfloat16",
+            IsDeterministic = experiment.Problem.Deterministic ?? true,
             Seed = experiment.Seed,
             Place = key => experiment.Place("problem", key),
         };

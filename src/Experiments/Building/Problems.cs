@@ -22,7 +22,7 @@ internal static class Problems
         if (setup.Problem is { } read) return read;
         if (experiment.Problem.IsDispatch) return Dispatch.Read(experiment, setup);
         if (experiment.Problem.Program is not null) return ProgramProblems.Build(experiment, nodes!.Value, setup);
-        ProblemOptions options = Options(experiment, nodes);
+        ProblemOptions options = OnDevices(experiment, nodes, null, 0);
         Problem problem = setup.Problems is { } shared ? shared.Of(options, setup.Reading) : options.Build(setup.Reading);
         // steps in proportion to 1/L would be endless
         return problem.L > 0 ? problem : throw NothingToLearn(experiment.Place("problem", "data"));
@@ -43,7 +43,7 @@ internal static class Problems
 
     private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
-        : experiment.Problem.Program is null ? Options(experiment, nodes, setup?.Sites).BuildFor(own, needsConstants, setup?.Reading)
+        : experiment.Problem.Program is null ? OnDevices(experiment, nodes, setup?.Sites, own is [var first, ..] ? first : 0).BuildFor(own, needsConstants, setup?.Reading)
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
 
     /// <summary>The own nodes' part with the numbers of all nodes' rows, where the other nodes' data are at other processes; else null.</summary>
@@ -51,9 +51,8 @@ internal static class Problems
     {
         if (setup.Sites is not { } sites || experiment.Problem.IsOfNodes) return null;
         if (experiment.Problem.Program is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);
-        ProblemOptions options = Options(experiment, nodes, sites);
-        return Objectives.Shares.SiteProblem.OwnFiles(options) is not { } mine ? null
-            : PublicCurvature.For(experiment, Objectives.Shares.SiteProblem.Of(options, mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
+        return Objectives.Shares.SiteProblem.OwnFiles(Options(experiment, nodes, sites)) is not { } mine ? null
+            : PublicCurvature.For(experiment, Objectives.Shares.SiteProblem.Of(OnDevices(experiment, nodes, sites, sites.Own[0]), mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
     }
 
     /// <summary>Whether a method on a graph needs neither μ nor L.</summary>
@@ -81,6 +80,13 @@ internal static class Problems
         if (experiment.Stop is { Time: null, Goals: null } && experiment.Clocks is null && !KnowsOptimum(experiment, problem))
             throw InputException.At(experiment.Place("stop", "time"), "nothing", "a time: the optimum is unknown, so stop.error has no effect");
     }
+
+    /// <summary>The options of a process that takes gradients. It opens the device of the given node, and others only when they are used.</summary>
+    private static ProblemOptions OnDevices(Experiment experiment, int? nodes, Objectives.Shares.ISites? sites, int firstNode) => Options(experiment, nodes, sites) with
+    {
+        Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, firstNode),
+        Devices = DeviceChoice.OfLinear(experiment, firstNode),
+    };
 
     /// <summary>All that makes the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
     public static ProblemOptions Options(Experiment experiment, int? nodes, Objectives.Shares.ISites? sites = null)

@@ -52,9 +52,13 @@ internal static partial class ProgramProblems
         bool isOnline = experiment.Problem.Program is null;
         ProgramSettings settings = experiment.Problem.Program ?? experiment.Problem.Stream!.Program!;
         string place = experiment.Place("problem", isOnline ? "stream.command" : "command");
-        IReadOnlyList<string>? devices = settings.Devices is [ProgramSettings.RoundRobin]
-            ? CudaDevices.All() is { Count: > 0 } all ? all : throw InputException.At(experiment.Place("problem", "devices"), $"'{ProgramSettings.RoundRobin}'", "devices such as [cuda:0, cuda:1], or cpu; nvidia-smi lists no GPU here")
-            : settings.Devices;
+        IReadOnlyList<string>? all = settings.Devices switch
+        {
+            [ProgramSettings.RoundRobin] => CudaDevices.All() is { Count: > 0 } gpus ? gpus : throw InputException.At(experiment.Place("problem", "devices"), $"'{ProgramSettings.RoundRobin}'", "devices such as [cuda:0, cuda:1], or cpu; nvidia-smi lists no GPU here, see 'gossip doctor'"),
+            ["auto"] => CudaDevices.All() is { Count: > 0 } gpus ? gpus : null,
+            _ => settings.Devices,
+        };
+        IReadOnlyList<string>? devices = all is null ? null : experiment.OnlyMeasures ? [DeviceChoice.Cpu] : LocalRank.Share(all);
         setup.Begin($"starting {Name(settings)}");
         ObjectiveProgram program = new(new()
         {
@@ -66,7 +70,7 @@ internal static partial class ProgramProblems
             IsOnline = isOnline,
             KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
-            Shares = devices?.Count ?? 1,
+            Shares = all?.Count ?? 1,
             Patience = TimeSpan.FromSeconds(settings.Timeout),
             Log = setup.Log,
             Place = place,

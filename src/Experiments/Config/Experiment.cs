@@ -144,6 +144,9 @@ public sealed record Experiment
     /// <summary>How the run is audited; null for not at all.</summary>
     internal AuditOptions? Audit { get; init; }
 
+    /// <summary>Whether other processes run the nodes. This one then computes on the CPU, and leaves the devices to them.</summary>
+    internal bool OnlyMeasures { get; init; }
+
     /// <summary>Whether gradients are clipped row by row, and noisy.</summary>
     internal bool ProtectsRows => Privacy?.IsOfRows == true;
 
@@ -195,7 +198,7 @@ public sealed record Experiment
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit };
+    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures };
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give

@@ -87,6 +87,14 @@ public sealed record ProblemSettings(
     [Key("words such as None or NA that are categories in text columns; default: these two, as long as missing is refuse", Without = "loss: quadratic | loss: dispatch | loss: process")]
     public IReadOnlyList<string>? NotMissing { get; init; }
 
+    /// <summary>Where the gradients of a linear loss are taken; null for the CPU. A network has its own key.</summary>
+    [Key("where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices) | mps; default cpu (docs/how-to/use-gpus.md)", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
+    public string? Device { get; init; }
+
+    /// <summary>Whether GPUs take kernels whose bits repeat; null for yes.</summary>
+    [Key("false lets GPUs take faster kernels, whose last bits may vary from run to run; default true", Beside = "device")]
+    public bool? Deterministic { get; init; }
+
     /// <summary>Whether files are read by the first edition of the <see cref="ReadingRules"/>.</summary>
     internal bool IsLegacy { get; init; }
 
@@ -130,6 +138,8 @@ public sealed record ProblemSettings(
         if (TestShare is not (null or (> 0 and < 1))) yield return new("test", "a file, or a share of the rows above 0 and below 1; null holds out nothing");
         if ((Means ?? Deviations) is not null && (Standardise || Scale != 1)) yield return new(Standardise ? "standardise" : "scale", "null: problem.means and problem.deviations replace it");
         if (Perturbation is not null && Features?.Gates is not null) yield return new("features.gates", "null: problem.perturbation moves inputs, and gates would not follow");
+        if (Device is not (null or "cpu") && (Perturbation is not null || Stream is { File: null } or { FeatureRotation: > 0 }))
+            yield return new("device", $"cpu: {(Stream is { File: null } ? "this stream has no file of rows" : "these rows change at every gradient, and cannot stay on a device")}; see 'gossip doctor --help'");
         if (Targets is []) yield return new("target", "a column, or a list of columns");
         if (Columns is []) yield return new("columns", "a column, or a list of columns");
         if (Categories is not ("auto" or "none") && !(int.TryParse(Categories, NumberStyles.None, CultureInfo.InvariantCulture, out int most) && most > 0)) yield return new("categories", "auto, none or a number above 0");

@@ -21,6 +21,7 @@ public static class Runner
     {
         SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: !options.Resume && (!experiment.Runtime.IsReal || (options.Cluster?.Checkpoint ?? experiment.Cluster.Checkpoint) is null));
         RunExports.Check(experiment);
+        experiment = experiment with { OnlyMeasures = experiment.Runtime.Kind == RuntimeSettings.Cluster };
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");

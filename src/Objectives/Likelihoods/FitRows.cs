@@ -10,4 +10,7 @@ internal sealed record FitRows(Design Design, double[] Targets)
 
     /// <summary>The weight of each row; null for ones.</summary>
     public double[]? Weights { get; init; }
+
+    /// <summary>The same rows on a device, which then takes the sums; null for the CPU.</summary>
+    public IRowsOnDevice? Device { get; init; }
 }

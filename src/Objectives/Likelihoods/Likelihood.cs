@@ -16,7 +16,11 @@ internal sealed class Likelihood(Family family, ModelShape shape, FitRows traini
     {
         Array.Clear(room?.Numbers ?? []);
         RowTotals totals = room ?? new(shape, request.Wanted);
-        new RowPass(family, shape, training, request, totals).Run();
+        // Scores are asked for once, at the end, and need counts that only the host takes.
+        if (training.Device is { } device && !request.Wants(Wanted.Scores))
+            device.Sum(family, request, totals);
+        else
+            new RowPass(family, shape, training, request, totals).Run();
         if (test is null)
             return totals;
         SumRequest scoring = request with { Wanted = request.Wanted & Wanted.Scores };

@@ -116,12 +116,15 @@ public sealed unsafe class Minibatch : ISampledHessian
         int chunk = Math.Min(Full.RowsAtOnce, count);
         Span<int> rows = chunk <= 1024 ? stackalloc int[chunk] : new int[chunk];
         int length = PaddedLayout.Check(Dimension, x, gradient);
-        fixed (double* from = x, to = gradient) PaddedLayout.Scale(Full.L2, from, to, length);
+        IWritesRowGradients? writer = Full.L2 == 0 ? Full as IWritesRowGradients : null;
+        if (writer is null)
+            fixed (double* from = x, to = gradient) PaddedLayout.Scale(Full.L2, from, to, length);
         for (int first = 0; first < count; first += chunk)
         {
             Span<int> some = rows[..Math.Min(chunk, count - first)];
             for (int k = 0; k < some.Length; k++) some[k] = Row(stream, start + first + k);
-            Full.AddRowGradients(x, some, 1.0 / count, gradient);
+            if (first == 0 && writer is not null) writer.WriteRowGradients(x, some, 1.0 / count, gradient);
+            else Full.AddRowGradients(x, some, 1.0 / count, gradient);
         }
     }
 

@@ -8,8 +8,13 @@ namespace Gossip.Objectives;
 /// </summary>
 internal sealed class WeightedRows(IRowHessians rows, double weight) : IRowHessians
 {
-    /// <summary>The objective without its weight, and the weight; 1 for others.</summary>
-    public static (IObjective Plain, double Weight) Split(IObjective objective) => objective is WeightedRows weighted ? (weighted.Plain, weighted.Weight) : (objective, 1);
+    /// <summary>The objective on the host without its weight, and the weight; 1 for others.</summary>
+    public static (IObjective Plain, double Weight) Split(IObjective objective) => objective switch
+    {
+        WeightedRows weighted => (Split(weighted.Plain).Plain, weighted.Weight),
+        DeviceObjective onDevice => (onDevice.Host, 1),
+        _ => (objective, 1),
+    };
 
     public IRowHessians Plain => rows;
 

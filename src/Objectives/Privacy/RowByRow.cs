@@ -11,7 +11,7 @@ public sealed class RowByRow(IFiniteSum f) : IClippedRows
     public int Rows => f.Rows;
 
     /// <summary>The rows of an objective, by its own faster way where it has one; null where it has no rows.</summary>
-    public static IClippedRows? Of(IObjective objective) => WeightedRows.Split(Minibatch.WholeOf(objective)).Plain switch
+    public static IClippedRows? Of(IObjective objective) => (DeviceObjective.Behind(objective) ?? WeightedRows.Split(Minibatch.WholeOf(objective)).Plain) switch
     {
         IClippedRows own => own.Rows > 0 ? own : null,
         IFiniteSum sum => new RowByRow(sum),

@@ -106,6 +106,9 @@ public sealed record ProblemOptions
     /// <summary>The other processes, from which a process gathers what its own files cannot tell; null where there are none to ask.</summary>
     internal ISites? Sites { get; init; }
 
+    /// <summary>The devices that take the gradients of a linear loss; null for the CPU.</summary>
+    internal Likelihoods.ILinearDevices? Devices { get; init; }
+
     /// <summary>Whether nothing that is counted in the rows may go to other processes.</summary>
     internal bool IsPrivate { get; init; }
 
@@ -281,10 +284,12 @@ public sealed record ProblemOptions
         IModel? model = loss != Network ? null
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
         notes.AddRange(data.Notes);
-        notes.AddRange(model?.Notes ?? []);
-        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(Objective(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, l2, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
+        notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
+        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
 
         int Node(int k) => own?[k] ?? k;
+
+        IFiniteSum OfNode(Table table, int node) => DeviceObjective.Of(Objective(table, l2, node), rows is null ? null : Devices?.Hold(new(table, rows, data.Classes), node));
 
         IFiniteSum Objective(Table table, double weight, int node)
         {

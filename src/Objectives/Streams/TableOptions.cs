@@ -26,4 +26,7 @@ public sealed record TableOptions
 
     /// <summary>The node whose stream it is: it gets an order of its own.</summary>
     public int Node { get; init; }
+
+    /// <summary>The table's rows on a device, which then takes the learner's gradients; null for the CPU. Features must not turn.</summary>
+    internal IGradientsOnDevice? Device { get; init; }
 }

@@ -10,6 +10,9 @@ namespace Gossip.Objectives.Streams;
 /// <param name="Features">What the numbers of a model stand for.</param>
 public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string> Notes, FeatureMap Features)
 {
+    /// <summary>The devices that take the learners' gradients; null for the CPU.</summary>
+    internal Likelihoods.ILinearDevices? Devices { get; init; }
+
     /// <summary>Reads a file and prepares it: features are divided by <paramref name="scale"/> first of all.</summary>
     public static TableReader Read(string path, RowsLoss loss, ColumnOptions columns, bool standardise, bool bias, double scale = 1, ReadOptions? reading = null)
     {

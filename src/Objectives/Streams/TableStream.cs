@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Streams;
 
@@ -6,7 +7,7 @@ namespace Gossip.Objectives.Streams;
 /// The rows of a table in their order, or in a random one, or drawn with class shares that move (label shift), or with features that
 /// turn (drift). Which rows a round has is fixed beforehand: rounds can be returned to.
 /// </summary>
-public sealed class TableStream : RowStream
+public sealed class TableStream : RowStream, IClippedRows
 {
     private const double Sharpness = 2;
     private readonly Table _table;
@@ -50,6 +51,20 @@ public sealed class TableStream : RowStream
 
     /// <inheritdoc/>
     public override ReadOnlySpan<double> Target(int k) => _table.Target(Index(k));
+
+    /// <inheritdoc/>
+    public override double Observe(ReadOnlySpan<double> x, Span<double> gradient)
+    {
+        if (_options.Device is not { } device || Privacy is not null) return base.Observe(x, gradient);
+        gradient.Clear();
+        return device.AddGradients(x, _rows.AsSpan(_starts[Round - 1], Batch), 1.0 / Batch, gradient, new(WantsLoss: true)) / Batch;
+    }
+
+    void IClippedRows.AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
+    {
+        if (_options.Device is not { } device || rows.IsEmpty) AddClipped(x, rows, clip, sum);
+        else device.AddGradients(x, [.. rows.ToArray().Select(Index)], 1, sum, new(Clip: clip));
+    }
 
     /// <inheritdoc/>
     public override bool Next()

@@ -20,7 +20,7 @@ internal sealed class NodeProcess : IDisposable
         Name = name;
         ProcessStartInfo start = new(command[0], command.Skip(1)) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
         // what the parent was told about itself is not about its children
-        foreach (string key in start.Environment.Keys.Where(k => k.StartsWith("GOSSIP_", StringComparison.Ordinal) && k != "GOSSIP_CACHE").ToList()) start.Environment.Remove(key);
+        foreach (string key in start.Environment.Keys.Where(k => k.StartsWith("GOSSIP_", StringComparison.Ordinal) && k is not ("GOSSIP_CACHE" or "GOSSIP_LIBTORCH")).ToList()) start.Environment.Remove(key);
         foreach ((string key, string value) in Thrift) start.Environment.TryAdd(key, value);
         foreach ((string key, string value) in environment) start.Environment[key] = value;
         _process = ChildProcess.Start(start);

@@ -106,7 +106,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         // the first begins, and the others look for it; later lives know all, themselves included, since any of them may have to begin again
         IEnumerable<SupervisedProcess> known = supervised.Lives > 0 ? _supervised : _supervised.Take(1).Where(s => s != supervised);
         supervised.Lives++;
-        supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)])], environment, Tell);
+        Dictionary<string, string> variables = new(environment) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
+        supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)])], variables, Tell);
         supervised.IsMourned = false;
         launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {(supervised.Nodes.Count == 1 ? "node" : "nodes")} {NodeList.Text(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");
     }

@@ -17,12 +17,12 @@ public sealed class OutsideMeter
     private OutsideMeter(Setup setup) => (_setup, _meter) = (setup, setup.Meter());
 
     /// <summary>Makes the experiment ready that this process runs itself.</summary>
-    public static OutsideMeter Of(Experiment experiment, SetupOptions options) => new(Setup.Of(experiment, options));
+    public static OutsideMeter Of(Experiment experiment, SetupOptions options) => new(Setup.Of(experiment with { OnlyMeasures = true }, options));
 
     /// <summary>Makes the experiment ready; one that is not what the cluster runs is an <see cref="InputException"/>.</summary>
     public static OutsideMeter Of(Experiment experiment, string digest, SetupOptions options)
     {
-        Setup setup = Setup.Of(experiment, options);
+        Setup setup = Setup.Of(experiment with { OnlyMeasures = true }, options);
         if (Convert.ToHexStringLower(setup.Digest.Span) != digest) throw InputException.At(experiment.Name, "an experiment that the cluster does not run", "the file and the data of its processes");
         return new(setup);
     }

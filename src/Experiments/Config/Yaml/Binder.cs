@@ -73,7 +73,7 @@ internal static class Binder
     {
         section.Know(key.Names);
         foreach (string name in key.Names)
-            if (section.Has(name) && section.Word(name) != (key.Usual ?? "") && !entry.Keys.Any(other => other != key && other.Name == name && Obstacle(section, entry, other, name) is null))
+            if (section.Has(name) && section.Word(name) != (key.Usual ?? "") && !entry.Keys.Any(other => other != key && other.Names.Contains(name) && Obstacle(section, entry, other, name) is null))
                 section.Refuse(name, Obstacle(section, entry, key, name)!);
         return null;
     }

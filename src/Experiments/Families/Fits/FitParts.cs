@@ -37,13 +37,17 @@ internal sealed class FitParts
         Problem = new(Family.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
         // Test rows that every process has count at node 0.
         FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? Columns.RowsOf(table) : null;
-        _nodes =
-        [
-            .. own.Select(
-                (node, k) => new Likelihood(Problem.Family, shape, Columns.RowsOf(tables.Nodes[hasAll ? node : k]), k == 0 ? test : null)
-            ),
-        ];
-        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes];
+        ILinearDevices? devices = DeviceChoice.OfLinear(experiment, own[0]);
+        _nodes = [.. own.Select((node, k) => new Likelihood(Problem.Family, shape, RowsOf(node, k), k == 0 ? test : null))];
+        Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? []];
+
+        FitRows RowsOf(int node, int k)
+        {
+            Table all = tables.Nodes[hasAll ? node : k];
+            FitRows kept = Columns.RowsOf(all);
+            LinearData data = new(all, Loss, outputs) { Columns = Columns.Kept, Offsets = kept.Offsets, Weights = kept.Weights };
+            return kept with { Device = devices?.Hold(data, node) };
+        }
     }
 
     public Graph Graph { get; }

@@ -145,8 +145,9 @@ internal sealed class OnlineSetup : Setup
         LearnerGraph? graph = LearnerGraph.Of(experiment, options);
         NodeTables? own = NodeTables.Read(experiment, graph?.Schedule.Graphs[0].Graph, options);
         TableReader? table = own?.Together ?? (s.File is null ? null : Read(experiment, s, options.Reading));
+        table = DeviceChoice.For(experiment, table, options.Sites?.Own[0] ?? 0);
         ObjectiveProgram? program = s.Program is null ? null : ProgramProblems.ForLearners(experiment, graph?.Schedule.Nodes ?? 1, options);
-        LossStream stream = own is null ? StreamOf(experiment, s, table, program, graph, options) : StreamOf(experiment, s, own);
+        LossStream stream = own is null ? StreamOf(experiment, s, table, program, graph, options) : StreamOf(experiment, s, own, table!);
         try
         {
             PrivacyAccount? account = PrivacyAccount.Of(experiment, graph?.Schedule.Nodes ?? 1, options);
@@ -248,9 +249,9 @@ internal sealed class OnlineSetup : Setup
     }
 
     /// <summary>The streams of nodes that each have their own table. Nobody measures regret against rows that are at another process.</summary>
-    private static JointStream StreamOf(Experiment experiment, StreamSettings s, NodeTables tables)
+    private static JointStream StreamOf(Experiment experiment, StreamSettings s, NodeTables tables, TableReader together)
     {
-        TableStream?[] here = [.. tables.ByNode.Select((part, node) => part is null ? null : Rows(experiment, s, tables.Together, part, node, tables.ByNode.Count, tables.Rows))];
+        TableStream?[] here = [.. tables.ByNode.Select((part, node) => part is null ? null : Rows(experiment, s, together, part, node, tables.ByNode.Count, tables.Rows))];
         TableStream any = here.OfType<TableStream>().First();
         return new([.. here.Select(stream => stream ?? (LossStream)new RemoteStream(any.Dimension, any.Length))]) { IsMeasured = !tables.IsPart };
     }
@@ -275,6 +276,7 @@ internal sealed class OnlineSetup : Setup
         Turns = s.FeatureRotation,
         Seed = experiment.Seed,
         Node = node,
+        Device = table.Devices?.Hold(new(part, s.OfRows!, table.Loss.DimensionFor(1)), node),
     });
 
     /// <summary>The lines that a live stream's settings name.</summary>

@@ -11,6 +11,12 @@ namespace Gossip.Nodes.Live;
 internal sealed class NodeActor : UntypedActor
 {
     private const int MostWaitingGradients = 4, LongVector = 200_000;
+
+    /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
+    private const int MostGathered = 32;
+    private readonly Methods.Linear.DeviceSteps? _device;
+    private long _exchangesBefore;
+    private int _steps = 1;
     private readonly LiveNode _node;
     private readonly NodeEnvironment _around;
     private readonly double[] _x, _gradient;
@@ -26,6 +32,7 @@ internal sealed class NodeActor : UntypedActor
     {
         (_node, _around) = (node, around);
         _expectedSeconds = around.Units.Expected;
+        _device = node.Term is null ? Methods.Linear.DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
         int padded = Padding.Of(node.Dimension);
         (_x, _gradient) = (new double[padded], new double[padded]);
         _worker = Context.ActorOf(Props.Create(() => new GradientActor(around.Objective, around.Speed, _x, _gradient)).WithDispatcher("gradients"), "gradients");
@@ -44,6 +51,9 @@ internal sealed class NodeActor : UntypedActor
             case EdgeTick tick:
                 _node.Tick(tick.Peer, time, now);
                 break;
+            case GradientTick when _device is not null:
+                _waiting = Math.Min(MostGathered, _waiting + 1);
+                break;
             case GradientTick:
                 if (_isComputing) _waiting = Math.Min(MostWaitingGradients, _waiting + 1);
                 else Compute(time);
@@ -57,10 +67,10 @@ internal sealed class NodeActor : UntypedActor
                 }
                 if (_gradientSeconds == 0) _gradientSeconds = _expectedSeconds;
                 _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 16);
-                _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension));
+                _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), _steps);
                 foreach (object put in _later) OnReceive(put);
                 _later.Clear();
-                if (_waiting > 0)
+                if (_waiting > 0 && _device is null)
                 {
                     _waiting--;
                     Compute(time);
@@ -86,6 +96,16 @@ internal sealed class NodeActor : UntypedActor
                 look.Answer.TrySetResult(Report(time, look.Detail));
                 break;
         }
+        if (_device is not null && !_isComputing && _waiting > 0 && (_node.Exchanges != _exchangesBefore || _waiting == MostGathered)) Step(_device, time);
+    }
+
+    /// <summary>Takes the gathered ticks as steps on the device, with one upload and one download.</summary>
+    private void Step(Methods.Linear.DeviceSteps device, double time)
+    {
+        (_isComputing, _steps, _waiting, _exchangesBefore) = (true, _waiting, 0, _node.Exchanges);
+        _node.Estimate(time, _x);
+        double rate = Methods.Linear.DeviceSteps.RateOf(_node.Epoch.Kernel.Method, time);
+        _worker.Tell(new GradientActor.Steps(device, new(new Methods.Federated.Sgd(), _node.Gradients, [.. Enumerable.Repeat(rate, _steps)])), Self);
     }
 
     private void Compute(double time)

@@ -146,7 +146,10 @@ internal sealed unsafe class LiveNode : IDisposable
     }
 
     /// <summary>Applies a gradient, length d, that was taken at the estimate of this or an earlier time.</summary>
-    public void ApplyGradient(double time, ReadOnlySpan<double> gradient)
+    public void ApplyGradient(double time, ReadOnlySpan<double> gradient) => ApplyGradient(time, gradient, 1);
+
+    /// <summary>The same for the sum of the gradients of several plain steps, which count as so many events.</summary>
+    internal void ApplyGradient(double time, ReadOnlySpan<double> gradient, int steps)
     {
         Reach(time);
         Evaluate(Kernel, Math.Max(0, time - Time));
@@ -154,9 +157,9 @@ internal sealed unsafe class LiveNode : IDisposable
         Kernel.Step(_rows, _entries.Pointer, _message, time);
         if (Term is not null) Kernel.Prox(_rows, Term, _message, time);
         Time = Math.Max(Time, time);
-        Gradients++;
+        Gradients += steps;
         Memory?.Settle();
-        Applied?.Invoke(this, null);
+        for (int k = 0; k < steps; k++) Applied?.Invoke(this, null);
     }
 
     /// <summary>The clock of the edge to <paramref name="peer"/> has ticked: offers an exchange, or remembers to do so.</summary>

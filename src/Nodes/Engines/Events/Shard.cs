@@ -30,6 +30,7 @@ internal sealed unsafe class Shard : IDisposable
     private readonly EdgeEnds? _ends;
     private readonly Outbox? _outbox;
     private readonly IJumps? _jumps;
+    private readonly PendingSteps[]? _pending;
     private readonly ClockEnds[] _clockEnds;
     private readonly int[] _shardOf, _localOf;
 
@@ -79,6 +80,7 @@ internal sealed unsafe class Shard : IDisposable
         _jumps = _kernel.Method.Compression is { } compression ? new CodedJumps(compression, state, _clockEnds)
             : _kernel.Method.Distrust is { } distrust ? new ClippedJumps(distrust, state, clocks) : null;
         _makesMessages = _isDual || outbox is not null || _jumps is not null;
+        _pending = PendingSteps.Of(nodes, objectives, state.Kernel.Method);
         ReadState();
         _prefetches = Sse.IsSupported && nodes.Length * (long)_nodeSize * sizeof(double) > SecondLevelCache && _nodeSize <= 512;
         int taken = _prefetches ? BatchesAhead * _batch : _batch;
@@ -312,7 +314,11 @@ internal sealed unsafe class Shard : IDisposable
     private void Execute(in Event e, double* first, double* second)
     {
         (int i, int j) = _clockEnds[e.Clock];
-        if (j < 0)
+        if (j < 0 && _pending is not null)
+        {
+            Postpone(i, e.Time);
+        }
+        else if (j < 0)
         {
             double* rows = Settled(i);
             _kernel.Estimate(rows, first, _x);
@@ -339,6 +345,15 @@ internal sealed unsafe class Shard : IDisposable
             else _kernel.Exchange(Settled(i), first, Settled(j), second);
             Exchanges++;
         }
+    }
+
+    /// <summary>A gradient event that the node's device takes later, together with the next ones.</summary>
+    private void Postpone(int node, double time)
+    {
+        PendingSteps pending = _pending![_localOf[node]];
+        if (pending.IsEmpty) Settled(node);
+        pending.Add(Slot(node)->Gradients++, DeviceSteps.RateOf(_kernel.Method, time));
+        Gradients++;
     }
 
     /// <summary>An exchange within the shard whose messages are more than a sum of rows.</summary>
@@ -378,6 +393,7 @@ internal sealed unsafe class Shard : IDisposable
     {
         NodeSlot* slot = Slot(end.Node);
         double* rows = Rows(end.Node);
+        _pending?[_localOf[end.Node]].Take(new(rows, _padded));
         if (slot->OwesJump)
         {
             EdgeEnd owed = _owed[_localOf[end.Node]];
@@ -401,12 +417,13 @@ internal sealed unsafe class Shard : IDisposable
         _owed[_localOf[end.Node]] = end;
     }
 
-    /// <summary>A node's rows, after a jump that it may owe.</summary>
+    /// <summary>A node's rows, after a jump or steps that it may owe. It never owes both.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private double* Settled(int node)
     {
         NodeSlot* slot = Slot(node);
         double* rows = Rows(node);
+        _pending?[_localOf[node]].Take(new(rows, _padded));
         if (!slot->OwesJump) return rows;
         EdgeEnd owed = _owed[_localOf[node]];
         _kernel.Jump(rows, owed.Last, owed.PeersMessage);

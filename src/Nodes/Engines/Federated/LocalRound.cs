@@ -80,6 +80,11 @@ internal sealed class LocalRound : IDisposable
             else x = trained;
             steps = 0;
         }
+        if (batches is null && term is null && c is { Mix: 0, HasControls: false, Remembers: false } && Methods.Linear.DeviceSteps.Of(objective, _local.Optimizer) is { } device)
+        {
+            device.Take(new(_local.Optimizer, round * _local.Steps, [.. Enumerable.Repeat(rate, steps)]) { Seen = seen, Proximal = c.Proximal, Clip = _local.Clip }, x, _local.KeepsState ? rows : []);
+            steps = 0;
+        }
         for (int k = 0; k < steps; k++)
         {
             long draw = round * _local.Steps + k;

@@ -105,6 +105,12 @@ public sealed class Table
     /// <summary>Copies all features, row after row.</summary>
     public void CopyTo(Span<double> features) => _features.CopyTo(0, features[..(Rows * Width)]);
 
+    /// <summary>Copies the rows from one on, as many as there is room for, rounded to 32 bits.</summary>
+    internal void CopyRows(int first, Span<float> to) => _features.CopyTo(first * Width, to);
+
+    /// <summary>Copies the rows from one on, as many as there is room for.</summary>
+    internal void CopyRows(int first, Span<double> to) => _features.CopyTo(first * Width, to);
+
     /// <summary>A copy of a row's features. Unlike the indexer, it leaves narrow numbers narrow.</summary>
     internal double[] CopyOf(int row)
     {

@@ -1,0 +1,32 @@
+using System.Runtime.CompilerServices;
+using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Streams;
+using Gossip.Torch;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>From <c>problem.device</c> to the devices of linear losses. Runs on the CPU never load the project Torch.</summary>
+internal static class DeviceChoice
+{
+    public const string Cpu = "cpu";
+
+    /// <summary>The devices; null for the CPU.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="firstNode">A node of this process, whose device is checked.</param>
+    public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
+        experiment.Problem.Device is null or Cpu || experiment.OnlyMeasures ? null : Open(experiment, firstNode);
+
+    /// <summary>The table of a stream with its devices, and their notes.</summary>
+    public static TableReader? For(Experiment experiment, TableReader? table, int firstNode)
+    {
+        if (table is null || OfLinear(experiment, firstNode) is not { } devices)
+            return table;
+        return table.Loss is Earlier.HalvedLoss
+            ? throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved")
+            : table with { Devices = devices, Notes = [.. table.Notes, .. devices.Notes] };
+    }
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static LinearDevices Open(Experiment experiment, int firstNode) =>
+        new(experiment.Problem.Device!, experiment.Place("problem", "device"), experiment.Problem.Deterministic ?? true, firstNode);
+}

@@ -1,0 +1,122 @@
+using System.Diagnostics;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Training;
+using Gossip.Objectives;
+using Gossip.Torch;
+using static System.FormattableString;
+
+namespace Gossip.Experiments.Doctor;
+
+/// <summary>The checks that run an experiment for a moment.</summary>
+internal static class RunTrials
+{
+    private const int Features = 16;
+
+    /// <summary>The slices of a timed run double in length, until one lasts this long.</summary>
+    private static readonly TimeSpan s_longSlice = TimeSpan.FromSeconds(1);
+
+    /// <summary>Whether <c>problem.device</c> applies to an experiment.</summary>
+    public static bool HasRows(Experiment experiment) =>
+        experiment.Problem is { IsOfNodes: false, Program: null, Stream: null or { File: not null } };
+
+    /// <summary>An experiment for one thread on a device. A small step size spares the search for one.</summary>
+    public static Setup Prepare(Experiment experiment, string device, CancellationToken stop)
+    {
+        experiment = experiment.With("problem.device", device).With("runtime", RuntimeSettings.Sequential);
+        if (experiment.Problem.Network is not null && Tuning.OpenKey(experiment) is { } key)
+            experiment = experiment.With(key, 1e-3);
+        return Setup.Of(experiment.InOneProcess(), new() { Predicts = false, Stop = stop });
+    }
+
+    /// <summary>DADAO on a least-squares problem, with at least one node on each device, against the optimum that the CPU finds.</summary>
+    public static Finding Dadao(string device, IReadOnlyList<string> devices, CancellationToken stop)
+    {
+        int nodes = Math.Max(4, devices.Count);
+        string keys = $"graph: 'complete:{nodes}', stop: {{ time: 400 }}, problem: {{ data: rows.csv, loss: least-squares, l2: 4 }}";
+        using Setup setup = OfMadeRows(keys, 32 * nodes, device, stop);
+        using Runnable run = setup.Begin();
+        run.Advance(run.End);
+        double[] optimum = setup.Data!.Optimum.Point;
+        double error = run.Model.Zip(optimum, (x, best) => (x - best) * (x - best)).Sum() / optimum.Sum(best => best * best);
+        double goal = devices is ["mps"] ? 1e-9 : 1e-14;
+        string told = Invariant($"{nodes} nodes on {string.Join(", ", devices)} reach a relative squared distance of {error:0.0e0}, of {goal:0e0} allowed");
+        return new("dadao", told, error <= goal ? null : Examination.SendUs) { Value = error };
+    }
+
+    /// <summary>How much of the time a device computes, and the memory of the nodes.</summary>
+    public static IEnumerable<Finding> Load(Experiment? experiment, string device, CancellationToken stop)
+    {
+        if (experiment is not null && !HasRows(experiment))
+            return [new("busy share", $"not measured: {experiment.Name} has no rows that Gossip itself puts on a device")];
+        const string Usual = "graph: 'ring:4', problem: { data: rows.csv, loss: torch, model: mlp, hidden: [512, 512], batch: 64 }";
+        long rowsBefore = DeviceMemory.BytesOfRows;
+        using Setup setup = experiment is null ? OfMadeRows(Usual, 1024, device, stop) : Prepare(experiment, device, stop);
+        string name = experiment?.Name ?? "an mlp of 512 × 512";
+        Finding busy = BusyShare(setup, name, stop);
+        return [busy, Memory(setup, name, DeviceMemory.BytesOfRows - rowsBefore)];
+    }
+
+    private static Finding BusyShare(Setup setup, string name, CancellationToken stop)
+    {
+        using Runnable run = setup.Begin();
+        (TimeSpan all, TimeSpan busy) = (TimeSpan.Zero, TimeSpan.Zero);
+        BusyClock.IsOn = true;
+        // Only the longest slice counts: the first ones upload the rows, and every slice ends with downloads.
+        for (double slice = 1; all < s_longSlice && run.Time < run.End; slice *= 2)
+        {
+            stop.ThrowIfCancellationRequested();
+            (long began, TimeSpan before, double from) = (Stopwatch.GetTimestamp(), BusyClock.Busy, run.Time);
+            run.Advance(Math.Min(run.End, from + slice));
+            if (Stopwatch.GetElapsedTime(began) is var took && took > all)
+                (all, busy) = (took, BusyClock.Busy - before);
+            if (run.Time <= from)
+                break;
+        }
+        BusyClock.IsOn = false;
+        if (busy == TimeSpan.Zero)
+            return new("busy share", $"not measured: {name} computes without libtorch here");
+        string advice = busy / all < 0.5 ? "; larger batches and more local steps raise it" : "";
+        return new("busy share", Invariant($"{name}: the device computes {100 * busy / all:0} % of the time; the rest is the host and copies{advice}"))
+        {
+            Value = busy / all,
+        };
+    }
+
+    private static Finding Memory(Setup setup, string name, long rows)
+    {
+        using Process self = Process.GetCurrentProcess();
+        long host = self.PeakWorkingSet64;
+        int each = setup.Experiment.Problem.Network is { Type: not "float64" } ? sizeof(float) : sizeof(double);
+        // the parameters, their gradients, and the optimizer's state
+        long model = (2L + (setup.Experiment.Profile.Local?.Optimizer.Rows ?? 0)) * setup.Dimension * each;
+        return new(
+            "memory",
+            Invariant(
+                $"{name}: on devices, {rows / 1e6:0.0} MB for the rows of {setup.Nodes} nodes, and {model / 1e6:0.0} MB and a batch's activations for each thread; this process took {host / 1e6:0} MB of the host"
+            )
+        )
+        {
+            Value = rows + model,
+        };
+    }
+
+    /// <summary>An experiment on made-up rows with three classes.</summary>
+    private static Setup OfMadeRows(string keys, int rows, string device, CancellationToken stop)
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory("gossip-doctor-");
+        try
+        {
+            IEnumerable<string> lines = DeviceCheck
+                .Normals(rows * Features)
+                .Chunk(Features)
+                .Select((row, r) => string.Join(',', row.Append(r % 3).Select(number => Invariant($"{number}"))));
+            File.WriteAllLines(Path.Combine(folder.FullName, "rows.csv"), lines);
+            return Prepare(Experiment.Parse($"{{ {keys} }}", Path.Combine(folder.FullName, "doctor.yaml")), device, stop);
+        }
+        finally
+        {
+            folder.Delete(recursive: true);
+        }
+    }
+}

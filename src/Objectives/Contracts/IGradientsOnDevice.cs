@@ -1,0 +1,8 @@
+namespace Gossip.Objectives;
+
+/// <summary>Rows whose gradients a device sums.</summary>
+internal interface IGradientsOnDevice
+{
+    /// <summary>sum ← sum + scale·Σ ∇φᵣ(x) over some rows, or over all where none are given. Returns Σ φᵣ(x) if that is wanted, else NaN.</summary>
+    double AddGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> sum, RowSumOptions options = default);
+}

@@ -1,0 +1,60 @@
+using System.Runtime.InteropServices;
+using Gossip.Core;
+using TorchSharp;
+
+namespace Gossip.Torch;
+
+/// <summary>Moves numbers to a device and back, and words the failure of a device that is full.</summary>
+internal static class DeviceMemory
+{
+    /// <summary>The most numbers in one copy of rows, and in one temporary matrix. A span cannot address more than 2 GB.</summary>
+    public const int MostAtOnce = 1 << 24;
+
+    private static long s_bytesOfRows;
+
+    /// <summary>The bytes of all rows that this process has prepared for GPUs, for <c>gossip doctor</c>.</summary>
+    public static long BytesOfRows => Interlocked.Read(ref s_bytesOfRows);
+
+    public static void CountRows(long bytes) => Interlocked.Add(ref s_bytesOfRows, bytes);
+
+    /// <summary>Whether libtorch has run out of a device's memory.</summary>
+    public static bool IsFull(Exception error) =>
+        error is ExternalException && error.Message.Contains("out of memory", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>The line for a device that is full.</summary>
+    public static RunFailedException Full(torch.Device device) =>
+        new(
+            $"{device} is out of memory; lower problem.batch or runtime.threads, spread the nodes over more devices, or set problem.device: cpu. "
+                + "'gossip doctor FILE' shows the memory needed"
+        );
+
+    /// <summary>A vector on a device.</summary>
+    public static torch.Tensor Upload(ReadOnlySpan<double> numbers, torch.ScalarType type, torch.Device device)
+    {
+        torch.Tensor host = torch.empty([numbers.Length], torch.ScalarType.Float64);
+        numbers.CopyTo(MemoryMarshal.Cast<byte, double>(host.bytes));
+        return host.to(type).to(device);
+    }
+
+    /// <summary>Indices on a device.</summary>
+    public static torch.Tensor Upload(ReadOnlySpan<int> indices, torch.Device device)
+    {
+        torch.Tensor host = torch.empty([indices.Length], torch.ScalarType.Int64);
+        Span<long> to = MemoryMarshal.Cast<byte, long>(host.bytes);
+        for (int k = 0; k < to.Length; k++)
+            to[k] = indices[k];
+        return host.to(device);
+    }
+
+    /// <summary>A tensor's numbers, valid until the scope ends. They are widened on the host, since Apple's devices have no float64.</summary>
+    public static Span<double> Download(this torch.Tensor tensor) =>
+        MemoryMarshal.Cast<byte, double>(tensor.detach().cpu().to(torch.ScalarType.Float64).contiguous().bytes);
+
+    /// <summary>Stretches of rows that each have at most <see cref="MostAtOnce"/> numbers, or one row.</summary>
+    public static IEnumerable<(int First, int Count)> Stretches(int rows, long numbersEach)
+    {
+        int most = (int)Math.Max(1, MostAtOnce / Math.Max(1, numbersEach));
+        for (long first = 0; first < rows; first += most)
+            yield return ((int)first, (int)Math.Min(most, rows - first));
+    }
+}

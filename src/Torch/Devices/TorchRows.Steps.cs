@@ -1,0 +1,72 @@
+using System.Runtime.InteropServices;
+using Gossip.Methods.Federated;
+using Gossip.Objectives;
+using TorchSharp;
+
+namespace Gossip.Torch;
+
+/// <summary>Local steps that stay on the device: the model goes there once, and comes back once.</summary>
+internal abstract partial class TorchRows : IStepsOnDevice
+{
+    /// <summary>On the CPU, steps stay with the methods, which take them in double precision.</summary>
+    public bool Takes(LocalOptimizer optimizer) => Device.type != DeviceType.CPU && OptimizerOnDevice.Knows(optimizer);
+
+    /// <inheritdoc/>
+    public void Take(StepPlan plan, Minibatch? batches, Span<double> x, Span<double> state)
+    {
+        try
+        {
+            ThreadModule replica = Borrow(x);
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor? index = batches is null ? null : DeviceMemory.Upload(RowsOf(plan, batches), Device).view(plan.Rates.Count, -1);
+            torch.Tensor? start = plan.Proximal == 0 ? null : replica.Parts.X.clone();
+            torch.Tensor[] rows = new torch.Tensor[plan.Optimizer.Rows];
+            for (int r = 0; r < rows.Length; r++)
+                rows[r] = state.IsEmpty
+                    ? torch.zeros_like(replica.Parts.X)
+                    : DeviceMemory.Upload(state.Slice(r * x.Length, Dimension), Network.Type, Device);
+
+            using (BusyClock.Measure(Device))
+            {
+                for (int k = 0; k < plan.Rates.Count; k++)
+                    Step(replica, plan, k, index, start, rows);
+            }
+
+            replica.Get(x);
+            for (int r = 0; r < rows.Length && !state.IsEmpty; r++)
+                rows[r].Download().CopyTo(state[(r * x.Length)..]);
+            Network.Return(replica);
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(Device);
+        }
+    }
+
+    /// <summary>The rows of all steps' batches, as the host would draw them.</summary>
+    private static int[] RowsOf(StepPlan plan, Minibatch batches)
+    {
+        int[] rows = new int[plan.Rates.Count * batches.Batch];
+        for (int at = 0; at < rows.Length; at++)
+            rows[at] = batches.Row(plan.Draw + at / batches.Batch, at % batches.Batch);
+        return rows;
+    }
+
+    private void Step(ThreadModule replica, StepPlan plan, int k, torch.Tensor? index, torch.Tensor? start, torch.Tensor[] rows)
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        if (k > 0)
+            replica.ClearGradient();
+        Backward(replica, index?.select(0, k), asMean: true);
+
+        using IDisposable off = torch.no_grad();
+        (_, torch.Tensor x, torch.Tensor g) = replica.Parts;
+        if (L2 != 0)
+            g.Add(L2, x);
+        if (start is not null)
+            g.Add(plan.Proximal, x - start);
+        if (double.IsFinite(plan.Clip))
+            g.mul_(g.norm().reciprocal().Times(plan.Clip).clamp_max(Sums.One));
+        OptimizerOnDevice.Step(plan.Optimizer, plan.Rates[k], plan.Seen + k + 1, x, g, rows);
+    }
+}

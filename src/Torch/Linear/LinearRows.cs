@@ -1,0 +1,110 @@
+using System.Runtime.InteropServices;
+using Gossip.Objectives;
+using Gossip.Objectives.Likelihoods;
+using TorchSharp;
+
+namespace Gossip.Torch;
+
+/// <summary>
+/// The rows of a linear loss on a device. A gradient is φ′(Axᵀ)ᵀA, without automatic differentiation. The rows are uploaded at their
+/// first use, so a process holds only those of the nodes that it runs.
+/// </summary>
+internal sealed partial class LinearRows : IRowsOnDevice
+{
+    private readonly LinearData _data;
+    private readonly LossFormulas _φ;
+    private readonly torch.Device _device;
+    private readonly Lazy<Held> _held;
+
+    public LinearRows(LinearData data, LossFormulas formulas, torch.Device device)
+    {
+        (_data, _φ, _device) = (data, formulas, device);
+        _held = new(Upload);
+    }
+
+    private int Rows => _data.Table.Rows;
+
+    private int Width => _data.Columns?.Length ?? _data.Table.Width;
+
+    private torch.ScalarType Type => _device.type == DeviceType.MPS ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
+
+    /// <summary>About the numbers that a pass needs for each row, beside the rows themselves.</summary>
+    private long NumbersEach => _data.Table.Sparse is { } sparse ? (1L + sparse.Values.Length / Rows) * _data.Outputs : Width + _data.Outputs;
+
+    public double AddGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> sum, RowSumOptions options = default)
+    {
+        try
+        {
+            Held held = Hold();
+            using DisposeScope scope = torch.NewDisposeScope();
+            torch.Tensor model = Model(x);
+            torch.Tensor gradient = torch.zeros_like(model);
+            torch.Tensor loss = torch.zeros([1], Type, _device);
+            using (BusyClock.Measure(_device))
+            {
+                foreach ((int first, int count) in DeviceMemory.Stretches(rows.IsEmpty ? Rows : rows.Length, NumbersEach))
+                {
+                    using DisposeScope stretch = torch.NewDisposeScope();
+                    Held some = rows.IsEmpty ? held.Range(first, count) : held.Take(rows.Slice(first, count));
+                    torch.Tensor t = some.A.Predict(model);
+                    torch.Tensor slopes = _φ.Slope(t, some.B);
+                    gradient.Add(1, some.A.Combine(options.Clip is { } clip ? Clipped(some.A, slopes, clip) : slopes));
+                    if (options.WantsLoss)
+                        loss.Add(1, _φ.Value(t, some.B).sum());
+                }
+            }
+            Conversion.Add(scale, gradient.Download(), sum);
+            return options.WantsLoss ? loss.Download()[0] : double.NaN;
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(_device);
+        }
+    }
+
+    /// <summary>A row's gradient is slopes ⊗ a, whose length is the product of theirs. A row that overflows counts nothing.</summary>
+    private torch.Tensor Clipped(RowBlock a, torch.Tensor slopes, double clip)
+    {
+        torch.Tensor ofRows = a.Squared().Predict(torch.ones([1, Width], Type, _device)).sqrt();
+        torch.Tensor lengths = ofRows * slopes.square().sum(1, keepdim: true).sqrt();
+        return (slopes * lengths.reciprocal().Times(clip).clamp_max(Sums.One)).nan_to_num(0, 0, 0);
+    }
+
+    private torch.Tensor Model(ReadOnlySpan<double> x) =>
+        DeviceMemory.Upload(x[..(_data.Outputs * Width)], Type, _device).view(_data.Outputs, Width);
+
+    private Held Hold()
+    {
+        Libtorch.StayOnThisThread();
+        return _held.Value;
+    }
+
+    private Held Upload()
+    {
+        using DisposeScope scope = torch.NewDisposeScope();
+        (Table table, int[]? columns) = (_data.Table, _data.Columns?.Length == _data.Table.Width ? null : _data.Columns);
+        RowBlock a = table.Sparse is { } sparse
+            ? SparseBlock.Of(columns is null ? sparse : sparse.Select(columns), Type, _device)
+            : DenseBlock.Of(table, columns, Type, _device);
+        torch.Tensor b = DeviceMemory.Upload(table.Targets, Type, _device).view(Rows, table.Outputs);
+        if (_data.Loss.Labels == Labels.Classes)
+            b = b.eq(DeviceMemory.Upload([.. Enumerable.Range(0, _data.Outputs).Select(c => (double)c)], Type, _device)).to(Type);
+        return new(a, b.DetachFromDisposeScope(), Column(_data.Offsets), Column(_data.Weights));
+
+        torch.Tensor? Column(double[]? numbers) =>
+            numbers is null ? null : DeviceMemory.Upload(numbers, Type, _device).view(Rows, 1).DetachFromDisposeScope();
+    }
+
+    /// <summary>Features, targets [m, C], and the offsets and weights [m, 1] of a fit.</summary>
+    private sealed record Held(RowBlock A, torch.Tensor B, torch.Tensor? Offsets = null, torch.Tensor? Weights = null)
+    {
+        public Held Range(int first, int count) =>
+            new(A.Range(first, count), B.narrow(0, first, count), Offsets?.narrow(0, first, count), Weights?.narrow(0, first, count));
+
+        public Held Take(ReadOnlySpan<int> rows)
+        {
+            torch.Tensor index = DeviceMemory.Upload(rows, B.device);
+            return new(A.Take(rows, index), B.index_select(0, index));
+        }
+    }
+}
