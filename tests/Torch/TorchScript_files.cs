@@ -35,6 +35,17 @@ public sealed class TorchScript_files : NeedsLibtorch, IDisposable
         network.Objective(data, 0, 0).Value(Made.Padded(x)).ShouldBe(expected / data.Rows, 1e-12);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Keep_their_integer_buffers(bool isSingle)
+    {
+        Network network = new(new() { Script = Repository.PathOf("tests/Torch/data/positions.pt"), IsSingle = isSingle }, 64, 3);
+        network.Parameters.Select(p => p.Name).ShouldBe(["0.table.weight", "1.weight", "1.bias"]);
+        // each position is looked up once, so each has a slope
+        Made.Gradient(network.Objective(Made.Table(25, 64, 3), 0, 0), Made.Padded(network.Start))[..64].ShouldAllBe(slope => slope != 0);
+    }
+
     /// <summary>Huber's loss by PyTorch, next to the managed one, whose last feature is 1.</summary>
     [Fact]
     public void May_return_the_loss_of_each_row()

@@ -1,0 +1,93 @@
+using System.Text.RegularExpressions;
+
+namespace Gossip.Torch.Tests;
+
+/// <summary>Real processes on the stand-in, each of which leaves its counters.</summary>
+public sealed partial class Each_process_owns_one_device : IDisposable
+{
+    private const string Network = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, device: auto }";
+    private const string Linear = "problem: { data: rows.csv, loss: softmax, l2: 1, device: round-robin }";
+
+    private const string Model = """
+        import standin, gossip, numpy, torch
+        rows = torch.from_numpy(numpy.loadtxt("rows.csv", delimiter=",", dtype="float32"))
+        loader = torch.utils.data.DataLoader(torch.utils.data.TensorDataset(rows[:, :64], rows[:, 64].long()), batch_size=8)
+        torch.manual_seed(1)
+        module = torch.nn.Sequential(torch.nn.Linear(64, 32), torch.nn.Tanh(), torch.nn.Linear(32, 3))
+        gossip.serve(gossip.from_torch(module, torch.nn.CrossEntropyLoss(), loader, lambda x: torch.optim.SGD(x, lr=0.1), together=1))
+        """;
+
+    private readonly Lab _lab = new();
+    private readonly Processes _processes;
+
+    public Each_process_owns_one_device() => _processes = new(_lab);
+
+    public void Dispose() => _lab.Dispose();
+
+    [FullTheory]
+    [InlineData($"{Linear}\ngraph: ring:4\nstop: {{ time: 20 }}")]
+    [InlineData($"{Linear}\ngraph: ring:4\nmethod: newton")]
+    [InlineData($"{Network}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 3, step-size: 0.1 }} }}\nstop: {{ time: 5 }}")]
+    public void In_a_cluster_whose_launcher_has_none(string yaml)
+    {
+        string told = Run(yaml, "cluster", "--processes", "2");
+        Dictionary<int, Counters> counted = _processes.Counted;
+        int[] ids = [.. Started().Matches(told).Select(line => int.Parse(line.Groups[1].Value, null))];
+        ids.Select(id => counted[id].Touched).ShouldBe(["0", "1"]);
+        counted.Where(process => !ids.Contains(process.Key)).ShouldAllBe(process => process.Value.Touched == "");
+    }
+
+    [FullFact]
+    public void And_copies_a_network_for_exchanges_and_not_for_steps()
+    {
+        _processes.Variables["STANDIN_LARGE"] = $"{sizeof(float) * (65 * 32 + 33 * 3)}";
+        Run($"{Network}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nedge-rates: {{ local-steps: 8 }}\nstop: {{ time: 300 }}", "cluster", "--processes", "2");
+        using System.Text.Json.JsonDocument summary = System.Text.Json.JsonDocument.Parse(File.ReadAllText(_lab["out/summary.json"]));
+        _processes.Counted.Values.Select(process => process.Touched).Order().ShouldBe(["", "0", "1"]);
+        (3 * _processes.Counted.Values.Sum(process => process.Downloads)).ShouldBeLessThan(summary.RootElement.GetProperty("gradients").GetInt64());
+        summary.RootElement.GetProperty("loss").GetDouble().ShouldBeLessThan(0.3);
+    }
+
+    [FullFact]
+    public void Also_in_Python_which_copies_once_a_round_and_finds_the_loss_of_the_CPU()
+    {
+        string folder = Repository.PathOf("tests/Torch/obj/standin/python");
+        Assert.SkipUnless(File.Exists(Path.Combine(folder, "standin.py")), "no stand-in for PyTorch: .ci/run builds it");
+        (_processes.Variables["PYTHONPATH"], _processes.Variables["CUDA_VISIBLE_DEVICES"]) = (folder, "0,1");
+        _processes.Variables["STANDIN_LARGE"] = $"{sizeof(float) * (65 * 32 + 33 * 3)}";
+        File.WriteAllText(_lab["model.py"], Model);
+        string yaml = $$"""
+            problem: { loss: process, command: ['{{Repository.PathOf("tests/EndToEnd/obj/python/bin/python3")}}', model.py], devices: auto }
+            clients: { count: 2 }
+            method: { name: fedavg, local: { steps: 20, optimizer: program } }
+            stop: { time: 4 }
+            """;
+
+        Run(yaml, "cluster", "--processes", "2");
+        Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "").OrderBy(process => process.Touched)];
+        used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).ShouldBe([("0", 0, 1), ("1", 0, 1)]);
+        // four rounds, the gradients that are timed at the start, and a round that may have begun at the end
+        used.ShouldAllBe(process => process.Downloads >= 4 && process.Downloads <= 9 && process.Uploads <= 9);
+
+        Run(yaml, "run", "--set", "problem.devices=cuda:1");
+        double onDevice = Loss();
+        Run(yaml, "run", "--set", "problem.devices=cpu");
+        onDevice.ShouldBe(Loss(), 1e-6);
+
+        double Loss() => (double)System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(_lab["out/summary.json"]))!["loss"]!;
+    }
+
+    [GeneratedRegex(@"p\d: process (\d+) with")]
+    private static partial Regex Started();
+
+    private string Run(string yaml, string command, params string[] options)
+    {
+        StandIn.SkipIfMissing();
+        File.WriteAllText(_lab["experiment.yaml"], yaml);
+        if (Directory.Exists(_lab["out"]))
+            Directory.Delete(_lab["out"], recursive: true);
+        (int code, string output, string error) = _processes.Gossip([command, "experiment.yaml", "--out", "out", .. options]);
+        code.ShouldBe(0, error);
+        return output + error;
+    }
+}

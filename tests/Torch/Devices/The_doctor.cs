@@ -1,0 +1,133 @@
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+
+namespace Gossip.Torch.Tests;
+
+/// <summary><c>gossip doctor</c> and the ways to a libtorch for CUDA, in real processes.</summary>
+public sealed class The_doctor : IDisposable
+{
+    private readonly Lab _lab = new();
+    private readonly Processes _processes;
+
+    public The_doctor() => _processes = new(_lab);
+
+    public void Dispose() => _lab.Dispose();
+
+    [FullFact]
+    public void Passes_on_two_devices_with_a_file_and_writes_JSON()
+    {
+        StandIn.SkipIfMissing();
+        File.WriteAllText(_lab["own.yaml"], "problem: { data: rows.csv, loss: torch, model: cnn }");
+        (int code, string output, string error) = _processes.Gossip("doctor", "own.yaml", "--json");
+        code.ShouldBe(0, output + error);
+        ILookup<string, JsonNode> findings = JsonNode.Parse(output)!["findings"]!.AsArray().ToLookup(each => (string)each!["check"]!, each => each!);
+        findings.Select(check => check.Key).ShouldBe(["libraries", "devices", "dadao", "busy share", "memory", "gradients", "repeatability"]);
+        findings["gradients"].Count().ShouldBe(1 + 2 * 7);
+        ((double)findings["busy share"].Single()["value"]!).ShouldBeInRange(0.01, 1);
+        // 240 rows of 64 floats with a label, and two vectors of the cnn's parameters
+        ((double)findings["memory"].Single()["value"]!).ShouldBe(240 * (64 * 4 + 8) + 2 * 4 * 13_251, 5_000);
+    }
+
+    [FullTheory]
+    [InlineData("STANDIN_DEVICES", "0", "devices", "check the driver with nvidia-smi")]
+    [InlineData("STANDIN_CAPACITY", "1000", "dadao", "lower problem.batch")]
+    [InlineData("STANDIN_NOISE", "1", "repeatability", "use problem.device: cpu")]
+    [InlineData(StandIn.Variable, null, "devices", "run 'gossip install torch --cuda'")]
+    public void Gives_each_failure_its_cure(string variable, string? value, string check, string cure)
+    {
+        StandIn.SkipIfMissing();
+        _processes.Variables[variable] = value;
+        _processes.Variables["PYTHONPATH"] = PyTorch("2.9.1+cu128");
+        string[] failure = FirstFailure("--device", "cuda:0");
+        failure[0].ShouldStartWith($"FAILED  {check}");
+        failure[1].ShouldContain(cure);
+    }
+
+    [Fact]
+    public void Refuses_another_version_of_libtorch()
+    {
+        _processes.Variables[StandIn.Variable] = Path.Combine(PyTorch("2.9.1+cu128"), "torch");
+        string[] failure = FirstFailure();
+        failure[0].ShouldContain("GOSSIP_LIBTORCH: found libtorch 2.9.1 in ");
+        failure[1].ShouldContain("version 2.10.x");
+    }
+
+    [Fact]
+    public void Gives_the_words_of_the_loader()
+    {
+        StandIn.SkipIfMissing();
+        string package = Path.Combine(PyTorch("2.10.0+cu128"), "torch");
+        File.Delete(Directory.GetFiles(Path.Combine(package, "lib"), "libgomp*").Single());
+        _processes.Variables[StandIn.Variable] = package;
+        string[] failure = FirstFailure();
+        failure[0].ShouldMatch(@"libgomp-\w+\.so\.1: cannot open shared object file");
+        failure[1].ShouldContain("LD_LIBRARY_PATH");
+    }
+
+    [FullFact]
+    public void Finds_the_PyTorch_of_the_users_Python()
+    {
+        StandIn.SkipIfMissing();
+        Python.With("sys");
+        (_processes.Variables[StandIn.Variable], _processes.Variables["PYTHONPATH"]) = (null, PyTorch("2.10.0+cu128"));
+        File.WriteAllText(_lab["own.yaml"], "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 2 }");
+        _processes.Gossip("run", "own.yaml").Error.ShouldContain("problem.device: auto computes on cuda:0, cuda:1");
+        _processes.Counted.Values.Single().Touched.ShouldBe("0 1");
+        _processes.Gossip("install", "torch", "--cuda").Error.ShouldStartWith("libtorch 2.10.0 for CUDA was installed already");
+
+        _processes.Variables["PYTHONPATH"] = null;
+        _processes.Gossip("run", "own.yaml", "--out", "plain").Error.ShouldContain("auto computes on the CPU, since libtorch sees no CUDA device");
+    }
+
+    /// <summary>The real pip takes a wheel from a folder. The wheel's libraries are empty, so the loader's words show which were chosen.</summary>
+    [FullFact]
+    public void Loads_what_pip_has_installed()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "the wheel is for Linux");
+        Python.With("pip");
+        (_processes.Variables["PIP_NO_INDEX"], _processes.Variables["PIP_FIND_LINKS"]) = ("1", _lab.Folder);
+        _processes.Variables[StandIn.Variable] = null;
+        _processes.Gossip("install", "torch", "--cuda").Error.ShouldContain("error: pip ended with code 1");
+        Directory.GetFileSystemEntries(_lab["data/gossip"]).ShouldBeEmpty();
+
+        using (ZipArchive wheel = ZipFile.Open(_lab["torch-2.10.0-py3-none-any.whl"], ZipArchiveMode.Create))
+        {
+            Add(wheel, "torch/version.py", "__version__ = '2.10.0+cu128'");
+            Add(wheel, "torch/lib/libtorch_cpu.so", "");
+            Add(wheel, "torch/lib/libtorch_cuda.so", "");
+            Add(wheel, "torch-2.10.0.dist-info/METADATA", "Metadata-Version: 2.1\nName: torch\nVersion: 2.10.0\n");
+            Add(wheel, "torch-2.10.0.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n");
+            Add(wheel, "torch-2.10.0.dist-info/RECORD", "");
+        }
+        (int code, _, string error) = _processes.Gossip("install", "torch", "--cuda");
+        code.ShouldBe(0, error);
+        FirstFailure()[0].ShouldContain($"{_lab["data/gossip/pytorch-2.10.0/torch/lib/libtorch_cpu.so"]}: file too short");
+
+        static void Add(ZipArchive wheel, string name, string text)
+        {
+            using StreamWriter writer = new(wheel.CreateEntry(name).Open());
+            writer.Write(text);
+        }
+    }
+
+    /// <summary>The line of the first failure, and that of its cure.</summary>
+    private string[] FirstFailure(params string[] options)
+    {
+        (int code, string output, string error) = _processes.Gossip(["doctor", .. options]);
+        code.ShouldBe(1, output + error);
+        return [.. output.Split('\n').SkipWhile(line => !line.StartsWith("FAILED", StringComparison.Ordinal)).Take(2)];
+    }
+
+    /// <summary>A folder for PYTHONPATH, with a package torch that has the stand-in's libraries and cannot be imported.</summary>
+    private string PyTorch(string version)
+    {
+        string libraries = Directory.CreateDirectory(_lab["packages/torch/lib"]).FullName;
+        File.WriteAllText(_lab["packages/torch/__init__.py"], "raise SystemExit(1)");
+        File.WriteAllText(_lab["packages/torch/version.py"], $"__version__ = '{version}'");
+        if (!StandIn.IsBuilt)
+            File.WriteAllText(Path.Combine(libraries, LibtorchFolder.FileName("torch_cpu")), "");
+        foreach (string file in StandIn.IsBuilt ? Directory.GetFiles(Path.Combine(StandIn.Folder, "lib")) : [])
+            File.CreateSymbolicLink(Path.Combine(libraries, Path.GetFileName(file)), file);
+        return _lab["packages"];
+    }
+}
