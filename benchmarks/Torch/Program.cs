@@ -8,6 +8,9 @@ switch (part)
     case "step":
         Step.Print(rounds: args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 9);
         break;
+    case "host":
+        HostCost.Print(turns: args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 5);
+        break;
     case "nodes":
         Nodes.Print(rounds: args.Length > 1 ? int.Parse(args[1], CultureInfo.InvariantCulture) : 9);
         break;
@@ -18,7 +21,7 @@ switch (part)
         Decentralised.Print(graph: args[1], pictures: args.Length > 2 ? args[2] : ".");
         break;
     default:
-        Console.Error.WriteLine("usage: step [ROUNDS] | nodes [ROUNDS] | federated softmax|cnn ALPHA [PICTURES] | gossip GRAPH [PICTURES]");
+        Console.Error.WriteLine("usage: step [ROUNDS] | host [TURNS] | nodes [ROUNDS] | federated softmax|cnn ALPHA [PICTURES] | gossip GRAPH [PICTURES]");
         return 2;
 }
 return 0;
