@@ -19,6 +19,7 @@ public sealed class Network : IModel
     private readonly List<string> _notes = [];
     private readonly Placement _placement;
     private readonly ConcurrentDictionary<string, ConcurrentBag<ThreadModule>> _replicas = new();
+    private string? _statistics;
 
     /// <summary>Makes it, once; mistakes in options and files are <see cref="InputException"/>s.</summary>
     public Network(NetworkOptions options, int features, int classes)
@@ -109,6 +110,13 @@ public sealed class Network : IModel
     /// <summary>Gives it back.</summary>
     internal void Return(ThreadModule replica) => Bag(replica.Device).Add(replica);
 
+    /// <summary>Gives its modules the statistics of BatchNorm that a safetensors file has. To be called before it computes.</summary>
+    internal void ReadStatistics(string path)
+    {
+        _statistics = path;
+        _replicas.Clear();
+    }
+
     /// <summary>Frees the start and the idle modules, for a run that trains modules of its own.</summary>
     internal void Shed()
     {
@@ -121,7 +129,10 @@ public sealed class Network : IModel
     /// <summary>A new module. Its layers draw their first weights from the generator that dropout uses too.</summary>
     internal ThreadModule MakeOn(torch.Device device)
     {
-        lock (ModuleModes.Generator) return new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
+        ThreadModule made;
+        lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
+        if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
+        return made;
     }
 
     /// <summary>Sets how GPUs compute, and tries the module on one of them: forward, backward, and whether the bits repeat.</summary>
@@ -193,7 +204,7 @@ public sealed class Network : IModel
     }
 
     /// <summary>The line of libtorch's message that says what is wrong.</summary>
-    private static string Words(Exception error)
+    internal static string Words(Exception error)
     {
         string[] lines = [.. error.Message.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
         string line = lines.FirstOrDefault(text => text.StartsWith("RuntimeError:", StringComparison.Ordinal)) ?? lines.FirstOrDefault() ?? error.GetType().Name;

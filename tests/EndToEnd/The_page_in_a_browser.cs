@@ -76,7 +76,7 @@ public sealed partial class The_page_in_a_browser : IDisposable
         return state.RootElement.GetProperty("present").GetProperty("state").GetString();
     }
 
-    private static string AddressOf(Process process, List<string> told)
+    internal static string AddressOf(Process process, List<string> told)
     {
         while (process.StandardError.ReadLine() is { } line)
         {

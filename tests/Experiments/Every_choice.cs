@@ -56,6 +56,7 @@ public sealed class Every_choice : IDisposable
         string text = isOnline ? "problem: { stream: { kind: iid } }\nmethod: ogd"
             : path == "problem.stream.loss" ? "problem: { stream: { file: q.csv } }\nmethod: ogd"
             : path is "problem.loss" or "problem.regulariser" or "problem.domain" ? "problem: { data: q.csv }\ngraph: ring:3"
+            : (path, name) == ("method", "peers") ? "problem: { loss: torch, model: mlp, data: q.csv }"
             : path == "record.curvature" ? "problem: { loss: torch, model: mlp, data: q.csv }\nmethod: fedavg"
             : path == "method.outer" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: ad-psgd"
             : path == "method.shape" ? "problem: { loss: quadratic, data: q.csv }\ngraph: ring:3\nmethod: dgd"

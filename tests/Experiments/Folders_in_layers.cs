@@ -79,6 +79,7 @@ public partial class Folders_in_layers
             "Families/Federated",
             "Families/Online",
             "Families/Fits",
+            "Families/Peers",
             "Cluster/Node",
             "Cluster/Sites",
             "Cluster/Monitoring",
@@ -99,7 +100,7 @@ public partial class Folders_in_layers
     [
         // Entry points hand over to the reader, and to the method's family.
         "Experiment: ExperimentReader MethodProfile",
-        "Setup: FederatedSetup FitSetup GossipSetup OnlineSetup",
+        "Setup: FederatedSetup FitSetup GossipSetup OnlineSetup PeerSetup",
         // The experiment lists the keys of the features, and the summary lists their results.
         "Experiment: AuditOptions LocalSettings PrivacySettings",
         "Summary: Dispatch OneProcess PrivacyFacts Sparsity",

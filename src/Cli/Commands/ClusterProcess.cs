@@ -72,7 +72,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         string? checkpoints = (kept ?? (Out is null ? null : Path.Combine(Out, RunFolder.Checkpoints))) is { } folder
             ? Path.GetFullPath(folder)
             : null;
-        if (experiment.Profile.IsFit && Out is null && !(WithParent && checkpoints is not null))
+        if (experiment.Profile.EndsByItself && Out is null && !(WithParent && checkpoints is not null))
             throw InputException.At("--out", "nothing", $"a folder for the results: {experiment.Method.Name} ends by itself");
         using Signals signals = new(ignoreInterrupt: WithParent);
         using ProgressView view = new();
@@ -128,7 +128,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
                 Show = Shown,
             },
             Request =
-                (WithParent || IsVirtual) && !experiment.Profile.IsFit
+                (WithParent || IsVirtual) && !experiment.Profile.EndsByItself
                     ? null
                     : new(name, Notice, progress ?? (_ => { }))
                     {

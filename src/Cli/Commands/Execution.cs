@@ -105,14 +105,14 @@ internal static class Execution
         else if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
-        foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon"])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
+        foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         Print(summary.Privacy?.Entries());
         if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
         if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary is { BusiestNode: { } load, BusiestNodeId: { } node } && (summary.Cluster is not null || !experiment.Overlaps)) Console.Out.WriteLine($"  busiest node    {new BusiestNode(node, load)}");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
-            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted{(summary.Fit is null ? $"; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "")}");
+            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted{(!experiment.Profile.EndsByItself ? $"; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "")}");
         Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
         foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
         if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");
@@ -128,7 +128,7 @@ internal static class Execution
     {
         Console.Out.WriteLine($"  gradients       {Display.Count(summary.Gradients)}");
         Console.Out.WriteLine($"  exchanges       {Display.Count(summary.Communications)}");
-        if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{ofLoss}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}, consensus distance {NumberFormat.Number(summary.ConsensusDistance)}");
+        if (summary.Loss is { } loss) Console.Out.WriteLine($"  loss            {NumberFormat.Number(loss)}{ofLoss}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}{(double.IsNaN(summary.ConsensusDistance) && double.IsFinite(loss) ? "" : $", consensus distance {NumberFormat.Number(summary.ConsensusDistance)}")}");
         PrintModel(summary);
         Print(summary.Dispatch?.Facts());
         if (double.IsFinite(summary.Error))

@@ -14,8 +14,6 @@ internal static class JoinCommand
     /// <summary>The folder, within that of the run, for the files that an invitation carries.</summary>
     private const string Unpacked = "invitation";
 
-    private const int LongestName = 64;
-
     private static readonly Argument<string> s_file = new("INVITATION") { Description = "The file that 'gossip invite' wrote." };
 
     private static readonly NodeOption s_data = new("data", "FILE", "This site's table. A program finds the path in OBJECTIVE_DATA.");
@@ -81,7 +79,7 @@ internal static class JoinCommand
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         Invitation invitation = Invitation.Read(file);
         RequireConsent(invitation, file, parsed.GetValue(s_allowPrograms));
-        string name = NameOf(parsed);
+        string name = ProcessSettings.Name(s_name.Of(parsed) ?? Environment.MachineName, s_name.Place(parsed));
         string? data = s_data.Of(parsed) is { } given ? Path.GetFullPath(UserPath.Combine("", given)) : null;
         if (parsed.GetValue(s_dryRun))
             return DryRun(parsed, invitation, name, data);
@@ -140,13 +138,5 @@ internal static class JoinCommand
                 "--allow-programs, once you have read it in this file"
             );
         Console.Error.WriteLine($"note: the invitation runs {programs}");
-    }
-
-    private static string NameOf(ParseResult parsed)
-    {
-        string name = SameText.Normalise(s_name.Of(parsed) ?? Environment.MachineName);
-        return name.Length is > 0 and <= LongestName && !name.Any(char.IsControl)
-            ? name
-            : throw InputException.At(s_name.Place(parsed), $"'{name}'", $"a name of 1 to {LongestName} visible characters");
     }
 }

@@ -68,7 +68,7 @@ internal static class LaunchCommand
         }
     }
 
-    private static string? Given(string name) => Experiments.PeerOptions.Variable(name);
+    private static string? Given(string name) => ProcessSettings.ValueOf(name);
 
     private static string PeerSecret() => Given("SECRET") ?? SecretKey.Make();
 

@@ -39,8 +39,7 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
                 if (others is { IsInvited: true })
                     _ = SiteTable.Describe(experiment, others.OwnData, setup.Reading);
                 NodeSetup built = NodeSetup.Of(experiment, given ?? ((_, _) => others!.Own), setup);
-                // A fit has no host of nodes, so its lobby is its place in the cluster.
-                if (built.Fit is not null && !site!.WasOver)
+                if (built.StaysInLobby && !site!.WasOver)
                     site.Join();
                 return built;
             }

@@ -82,8 +82,8 @@ internal sealed class NodeHostLoop
             if (isFirst && Request is { Out: null }) Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
             site?.Prepare(setup!);
             if (site is { WasOver: true }) return await WriteAgain(site, setup!).ConfigureAwait(false);
-            Handover? place = lobby is null || setup!.Fit is not null ? null : await lobby.Yield().ConfigureAwait(false);
-            ClusterHost host = setup!.Fit is not null ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
+            Handover? place = lobby is null || setup!.StaysInLobby ? null : await lobby.Yield().ConfigureAwait(false);
+            ClusterHost host = setup!.StaysInLobby ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
             if (host is ProcessHost live)
             {
                 setup.ForgetStarts();

@@ -39,15 +39,7 @@ internal static class NodeOptions
     /// <summary>Those that mean the same for a site of an invitation.</summary>
     public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
 
-    public static SecuritySources Security(ParseResult parsed) => new()
-    {
-        Secret = Secret.Of(parsed),
-        SecretFile = SecretFile.Of(parsed),
-        Certificate = Certificate.Of(parsed),
-        CertificateKey = CertificateKey.Of(parsed),
-        Password = CertificatePassword.Of(parsed),
-        Authority = Authority.Of(parsed),
-    };
+    public static SecuritySources Security(ParseResult parsed) => ProcessSettings.Security(name => All.Single(option => option.Option.Name == $"--{name}").Of(parsed));
 
     /// <summary>The process's place among equal ones; null where its nodes were given instead.</summary>
     public static NodeAssignment? LayoutOf(ParseResult parsed)

@@ -34,8 +34,8 @@ internal static class StatusText
     private static string OfPeers(ClusterStatus status)
     {
         StringBuilder text = new();
-        Line(text, $"{status.Processes.Length} {(status.Processes.Length == 1 ? "peer" : "peers")}");
-        Table(text, ["peer", "state"], status.Processes.Select(p => (string[])[p.Name, p.State]));
+        Line(text, $"{status.PeerStates.Count} {(status.PeerStates.Count == 1 ? "peer" : "peers")}");
+        Table(text, ["peer", "state"], status.PeerStates.Select(p => (string[])[p.Name, p.State]));
         return WithVerdict(text, status);
     }
 

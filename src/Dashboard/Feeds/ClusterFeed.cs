@@ -30,6 +30,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private readonly SortedDictionary<int, (NodeReport Report, string Process)> _nodes = [];
     private readonly SortedDictionary<string, ProcessReport> _processes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _there = [];
+    private readonly PeerTable _peers = new();
     private HashSet<int> _members = [];
     private Graph? _graph;
     private bool _hasBegun, _isMeasured;
@@ -60,7 +61,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             RunStatus status = Status(reports) with { Title = title, Subtitle = subtitle };
             if (_nodes.Count == 0)
             {
-                board.Show(status);
+                board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status);
                 return;
             }
             Draw();
@@ -82,6 +83,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
 
     private void Remember(IReadOnlyList<ProcessReport> reports)
     {
+        _peers.Remember(reports);
         foreach (ProcessReport report in reports)
         {
             _processes[report.Name] = report;

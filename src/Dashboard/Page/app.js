@@ -97,6 +97,11 @@ function show() {
     fill(e, 1, [n.process || !n.isThere ? n.isThere ? 'takes part' : 'gone' : '', n.process, n.error, n.gradients, n.exchanges, n.gradientTime]);
   });
   hideEmpty(by('nodes-table'));
+  by('peers-section').hidden = p.peers.length === 0;
+  keep(by('peers'), p.peers, q => q.name, () => row(['th', 'td', 'n', 'n', 'n', 'n']), (e, q) => {
+    e.className = q.isThere ? '' : 'gone';
+    fill(e, 0, [q.name, q.state, q.steps, q.members, q.sent, q.every]);
+  });
   by('processes-section').hidden = p.processes.length === 0;
   keep(by('processes'), p.processes, q => q.name, () => row(['th', 'td', 'td', 'td', 'n', 'n', 'n', 'n', 'w']), (e, q) => {
     e.className = q.isThere ? '' : 'gone';

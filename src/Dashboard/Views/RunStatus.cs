@@ -45,6 +45,9 @@ public sealed record RunStatus
     /// <summary>The edges.</summary>
     public IReadOnlyList<EdgeLine> Edges { get; init; } = [];
 
+    /// <summary>The training loops, where the run is one of peers.</summary>
+    public IReadOnlyList<PeerLine> Peers { get; init; } = [];
+
     /// <summary>The processes.</summary>
     public IReadOnlyList<ProcessLine> Processes { get; init; } = [];
 }

@@ -25,6 +25,7 @@ internal static class NetworkModels
         if (experiment.Problem.Network is null) throw InputException.At(experiment.Place("problem", "loss"), $"'{experiment.Problem.Loss}'", $"{ProblemOptions.Network}, as in {RunFolder.Model}");
         if (experiment.Problem.Network.ReturnsLoss) throw InputException.At(experiment.Place("problem", "returns"), "'loss'", "a module that returns scores: this one makes no predictions");
         Network network = new(Options(experiment) with { Device = "cpu" }, features.Width, features.Classes.Count);
+        if (experiment.Profile.IsOfPeers) network.ReadStatistics(parameters);
         return new TrainedNetwork(network, features, Safetensors.Read(parameters, network.Parameters));
     }
 
@@ -48,6 +49,7 @@ internal static class NetworkModels
             MixesPrecision = settings.Type == "bfloat16",
             IsDeterministic = experiment.Problem.Deterministic ?? true,
             Seed = experiment.Seed,
+            Trains = experiment.Profile.IsOfPeers,
             Place = key => experiment.Place("problem", key),
         };
     }

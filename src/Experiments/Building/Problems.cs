@@ -56,7 +56,7 @@ internal static class Problems
     }
 
     /// <summary>Whether a method on a graph needs neither μ nor L.</summary>
-    public static bool HasStepSize(Experiment experiment) => experiment.Method is Methods.Linear.GossipSgd { StepSize: not null } or Methods.Linear.A2cid2 { StepSize: not null };
+    public static bool HasStepSize(Experiment experiment) => experiment.Method is Methods.Peers.PeerMethod or Methods.Linear.GossipSgd { StepSize: not null } or Methods.Linear.A2cid2 { StepSize: not null };
 
     /// <summary>How the rows of one file are split over the nodes.</summary>
     public static Split SplitOf(Experiment experiment) => experiment.Problem.Split is { } split ? new(split.Kind, split.Alpha, split.Classes) { Sizes = split.Shares } : Split.Iid;

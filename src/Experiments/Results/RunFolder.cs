@@ -86,6 +86,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The page of <c>gossip worth</c>, the same as JSON, and the folder with the files for each node.</summary>
     internal const string WorthPage = "worth.html", WorthJson = "worth.json", WorthOfNodes = "worth";
 
+    /// <summary>The key of model.json and summary.json that names the sites whose data the model lacks.</summary>
+    internal const string Lacks = "lacks_data_of";
+
     private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Dispatch, Coefficients, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
 
     /// <summary>The folder.</summary>
@@ -159,12 +162,18 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         if (problem is { OfRows: { } loss, Features: { } known }) WriteModel(loss, known, x[..problem.Dimension]);
         if (Minibatch.WholeOf(problem.Objectives[0]) is not INamedParameters network) return;
         (network as ISaver)?.Save(x[..network.Dimension], Path);
-        double[] constants = [.. network.Constants.SelectMany(constant => constant.Values)];
+        WriteNetwork(network, network.Constants, x, problem.Features);
+    }
+
+    /// <summary>Writes the parameters x of a network, with its frozen parameters and buffers.</summary>
+    internal void WriteNetwork(INamedParameters network, IReadOnlyList<NamedValues> buffers, ReadOnlySpan<double> x, FeatureMap? features)
+    {
+        double[] constants = [.. buffers.SelectMany(constant => constant.Values)];
         double[] vector = LongVectors.New(network.Dimension + constants.Length);
         x[..network.Dimension].CopyTo(vector);
         constants.CopyTo(vector, network.Dimension);
-        AtomicFile.WriteBytes(this[Parameters], to => Safetensors.Write(to, [.. network.Parameters, .. network.Constants.Select(constant => constant.Array)], vector, network.IsSingle), stop);
-        if (problem.Features is { } features) WriteModelFile(ModelFile.ToJson(features, Parameters));
+        AtomicFile.WriteBytes(this[Parameters], to => Safetensors.Write(to, [.. network.Parameters, .. buffers.Select(constant => constant.Array)], vector, network.IsSingle), stop);
+        if (features is not null) WriteModelFile(ModelFile.ToJson(features, Parameters));
     }
 
     /// <summary>Writes a linear model of rows; nothing if it has diverged.</summary>
@@ -180,6 +189,13 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
 
     /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
     internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };
+
+    /// <summary>The same folder, whose model.json says whose data the model lacks: a model is shared without its folder.</summary>
+    internal RunFolder Lacking(IReadOnlyList<string> sites) => sites.Count == 0 ? this : Completing(model =>
+    {
+        model[Lacks] = System.Text.Json.JsonSerializer.SerializeToNode(sites);
+        return model;
+    });
 
     private IReadOnlyList<Func<JsonNode, JsonNode?>> Completions { get; init; } = [];
 

@@ -25,7 +25,7 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
     internal static OneProcess? After(Setup setup, Summary run, RunOptions options)
     {
         Experiment experiment = setup.Experiment;
-        bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment is { Runtime.Kind: not RuntimeSettings.Cluster, Privacy: null });
+        bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment is { Runtime.Kind: not RuntimeSettings.Cluster, Privacy: null, Profile.IsOfPeers: false });
         return !isWanted || experiment.Problem.Network is null ? null : Aside.Compare("one process", run, options, (phase, told) =>
             Of(setup, NetworkModels.Pool(setup.Data!, int.MaxValue) ?? throw new RunFailedException("this loss depends on which rows a node has"), run.Gradients, phase, told));
     }

@@ -110,6 +110,7 @@ public abstract class Setup : IDisposable
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),
         Methods.Fits.FitOptions => Fits.FitSetup.Of(experiment, options),
+        Methods.Peers.PeerMethod => Peers.PeerSetup.Of(experiment, options),
         _ => GossipSetup.Of(experiment, options),
     };
 

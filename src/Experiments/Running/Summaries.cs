@@ -79,7 +79,7 @@ internal static class Summaries
         Facts =
         [
             .. setup.Description.Facts(run, summary),
-            .. (summary.Measures ?? []).Keys.Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
+            .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),

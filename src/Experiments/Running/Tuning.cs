@@ -36,7 +36,7 @@ internal static class Tuning
     public static Experiment WithNotes(Experiment experiment) => experiment with { Choices = [.. experiment.Source.Notes, .. Notes(experiment)] };
 
     /// <summary>Whether the data are to decide how features are scaled.</summary>
-    public static bool LeavesScaleOpen(Experiment experiment) => experiment.Defaults.Count > 0 && IsUnscaled(experiment);
+    public static bool LeavesScaleOpen(Experiment experiment) => (experiment.Defaults.Count > 0 || experiment.Profile.IsOfPeers) && IsUnscaled(experiment);
 
     /// <summary>The step size for an open key, the number of trials that found it, and the problem that was read for them.</summary>
     public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
@@ -106,7 +106,11 @@ internal static class Tuning
     private static IEnumerable<string> Notes(Experiment experiment)
     {
         string[] shown = [.. experiment.Defaults.Where(usual => usual.Path.Split('.')[^1] is "kind" or "steps" or "local-steps" or "batch" or "bits" or "decay").Select(usual => $", {usual.Path}: {usual.Value}")];
-        if (experiment.Defaults.Count > 0)
+        if (experiment.Profile.IsOfPeers)
+        {
+            if (shown.Length > 0) yield return $"peers on {string.Join(", ", experiment.Graph.Specs)}{string.Concat(shown)}";
+        }
+        else if (experiment.Defaults.Count > 0)
             yield return $"no method is given: {experiment.Method.Name} {(experiment.Graph.Specs is [var graph, ..] ? $"on {graph}" : "with one server")}{string.Concat(shown)}";
         else if (IsUnscaled(experiment) && !experiment.Source.IsGiven("problem.batch") && experiment.Profile.Local?.Batch is null)
             yield return "with a named method, features are not scaled and each gradient takes all rows; set problem.scale and problem.batch, or name no method";

@@ -16,6 +16,8 @@ internal sealed class NetworkDefaults(Document file)
     /// <summary>What the file leaves open; nothing where it is not of a network, names a method, or has the smoothness that DADAO needs.</summary>
     public IReadOnlyList<Change> Changes()
     {
+        if (Word(At("problem.loss")) == ProblemOptions.Network && Word(Choice("method", "name")) == Methods.Peers.PeerMethod.Word)
+            return [.. OfPeers().Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
         if (Word(At("problem.loss")) != ProblemOptions.Network || Choice("method", "name") is { } named && !Section.IsNull(named) || Word(At("problem.l")) is not null) return [];
         bool hasServer = file.Root.Has("clients") && !file.Root.Has("graph");
         return [file.Default("method.name", hasServer ? "fedavg" : "ad-psgd"), .. (hasServer ? WithServer() : OnGraph()).Where(usual => !Has(usual.Key)).Select(usual => file.Default(usual.Key, usual.Value))];
@@ -24,11 +26,22 @@ internal sealed class NetworkDefaults(Document file)
     private IEnumerable<(string Key, object Value)> OnGraph()
     {
         yield return ("graph", "complete:8");
-        if (RateSettings.Words.Contains(Word(Choice("edge-rates")) ?? RateSettings.Auto) && !Has("edge-rates.total", "edge-rates.caps", "edge-rates.budgets")) yield return ("edge-rates.local-steps", BetweenExchanges);
+        if (LeavesRatesOpen) yield return ("edge-rates.local-steps", BetweenExchanges);
         if (Choice("method.outer") is null && !Has("exchange.clip")) yield return ("method.outer.kind", "nesterov");
         yield return ("problem.batch", Batch);
         foreach ((string, object) usual in Common("method", Gradients, 1)) yield return usual;
     }
+
+    /// <summary>Peers are a method for networks alone, so they have these defaults although they are named.</summary>
+    private IEnumerable<(string Key, object Value)> OfPeers()
+    {
+        yield return ("graph", "complete:8");
+        if (LeavesRatesOpen) yield return ("edge-rates.local-steps", Nodes.Peers.PeerSettings.UsualEvery);
+        yield return ("problem.batch", Batch);
+        foreach ((string, object) usual in Course("method", Gradients, 1)) yield return usual;
+    }
+
+    private bool LeavesRatesOpen => RateSettings.Words.Contains(Word(Choice("edge-rates")) ?? RateSettings.Auto) && !Has("edge-rates.total", "edge-rates.caps", "edge-rates.budgets");
 
     private IEnumerable<(string Key, object Value)> WithServer()
     {
@@ -44,6 +57,12 @@ internal sealed class NetworkDefaults(Document file)
     private IEnumerable<(string Key, object Value)> Common(string section, double count, double duration)
     {
         if (!file.Root.Has("messages") && !Has("exchange.clip", "exchange.secure", "nodes.attack") && Word(At("cluster.float32")) is null or "false") yield return ("exchange.bits", 4);
+        foreach ((string, object) usual in Course(section, count, duration)) yield return usual;
+    }
+
+    /// <summary>The runtime, the end, the measurements and the schedule of such a method.</summary>
+    private IEnumerable<(string Key, object Value)> Course(string section, double count, double duration)
+    {
         yield return ("runtime", RuntimeSettings.Actors);
         double? end = Has("stop.time") ? Number(At("stop.time")) : !file.Root.Has("stop") ? count * duration
             : Has("clients.round-times", "clients.distribution", "clients.lost-updates") ? null : Number(At("stop.rounds"));

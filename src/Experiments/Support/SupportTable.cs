@@ -14,6 +14,7 @@ internal static class SupportTable
     public static IReadOnlyList<Rule> Rules { get; } =
     [
         .. FitRules.All,
+        .. PeerRules.All,
         .. CommonRules.All,
         .. ServerRules.All,
         .. LearnerRules.All,

@@ -88,7 +88,7 @@ internal static class FitCluster
             throw new RunFailedException($"{supervisor.FirstEnd}; {why}");
     }
 
-    private static ClusterFacts Facts(ProcessSupervisor supervisor, int processes) =>
+    public static ClusterFacts Facts(ProcessSupervisor supervisor, int processes) =>
         new()
         {
             Processes = processes,
@@ -103,7 +103,7 @@ internal static class FitCluster
             Resends = 0,
         };
 
-    private static void Remove(string folder)
+    public static void Remove(string folder)
     {
         if (Directory.Exists(folder))
             Directory.Delete(folder, recursive: true);

@@ -109,6 +109,9 @@ public sealed record ClusterStatus
     /// <summary>Whether the processes belong to training loops of the user. The state of each process then says all.</summary>
     internal bool IsOfPeers { get; init; }
 
+    /// <summary>The name and the state of each peer. A process of an experiment may have several.</summary>
+    internal IReadOnlyList<(string Name, string State)> PeerStates { get; init; } = [];
+
     /// <summary>From what processes said at two moments, the rates between them, and the lanes of all that were asked.</summary>
     public static ClusterStatus Of(IReadOnlyList<ProcessReport> first, IReadOnlyList<ProcessReport> second, EdgeRates rates, IEnumerable<PeerAddress> asked)
     {
@@ -127,6 +130,7 @@ public sealed record ClusterStatus
             Epsilon = second.Max(r => r.Epsilon),
             Measured = Studies.SiteRecord.Latest(second),
             IsOfPeers = second.Any(r => r.IsPeer),
+            PeerStates = [.. second.SelectMany(r => r.Peers?.Select(peer => (peer.Name, peer.Describe())) ?? [(r.Name, r.Standing)])],
             Problems = [],
             Notes = [],
             Epoch = epoch.ToString("x16", CultureInfo.InvariantCulture),

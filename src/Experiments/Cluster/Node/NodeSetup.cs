@@ -39,6 +39,8 @@ public sealed class NodeSetup
 
     private NodeSetup(Fits.FitSetup fit) => (Fit, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
 
+    private NodeSetup(Peers.PeerSetup peers) => (Peers, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
+
     /// <summary>What all processes of a gossip run agree on in real time; else null.</summary>
     public LiveRun? Live { get; }
 
@@ -62,6 +64,12 @@ public sealed class NodeSetup
 
     /// <summary>The process's part of a fit, which needs sums and no host of nodes; else null.</summary>
     internal Fits.FitSetup? Fit { get; }
+
+    /// <summary>The process's peers, which need no host of nodes either; else null.</summary>
+    internal Peers.PeerSetup? Peers { get; }
+
+    /// <summary>Whether the lobby is the process's place in the cluster for the whole run.</summary>
+    internal bool StaysInLobby => Fit is not null || Peers is not null;
 
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
@@ -114,6 +122,7 @@ public sealed class NodeSetup
     {
         options ??= new();
         // what the defaults take from the data of all nodes has to be the same in every process
+        if (experiment.Profile.IsOfPeers && experiment.Defaults.Any(usual => usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph of all processes' nodes, such as complete:4");
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
         experiment = OnCluster(experiment);
         Refuse(experiment, options.Ledger);
@@ -123,6 +132,7 @@ public sealed class NodeSetup
             ServerOptions => OfFederated(experiment, ownOf, options),
             LearnerOptions => OfLearners(experiment, ownOf, options),
             Methods.Fits.FitOptions => new(Fits.FitSetup.Of(experiment, options, all => ownOf(all, null))),
+            Methods.Peers.PeerMethod => new(Gossip.Experiments.Peers.PeerSetup.Of(experiment, options, all => ownOf(all, null))),
             _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
         };
     }
@@ -171,6 +181,7 @@ public sealed class NodeSetup
             Overlap = experiment.Overlaps,
             IsAccelerated = ((GossipOptions)experiment.Method).Is(Traits.UsesBothChi),
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
+            NewcomersAdopt = NewcomersAdopt(experiment),
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             Dimension = problem.Dimension,
             Seed = experiment.Seed,
@@ -178,6 +189,15 @@ public sealed class NodeSetup
         };
         return new(definition, null, Hosted(parts, start), [.. notes, .. RealTimeNotes.Of(experiment)]) { Model = SiteModel.Of(experiment, parts) };
     }
+
+    /// <summary>
+    /// Whether a node that comes late takes a neighbour's model. DADAO reaches its optimum from any start, and so do convex losses. A liar
+    /// could hand out any model.
+    /// </summary>
+    private static bool NewcomersAdopt(Experiment experiment) =>
+        experiment is { Method: GossipSgd or A2cid2, Distrust: null, Cluster.Screening: null }
+        && (experiment.Problem.Network is not null || experiment.Problem.Program is not null)
+        && PeerRules.HasOneStart(experiment);
 
     private static NodeSetup OfFederated(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {

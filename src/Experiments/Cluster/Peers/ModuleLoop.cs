@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Nodes.Peers;
 using static TorchSharp.torch;
@@ -9,9 +8,8 @@ namespace Gossip.Experiments.Peers;
 /// <summary>The driver of a TorchSharp module in this process. The loop's thread copies and adds; a thread of the node does the arithmetic.</summary>
 internal sealed class ModuleLoop : IPeerDriver, IDisposable
 {
-    private readonly ModuleTensors _tensors;
     private readonly Action<string> _notice;
-    private readonly Dictionary<long, Tensor> _mirror = [];
+    private readonly ModuleMirror _mirror;
     private readonly BlockingCollection<Action> _orders = [];
     private readonly BlockingCollection<Action<PeerNode>> _events = [];
     private readonly PeerHost _host;
@@ -37,12 +35,10 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
 
     private ModuleLoop(nn.Module module, PeerOptions options)
     {
-        _tensors = new(module);
+        ModuleTensors tensors = ModuleTensors.Of(module);
         _notice = options.Notice ?? (line => Console.Error.WriteLine($"gossip: {line}"));
-        Fragments fragments = new(_tensors.Weights, _tensors.Statistics);
-        for (int k = 0; k < fragments.Count; k++)
-            _mirror[fragments[k].Offset] = empty(fragments[k].Count, float32, CPU).DetachFromDisposeScope();
-        _host = Task.Run(() => PeerStart.Host(options, fragments, _tensors.Description, this)).GetAwaiter().GetResult();
+        _mirror = new(tensors);
+        _host = Task.Run(() => PeerStart.Host(options, _mirror.Fragments, tensors.Description, this)).GetAwaiter().GetResult();
         _ = _host.Ended.ContinueWith(ended => _orders.Add(() => throw PeerStart.FailureOf(ended.Result)), TaskScheduler.Default);
         _node = Task.Factory.StartNew(TellNode, TaskCreationOptions.LongRunning);
     }
@@ -70,16 +66,15 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
         _events.CompleteAdding();
         _node.GetAwaiter().GetResult();
         Task.Run(Leave).GetAwaiter().GetResult();
-        foreach (Tensor part in _mirror.Values)
-            part.Dispose();
+        _mirror.Dispose();
     }
 
-    Span<float> IPeerDriver.Mirror(long offset, int count) => MemoryMarshal.Cast<byte, float>(_mirror[offset].bytes);
+    Span<float> IPeerDriver.Mirror(long offset, int count) => _mirror[offset];
 
     void IPeerDriver.Order(DriverOrder order, int fragment, long offset, int count) =>
         _orders.Add(() =>
         {
-            _tensors.ForEachPart(offset, _mirror[offset], (model, mirror) => CarryOut(order, model, mirror));
+            _mirror.CarryOut(order, offset);
             _events.Add(node => node.Done(fragment));
         });
 
@@ -88,14 +83,6 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
     void IPeerDriver.End(string? failure) => _orders.Add(() => _hasEnded = failure is null ? true : throw new RunFailedException(failure));
 
     void IPeerDriver.Notice(string line) => _notice(line);
-
-    private static void CarryOut(DriverOrder order, Tensor model, Tensor mirror) =>
-        _ = order switch
-        {
-            DriverOrder.Copy => mirror.copy_(model),
-            DriverOrder.Add => model.add_(mirror.to(model.device)),
-            _ => model.copy_(mirror),
-        };
 
     private void Obey(Func<bool> isDone, CancellationToken stop)
     {

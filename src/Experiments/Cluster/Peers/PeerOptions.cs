@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Experiments.Processes;
 
 namespace Gossip.Experiments;
 
@@ -33,26 +34,22 @@ public sealed record PeerOptions
     public Action<string>? Notice { get; init; }
 
     /// <summary>The same options, with the variables' values where nothing is given.</summary>
-    /// <exception cref="InputException">A number is out of range.</exception>
+    /// <exception cref="InputException">A number is out of range, or the name is no name.</exception>
     internal PeerOptions Completed() =>
         this with
         {
-            Seeds = Seeds ?? Variable("SEEDS"),
+            Seeds = Seeds ?? ProcessSettings.ValueOf("seeds"),
             Port = (int?)Number(Port, "port", 0, 65535, isWhole: true),
             Peers = (int?)Number(Peers, "peers", 1, 1000, isWhole: true),
             Every = Number(Every, "every", 1, 1e9, isWhole: false),
-            Invitation = Invitation ?? Variable("INVITATION"),
-            Secret = Secret ?? Variable("SECRET"),
-            Name = Name ?? Variable("NAME") ?? $"{Environment.MachineName}-{Environment.ProcessId}",
+            Invitation = Invitation ?? ProcessSettings.ValueOf("invitation"),
+            Secret = Secret ?? ProcessSettings.ValueOf("secret"),
+            Name = ProcessSettings.Name(Name ?? ProcessSettings.ValueOf("name") ?? $"{Environment.MachineName}-{Environment.ProcessId}", "name"),
         };
-
-    internal static string? Variable(string name) =>
-        Environment.GetEnvironmentVariable($"GOSSIP_{name}") is { Length: > 0 } value ? value : null;
 
     private static double? Number(double? given, string name, double least, double most, bool isWhole)
     {
-        string variable = name.ToUpperInvariant();
-        if ((given?.ToString(CultureInfo.InvariantCulture) ?? Variable(variable)) is not { } text)
+        if ((given?.ToString(CultureInfo.InvariantCulture) ?? ProcessSettings.ValueOf(name)) is not { } text)
             return null;
         return
             double.TryParse(text, CultureInfo.InvariantCulture, out double number)
@@ -61,7 +58,7 @@ public sealed record PeerOptions
             && (!isWhole || double.IsInteger(number))
             ? number
             : throw InputException.At(
-                given is null ? $"GOSSIP_{variable}" : name,
+                given is null ? ProcessSettings.VariableOf(name) : name,
                 $"'{text}'",
                 $"a {(isWhole ? "whole " : "")}number from {least} to {most:0}"
             );

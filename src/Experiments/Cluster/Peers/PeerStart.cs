@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
@@ -14,8 +13,6 @@ namespace Gossip.Experiments.Peers;
 /// <summary>From the options of a training loop, in whatever language, to its running node.</summary>
 internal static class PeerStart
 {
-    private const int LongestName = 64;
-
     /// <summary>Starts the node.</summary>
     /// <param name="given">The user's options.</param>
     /// <param name="fragments">The parts of the model.</param>
@@ -27,9 +24,7 @@ internal static class PeerStart
         if (fragments.Mixed == 0)
             throw InputException.At("model", "no trainable weights", "a parameter that requires gradients");
         PeerOptions options = given.Completed();
-        if (options.Name!.Length > LongestName || options.Name.Any(char.IsControl))
-            throw InputException.At("name", $"'{options.Name}'", $"a name of 1 to {LongestName} visible characters");
-        PeerSettings settings = new(options.Name, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
+        PeerSettings settings = new(options.Name!, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
         {
             Peers = options.Peers ?? 1,
             Every = options.Every ?? PeerSettings.UsualEvery,
@@ -44,9 +39,8 @@ internal static class PeerStart
     private static HostOptions HostOptionsOf(PeerOptions options)
     {
         Invitation? invitation = options.Invitation is { } file ? Invitation.Read(file) : null;
-        ClusterSecurity security = invitation is null
-            ? ClusterSecurity.Of(SourcesOf(options))
-            : InvitedSecurity.Of(invitation, SourcesOf(options));
+        SecuritySources sources = ProcessSettings.Security(ProcessSettings.ValueOf) with { Secret = options.Secret };
+        ClusterSecurity security = invitation is null ? ClusterSecurity.Of(sources) : InvitedSecurity.Of(invitation, sources);
         SiteAddress address = AddressOf(options, options.Seeds is { } text ? PeerAddress.ParseAll(text, "seeds") : invitation?.Seeds ?? []);
         bool isLocal = IPAddress.TryParse(address.Host, out IPAddress? host) && IPAddress.IsLoopback(host);
         if (!isLocal && security is { Secret: null, Certificate: null })
@@ -63,7 +57,7 @@ internal static class PeerStart
             Host = address.Host,
             PublicHost = address.PublicHost,
             Port = address.Port,
-            LanePort = DataPort(),
+            LanePort = ProcessSettings.Port(ProcessSettings.ValueOf("data-port"), ProcessSettings.VariableOf("data-port")),
             Secret = security.Secret,
             Certificate = security.Certificate,
             StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1),
@@ -72,7 +66,7 @@ internal static class PeerStart
 
     private static SiteAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds)
     {
-        (string? host, string? publicHost) = (PeerOptions.Variable("HOST"), PeerOptions.Variable("PUBLIC_HOST"));
+        (string? host, string? publicHost) = (ProcessSettings.ValueOf("host"), ProcessSettings.ValueOf("public-host"));
         if (seeds.Count > 0)
             return SiteAddress.Of(seeds, host, publicHost, options.Port ?? 0, "seeds");
         return options.Peers > 1
@@ -83,20 +77,4 @@ internal static class PeerStart
             )
             : new([], host ?? "127.0.0.1", publicHost, options.Port ?? 0);
     }
-
-    private static int DataPort() =>
-        PeerOptions.Variable("DATA_PORT") is not { } text ? 0
-        : ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort port) ? port
-        : throw InputException.At("GOSSIP_DATA_PORT", $"'{text}'", "a port, 0 to 65535");
-
-    private static SecuritySources SourcesOf(PeerOptions options) =>
-        new()
-        {
-            Secret = options.Secret,
-            SecretFile = PeerOptions.Variable("SECRET_FILE"),
-            Certificate = PeerOptions.Variable("CERTIFICATE"),
-            CertificateKey = PeerOptions.Variable("CERTIFICATE_KEY"),
-            Password = PeerOptions.Variable("CERTIFICATE_PASSWORD"),
-            Authority = PeerOptions.Variable("AUTHORITY"),
-        };
 }

@@ -27,6 +27,7 @@ internal sealed class Site : ISite, IDisposable
     private SiteRecord? _record;
     private SiteTraining? _training;
     private SiteFit? _fit;
+    private SitePeers? _peers;
     private volatile string? _terms;
     private string _standing = "";
 
@@ -104,6 +105,11 @@ internal sealed class Site : ISite, IDisposable
     public void Prepare(NodeSetup setup)
     {
         (_setup, State.Roster) = (setup, _gathering?.Seats);
+        if (setup.Peers is { } peers)
+        {
+            _peers = new(peers, State, _request.Progress, _request.Notice);
+            _terms = StudyDigest.OfEnd(_experiment, _peers.Terms);
+        }
         if (setup.Fit is not { } fit)
             return;
         _fit = new(fit, line => _request.Progress(State.Standing = line));
@@ -162,6 +168,8 @@ internal sealed class Site : ISite, IDisposable
     {
         if (ends && !presence.IsComplete)
             Tell($"going on without {string.Join(", ", presence.Missing)}");
+        if (_peers is not null)
+            return await _peers.Run(round, presence, _lane!);
         return _fit is null ? (await _training!.Run(round, presence, ends)).ToBytes() : await _fit.Run(round, presence);
     }
 
@@ -172,6 +180,8 @@ internal sealed class Site : ISite, IDisposable
             AtomicFile.WriteBytes(_folder![SiteRequest.ResultFile], to => to.Write(result));
         else if (_fit is not null)
             Summary = await Task.Run(() => _fit.Write(_folder!, result));
+        else if (_peers is not null)
+            Summary = await Task.Run(() => _peers.Write(_folder!, result));
         else if (_folder is not null)
             Summary = await Task.Run(() => SiteOutput.Write(_folder, _setup!.Model!, SiteResult.Parse(result), _record!, _setup.Warnings));
         _request.Progress("waiting until the other sites have their results");
@@ -180,6 +190,7 @@ internal sealed class Site : ISite, IDisposable
     public void Dispose()
     {
         _lane?.Dispose();
+        _peers?.Dispose();
         _training?.Dispose();
         _record?.Dispose();
     }

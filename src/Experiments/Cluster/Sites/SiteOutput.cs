@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using Gossip.Experiments.Exports;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
@@ -15,9 +14,6 @@ namespace Gossip.Experiments.Studies;
 /// <summary>The files that a site has at the end: the model, the summary and the report.</summary>
 internal static class SiteOutput
 {
-    /// <summary>The key of <c>model.json</c> and <c>summary.json</c> that names the sites whose data the model lacks.</summary>
-    private const string Lacks = "lacks_data_of";
-
     /// <summary>Writes all files, and has them on the disk before it returns.</summary>
     public static Summary Write(RunFolder folder, SiteModel model, SiteResult result, SiteRecord record, IReadOnlyList<string> notes)
     {
@@ -64,16 +60,9 @@ internal static class SiteOutput
     {
         if (model.Experiment.Privacy is not null)
             folder = new ModelStamp(model.Experiment, epsilon).On(folder);
-        model.Write(lacking.Count == 0 ? folder : folder.Completing(json => WithLacking(json, lacking)), x);
+        model.Write(folder.Lacking(lacking), x);
         if (!File.Exists(folder[RunFolder.Model]) && !File.Exists(folder[RunFolder.Parameters]))
             folder.Write(RunFolder.State, text => WriteNumbers(text, x));
-    }
-
-    /// <summary>A model is shared without its folder, so its file says whose data it lacks.</summary>
-    private static JsonNode WithLacking(JsonNode model, IReadOnlyList<string> lacking)
-    {
-        model[Lacks] = JsonSerializer.SerializeToNode(lacking);
-        return model;
     }
 
     /// <summary>The model of a loss whose numbers have no names.</summary>
@@ -92,7 +81,7 @@ internal static class SiteOutput
         Dictionary<string, JsonElement> further = result
             .Last.Where(cell => !ownKeys.Contains(cell.Key) && cell.Key is not ("test_loss" or "test_accuracy"))
             .ToDictionary(cell => cell.Key, cell => Json(cell.Value));
-        (further["sites"], further[Lacks], further["measuring_bytes"]) = (
+        (further["sites"], further[RunFolder.Lacks], further["measuring_bytes"]) = (
             Json(result.Sites),
             Json(result.Lacking),
             Json(result.MeasuringBytes)

@@ -78,6 +78,14 @@ internal static class SiteTable
                 yield return line;
             yield break;
         }
+        if (experiment.Profile.IsOfPeers)
+        {
+            yield return "  the largest pixel, where the rows are images";
+            yield return "During the training, the other sites would get weights, which can reveal rows, and the mean loss of the batches.";
+            yield return "At the start and at the end, they would get BatchNorm's statistics, and the site's loss, accuracy and confusion matrix.";
+            yield return "No row would leave the site.";
+            yield break;
+        }
         yield return "  single numbers that follow from the rows, where the method needs them: mu and L, bounds on gradients and on the noise of";
         yield return "    minibatches, a network's step size and the largest pixel; for a normalised local optimizer, the first gradient";
         yield return "During the training, neighbours or the server would get model vectors or updates, which can reveal rows.";

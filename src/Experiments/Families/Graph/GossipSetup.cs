@@ -124,6 +124,7 @@ public sealed class GossipSetup : Setup
     public static new GossipSetup Of(Experiment experiment, SetupOptions? options = null)
     {
         SupportTable.RequireAnywhere(experiment);
+        if (experiment.Profile.IsOfPeers) throw experiment.Refusal("method.name", "a method with plain steps, such as ad-psgd: peers have no matrices to analyse");
         options ??= new();
         GraphParts parts = GraphParts.Of(experiment, options);
         try

@@ -24,6 +24,12 @@ internal sealed record MethodProfile
     /// <summary>Whether the nodes fit their pooled rows by sums, and end by themselves.</summary>
     public bool IsFit { get; private init; }
 
+    /// <summary>Whether the nodes are networks that train as peers, each with an optimizer of its own.</summary>
+    public bool IsOfPeers { get; private init; }
+
+    /// <summary>Whether the processes of a cluster need no host of nodes, and end by themselves with an agreed result.</summary>
+    public bool EndsByItself => IsFit || IsOfPeers;
+
     /// <summary>Whether every node takes one step and one exchange in each unit of time.</summary>
     public bool IsInRounds { get; private init; }
 
@@ -56,6 +62,7 @@ internal sealed record MethodProfile
             GossipOptions graph => new()
             {
                 IsOnGraph = true,
+                IsOfPeers = graph is Methods.Peers.PeerMethod,
                 IsInRounds = graph is RoundOptions,
                 MixesInStep = graph is RoundOptions,
                 Traits = graph.Traits,

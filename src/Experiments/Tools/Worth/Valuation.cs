@@ -27,6 +27,7 @@ public static partial class Valuation
         using FolderLock held = FolderLock.Take(path);
         Experiment experiment = Experiment.Read(folder[RunFolder.Experiment], options.Curvature is { } given ? [new("record.curvature", given, "--curvature")] : (Change[])[]);
         if (experiment.Problem.Network is null) Require(experiment, path);
+        if (experiment.Profile.IsOfPeers) throw InputException.At(path, "a run of peers", "one of another method: worth takes its gradients in evaluation mode");
         if (experiment.Privacy is not null || experiment.Distrust is not null) throw InputException.At(path, "a run with privacy, an attack or a clip", "one without: worth needs the exact optimum, and tells about single rows");
         WorthReport report = experiment.Problem.Network is null ? OfLinear(experiment, folder, path, options) : OfNetwork(experiment, folder, path, options);
         WorthFiles.Write(folder, report);

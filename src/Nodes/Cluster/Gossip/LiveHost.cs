@@ -38,6 +38,7 @@ public sealed class LiveHost : ProcessHost
             if (checkpoints[k] is not { } from)
             {
                 _nodes[k].Start(own[k].Start, 0);
+                if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
                 continue;
             }
             own[k].Objective.Recall(from.X);

@@ -28,6 +28,9 @@ public sealed record LiveRun
     /// <summary>Whether the method has momentum across edges, and so needs longer units where nodes have many busy links.</summary>
     public bool IsAccelerated { get; init; } = true;
 
+    /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
+    internal bool NewcomersAdopt { get; init; }
+
     /// <summary>d.</summary>
     public required int Dimension { get; init; }
 

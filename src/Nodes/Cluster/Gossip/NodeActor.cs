@@ -51,6 +51,8 @@ internal sealed class NodeActor : UntypedActor
             case EdgeTick tick:
                 _node.Tick(tick.Peer, time, now);
                 break;
+            case GradientTick when _node.IsNewcomer:
+                break;
             case GradientTick when _device is not null:
                 _waiting = Math.Min(MostGathered, _waiting + 1);
                 break;
@@ -118,6 +120,8 @@ internal sealed class NodeActor : UntypedActor
     /// <summary>Writes the checkpoint, unless the one on the disk is of the same events.</summary>
     private void Write(double[]? mean)
     {
+        // a start that was saved would count as a model in the next life
+        if (_node.IsNewcomer) return;
         (long, long, ulong, double[]?) now = (_node.Gradients, _node.Exchanges, _node.Era, mean);
         bool isWritten = _around.Checkpoints!.Write(_node.Id, folder =>
         {

@@ -20,6 +20,9 @@ namespace Gossip.Nodes.Live;
 /// of one epoch, since some may have seen more changes than others.
 /// </para>
 /// <para>
+/// A newcomer may have to wait for a neighbour's model, see <see cref="Adoption"/>. It gives nothing until then.
+/// </para>
+/// <para>
 /// A method with stages changes them by each node's own time. An answer names the stage of its sender, and both ends apply w with the gains of that stage.
 /// </para>
 /// </summary>
@@ -36,6 +39,13 @@ internal sealed unsafe class LiveNode : IDisposable
     private readonly int _padded;
     private AlignedBuffer _entries;
     private int _stage;
+    private Adoption? _adoption;
+
+    /// <summary>Whether the model has been trained before the present era, so that a newcomer needs it.</summary>
+    private bool _hasLearned;
+
+    /// <summary>Whether the cluster has given it an epoch.</summary>
+    private bool _isMember;
 
     /// <summary>A node of an epoch, with rows at zero. <paramref name="post"/> takes its messages.</summary>
     public LiveNode(int id, MembershipView epoch, IMessageSender post, LiveOptions options)
@@ -91,6 +101,9 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Offers that had to be sent again.</summary>
     public long TotalResends { get; private set; }
 
+    /// <summary>Whether it waits for a neighbour's model. It is to take no gradients meanwhile.</summary>
+    public bool IsNewcomer => _adoption is not null;
+
     /// <summary>Length d of a row.</summary>
     public int Dimension => Kernel.Dimension;
 
@@ -111,10 +124,13 @@ internal sealed unsafe class LiveNode : IDisposable
         Time = time;
     }
 
+    /// <summary>Makes it a newcomer, whose start counts only where the cluster has not learned yet.</summary>
+    public void AwaitModel() => _adoption = new(_options.FirstRoundTrip);
+
     /// <summary>Starts from an estimate x, length d, of an earlier life, in which so many gradients were taken.</summary>
     public void Resume(ReadOnlySpan<double> x, double time, long gradients)
     {
-        (Time, Gradients, EarlierGradients) = (time, gradients, gradients);
+        (Time, Gradients, EarlierGradients, _hasLearned) = (time, gradients, gradients, true);
         Begin(x);
     }
 
@@ -165,7 +181,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>The clock of the edge to <paramref name="peer"/> has ticked: offers an exchange, or remembers to do so.</summary>
     public void Tick(int peer, double time, double now)
     {
-        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates) return;
+        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates || IsNewcomer) return;
         if (link.IsInFlight)
         {
             link.Backlog = Math.Min(MostBacklog, link.Backlog + 1);
@@ -177,6 +193,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Sends unanswered offers again whose deadline has passed.</summary>
     public void Resend(double time, double now)
     {
+        AskForModel(time, now);
         foreach (Link link in _links.Values)
         {
             if (!link.IsInFlight || now < link.ResendAt) continue;
@@ -207,6 +224,15 @@ internal sealed unsafe class LiveNode : IDisposable
             case EdgeMessageKind.Refuse when link.IsInFlight && header.Sequence == link.Sequence:
                 link.ResendAt = Math.Min(link.ResendAt, now + link.RoundTrip.Mean);
                 break;
+            case EdgeMessageKind.Ask:
+                GiveModel(link, time);
+                break;
+            case EdgeMessageKind.Deny:
+                _adoption?.HearNone(link.Peer);
+                break;
+            case EdgeMessageKind.State when IsNewcomer && (vector.IsEmpty || vector.Length == Dimension):
+                Adopt(vector, time);
+                break;
             case EdgeMessageKind.RoundTrip when header.Sequence >= 0:
                 link.Shared = header.Sequence * Microsecond;
                 break;
@@ -226,7 +252,7 @@ internal sealed unsafe class LiveNode : IDisposable
             _links.Remove(link.Peer);
             link.Dispose();
         }
-        Epoch = epoch;
+        (Epoch, _isMember) = (epoch, true);
         foreach (Link link in _links.Values.Where(l => Rate(l) == 0)) link.Backlog = 0;
         _entries.Dispose();
         _entries = Entries(epoch);
@@ -261,10 +287,38 @@ internal sealed unsafe class LiveNode : IDisposable
             Estimate(Time, x);
             Memory?.Begin(x);
             Begin(x);
+            _hasLearned = true;
         }
         foreach (Link link in _links.Values) link.Begin();
         _gains.Clear();
         KeepGains();
+    }
+
+    private void AskForModel(double time, double now)
+    {
+        if (_adoption is null || !_isMember || !Epoch.Has(Id)) return;
+        if (_adoption.KeepsStart(Id, Epoch, _links.Keys, now)) Adopt([], time);
+        else if (_adoption.IsDue(now))
+            foreach (Link link in _links.Values) _post.Send(Header(EdgeMessageKind.Ask, link, Epoch.Id), []);
+    }
+
+    /// <summary>Answers a newcomer: with the estimate, with nothing where the start still holds, or that this node waits too.</summary>
+    private void GiveModel(Link link, double time)
+    {
+        _adoption?.Askers.Add(link.Peer);
+        if (_hasLearned) Estimate(time, Padded(_message));
+        _post.Send(Header(IsNewcomer ? EdgeMessageKind.Deny : EdgeMessageKind.State, link, Epoch.Id), _hasLearned ? Vector(_message) : []);
+    }
+
+    /// <summary>Goes on from a neighbour's estimate, or from the own start where x is empty, and passes that on.</summary>
+    private void Adopt(ReadOnlySpan<double> x, double time)
+    {
+        foreach (double number in x)
+            if (!double.IsFinite(number)) return;
+        Advance(time);
+        if (!x.IsEmpty) Begin(x);
+        (HashSet<int> askers, _adoption, _hasLearned) = (_adoption!.Askers, null, !x.IsEmpty);
+        foreach (Link link in _links.Values.Where(link => askers.Contains(link.Peer))) GiveModel(link, time);
     }
 
     private void KeepGains()
@@ -309,7 +363,7 @@ internal sealed unsafe class LiveNode : IDisposable
             _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
             return;
         }
-        if (offer.Era != Era || offer.Epoch != Epoch.Id)
+        if (offer.Era != Era || offer.Epoch != Epoch.Id || IsNewcomer)
         {
             _post.Send(Header(EdgeMessageKind.Refuse, link, Epoch.Id) with { Sequence = offer.Sequence }, []);
             return;

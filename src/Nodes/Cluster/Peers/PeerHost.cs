@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Akka.Actor;
@@ -55,11 +54,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
     public PeerProgress Progress()
     {
         lock (_gate)
-            return new(_node.Phase, _node.Clock, [.. _node.Members], BytesSent, _node.Every)
-            {
-                OwnSteps = _node.Steps,
-                IsBroken = _node.IsBroken,
-            };
+            return PeerProgress.Of(_node, BytesSent);
     }
 
     bool IPeerLinks.TrySend(string to, in PeerMessage message, ReadOnlySpan<byte> bytes)
@@ -70,30 +65,8 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
 
     internal override Task<ProcessReport> Report(Detail detail)
     {
-        PeerProgress now = Progress();
-        ImmutableArray<PeerAddress> others = Others();
-        ProcessReport report = new(
-            Name,
-            Environment.ProcessId,
-            0,
-            now.Members.Count,
-            "",
-            now.Steps,
-            0,
-            double.NaN,
-            now.BytesSent,
-            others,
-            []
-        );
-        return Task.FromResult(
-            report with
-            {
-                Lane = Lane,
-                Standing = now.Describe(_settings.Peers),
-                Trouble = now.IsBroken ? "its weights are not finite" : "",
-                IsPeer = true,
-            }
-        );
+        ProcessReport report = new(Name, Environment.ProcessId, 0, 0, "", 0, 0, double.NaN, BytesSent, Others(), []) { Lane = Lane };
+        return Task.FromResult(PeerProgress.Describe(report, [Progress()], _settings.Peers));
     }
 
     /// <summary>Peers have no experiment file, so another digest means another model.</summary>

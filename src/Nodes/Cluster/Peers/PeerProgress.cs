@@ -1,4 +1,4 @@
-using System.Globalization;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Peers;
 
@@ -16,20 +16,34 @@ internal sealed record PeerProgress(PeerPhase Phase, double Steps, IReadOnlyList
     /// <summary>Whether its weights are not finite.</summary>
     public bool IsBroken { get; init; }
 
-    /// <summary>The same in words, for a peer that waits for so many at the start.</summary>
-    public string Describe(int peers) =>
+    /// <summary>Where a node stands that has sent so many bytes.</summary>
+    public static PeerProgress Of(PeerNode node, long bytesSent) =>
+        new(node.Phase, node.Clock, [.. node.Members], bytesSent, node.Every) { OwnSteps = node.Steps, IsBroken = node.IsBroken };
+
+    /// <summary>The report of a process, completed by its peers, which wait for so many at the start.</summary>
+    public static ProcessReport Describe(ProcessReport report, IReadOnlyList<PeerProgress> own, int peers) =>
+        report with
+        {
+            IsPeer = true,
+            Peers = [.. own.Select(peer => peer.ReportOf(peers))],
+            AllNodes = 0,
+            Members = own.Max(peer => peer.Members.Count),
+            Time = own.Average(peer => peer.Steps),
+            Standing = string.Join("; ", own.Select(peer => $"{(own.Count > 1 ? $"{peer.Members[0]} " : "")}{peer.ReportOf(peers).Describe()}")),
+            Trouble = own.Any(peer => peer.IsBroken) ? "its weights are not finite" : "",
+        };
+
+    private PeerReport ReportOf(int peers) =>
+        new(Members[0], IsBroken ? "has weights that are not finite" : State(peers), Steps, Members.Count, BytesSent, double.IsFinite(Every) ? Every : null);
+
+    private string State(int peers) =>
         Phase switch
         {
             PeerPhase.Waiting or PeerPhase.Ready => $"waits for {peers} peers, of which {Members.Count} are there",
             PeerPhase.Adopting => "copies the common model",
-            PeerPhase.Training => $"trains at {Counts()}",
-            PeerPhase.Finished => $"waits for the other loops to end, at {Counts()}",
+            PeerPhase.Training => "trains",
+            PeerPhase.Finished => "waits for the other loops to end",
+            PeerPhase.Left => "has ended",
             _ => "takes the final mean",
         };
-
-    private string Counts() =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"step {Steps:0} with {Members.Count} peers, H = {(double.IsFinite(Every) ? Every.ToString("0.#", CultureInfo.InvariantCulture) : "none")}, {BytesSent / 1e6:0.#} MB sent"
-        );
 }

@@ -27,15 +27,18 @@ internal sealed class LobbyHost : ClusterHost
     public static Task<LobbyHost> Start(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest) =>
         Started(new LobbyHost(options, allNodes, digest));
 
-    internal override Task<ProcessReport> Report(Detail detail) =>
-        Task.FromResult(
-            new ProcessReport(Name, Environment.ProcessId, 0, 0, "", 0, Options.Unit, double.NaN, BytesSent, Others(), [])
-            {
-                Lane = Lane,
-                Standing = Options.Site!.Standing,
-                AllNodes = AllNodes,
-            }
-        );
+    internal override Task<ProcessReport> Report(Detail detail)
+    {
+        SiteState site = Options.Site!;
+        ProcessReport report = new(Name, Environment.ProcessId, 0, 0, "", 0, Options.Unit, double.NaN, BytesSent, Others(), [])
+        {
+            Lane = Lane,
+            Standing = site.Standing,
+            AllNodes = AllNodes,
+            Measured = site.Measured,
+        };
+        return Task.FromResult(site.Describe?.Invoke(report) ?? report);
+    }
 
     private protected override Props Populate(ActorSystem system) => Props.Create(() => new LobbyActor(this));
 
@@ -45,6 +48,12 @@ internal sealed class LobbyHost : ClusterHost
 
     private protected override void DisposeNodes() { }
 
-    private void Obey(OperatorCommand order) =>
-        throw InputException.At(order.Word, "a run that has not started", "one that trains; Ctrl-C ends a site that waits");
+    private void Obey(OperatorCommand order)
+    {
+        if (Options.Site!.Finish is not { } finish)
+            throw InputException.At(order.Word, "a run that has not started", "one that trains; Ctrl-C ends a site that waits");
+        if (order.Word != OperatorCommand.Stop.Word)
+            throw InputException.At(order.Word, "a run of peers", "another method: peers take only the order to stop");
+        finish();
+    }
 }

@@ -43,6 +43,12 @@ internal sealed class SumLane : IDisposable
     /// <summary>The bytes that this member has sent for sums.</summary>
     public long BytesSent { get; private set; }
 
+    /// <summary>The lane of this process.</summary>
+    public ITransport Wire => _wire;
+
+    /// <summary>The lane of a member of some round, by its name.</summary>
+    public PeerAddress LaneOf(string member) => _lanes.GetValueOrDefault(member, _wire.Address);
+
     /// <summary>Runs asynchronous work in turn with the sums. The work must not leave the scheduler by <c>ConfigureAwait(false)</c>.</summary>
     public Task Run(Func<Task> work) => _turns.StartNew(work).Unwrap();
 

@@ -30,6 +30,9 @@ public sealed record ProcessReport(
     /// <summary>Whether it belongs to a training loop of the user. Its <see cref="Standing"/> then says all, and its time is in steps.</summary>
     public bool IsPeer { get; init; }
 
+    /// <summary>Its training loops; null where it has none.</summary>
+    public IReadOnlyList<PeerReport>? Peers { get; init; }
+
     /// <summary>Nodes of the whole experiment.</summary>
     public int AllNodes { get; init; }
 

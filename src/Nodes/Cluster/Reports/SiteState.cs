@@ -20,6 +20,12 @@ internal sealed class SiteState
     /// <summary>The latest measurement of the common model, by columns; null before the first.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; set; }
 
+    /// <summary>Completes the report of a process whose peers train in its lobby; null for other processes.</summary>
+    public Func<ProcessReport, ProcessReport>? Describe { get; set; }
+
+    /// <summary>Makes these peers take their final mean now; null for other processes.</summary>
+    public Action? Finish { get; set; }
+
     /// <summary>What the process waits for before its nodes exist, in words.</summary>
     public string Standing { get; set; } = "it is setting up";
 }

@@ -26,7 +26,7 @@ internal sealed class ExchangeClock(PairExchanges exchanges, Mirror mirror, doub
     private int _retries;
 
     /// <summary>The loop has taken a step.</summary>
-    public void Step(IReadOnlyList<string> partners)
+    public void Step(IReadOnlyList<(string Address, double Rate)> partners)
     {
         for (_untilTick -= 1; _untilTick <= 0; _untilTick -= Math.Log(random.Uniform(_draws++)) * 2 * every / _fragments)
             _due = Math.Min(_due + 1, _fragments);
@@ -36,25 +36,37 @@ internal sealed class ExchangeClock(PairExchanges exchanges, Mirror mirror, doub
     }
 
     /// <summary>A partner's fragment was busy, so the tick tries another one.</summary>
-    public void Retry(IReadOnlyList<string> partners)
+    public void Retry(IReadOnlyList<(string Address, double Rate)> partners)
     {
         if (_retries-- <= 0 || !TryPropose(partners, isRetry: true))
             _due = Math.Min(_due + 1, _fragments);
     }
 
     /// <summary>Proposes the free fragment that was mixed longest ago. Two peers may choose the same at once, so a retry draws one.</summary>
-    private bool TryPropose(IReadOnlyList<string> partners, bool isRetry)
+    private bool TryPropose(IReadOnlyList<(string Address, double Rate)> partners, bool isRetry)
     {
         // One partner that is slow must not hold all fragments.
         int most = Math.Min(MostWithOne, _fragments / Math.Max(1, partners.Count) + 1);
-        string[] able = [.. partners.Where(partner => exchanges.OpenWith(partner) < most)];
+        (string, double)[] able = [.. partners.Where(partner => exchanges.OpenWith(partner.Address) < most)];
         int[] free = [.. Enumerable.Range(0, _fragments).Where(mirror.IsFree)];
         if (able.Length == 0 || free.Length == 0)
             return false;
         int fragment = isRetry ? Draw(free) : free.MinBy(each => exchanges.Turns[each]);
-        exchanges.Propose(Draw(able), fragment, (long)(random.Bits(_draws++) >> 1));
+        exchanges.Propose(DrawByRate(able), fragment, (long)(random.Bits(_draws++) >> 1));
         return true;
     }
 
-    private T Draw<T>(T[] choices) => choices[(int)(random.Uniform(_draws++) * choices.Length)];
+    private int Draw(int[] choices) => choices[(int)(random.Uniform(_draws++) * choices.Length)];
+
+    private string DrawByRate((string Address, double Rate)[] partners)
+    {
+        double left = random.Uniform(_draws++) * partners.Sum(partner => partner.Rate);
+        foreach ((string address, double rate) in partners)
+        {
+            left -= rate;
+            if (left < 0)
+                return address;
+        }
+        return partners[^1].Address;
+    }
 }

@@ -45,9 +45,9 @@ internal sealed class PeerNode
     public PeerNode(string address, PeerSettings settings, Fragments fragments, IPeerDriver driver, IPeerLinks links)
     {
         (_address, _settings, _driver, _links) = (address, settings, driver, links);
-        _roster = new(settings.Silence);
+        (_roster, Expected) = (new(settings.Silence), settings.Peers);
         _mirror = new(fragments, driver);
-        _exchanges = new(_mirror, links, new(fragments.Mixed) { Push = settings.Push });
+        _exchanges = new(_mirror, links, new(fragments.Mixed));
         long own = address.Aggregate(0L, (hash, letter) => 31 * hash + letter);
         _clock = new(_exchanges, _mirror, settings.Every, new((ulong)settings.Since, RandomStreamId.Clock, own));
         _exchanges.Declined = () => _clock.Retry(Partners());
@@ -58,6 +58,9 @@ internal sealed class PeerNode
 
     /// <summary>Whether the cluster has admitted this peer. Only then does it know who else is there.</summary>
     public bool IsAdmitted { get; set; }
+
+    /// <inheritdoc cref="PeerSettings.Peers"/>
+    public int Expected { get; set; }
 
     /// <summary>The steps of this peer's own loop.</summary>
     public long Steps { get; private set; }
@@ -72,8 +75,14 @@ internal sealed class PeerNode
     public IEnumerable<string> Members => _roster.Present.Select(peer => peer.Standing.Name).Prepend(_settings.Name);
 
     /// <summary>The achieved H: own steps for each exchange of the whole model; infinite before the first exchange.</summary>
-    public double Every =>
-        _exchanges.Completed == 0 ? double.PositiveInfinity : (double)Steps * _mirror.Fragments.Mixed / _exchanges.Completed;
+    public double Every => Exchanges == 0 ? double.PositiveInfinity : Steps / Exchanges;
+
+    /// <summary>The exchanges that have corrected its weights, in whole models.</summary>
+    public double Exchanges => (double)_exchanges.Completed / _mirror.Fragments.Mixed;
+
+    /// <summary>The addresses of all present peers with finite common weights, this one among them.</summary>
+    public IEnumerable<string> Sound =>
+        _roster.Present.Where(peer => peer.Standing.HasModel()).Select(peer => peer.Address).Concat(IsBroken ? [] : [_address]);
 
     /// <summary>The node's time in seconds. Whoever calls the node sets it first.</summary>
     public double Now
@@ -157,23 +166,25 @@ internal sealed class PeerNode
         Advance();
     }
 
-    private string[] Partners() =>
-        !IsMixing
-            ? []
-            :
-            [
-                .. from peer in _roster.Present
-                where
-                    peer.Standing is { Phase: PeerPhase.Training or PeerPhase.Finished, IsBroken: false }
-                    && peer.Standing.Lineage == _lineage
-                where _settings.IsNeighbour(peer.Address)
-                select peer.Address,
-            ];
+    private (string Address, double Rate)[] Partners()
+    {
+        IEnumerable<string> able =
+            from peer in _roster.Present
+            where peer.Standing is { Phase: PeerPhase.Training or PeerPhase.Finished, IsBroken: false } && peer.Standing.Lineage == _lineage
+            select peer.Address;
+        return IsMixing ? _settings.Partners([.. able]) : [];
+    }
 
     private void Hear(string from, PeerStanding standing)
     {
         PeerStanding? before = _roster[from];
         _roster.Hear(from, standing, Now);
+        if (before is not null && before.Since != standing.Since)
+        {
+            // The peer has restarted at the same address before its silence was noticed.
+            Drop(from);
+            before = null;
+        }
         if (before is null && standing.Phase < PeerPhase.Left && _hasStarted)
             _driver.Notice($"{standing.Name} has joined; there are {_roster.Present.Count + 1} peers");
         if (standing.IsBroken && before?.IsBroken != true)
@@ -201,11 +212,16 @@ internal sealed class PeerNode
         Greet();
     }
 
-    private void Forget(string address, PeerStanding? standing)
+    private void Drop(string address)
     {
         _exchanges.Abandon(partner => partner == address);
         _uploads.Forget(address);
         _download?.Forget(address);
+    }
+
+    private void Forget(string address, PeerStanding? standing)
+    {
+        Drop(address);
         if (standing is { Phase: >= PeerPhase.Training } && Phase < PeerPhase.Final)
             _driver.Notice(
                 $"{standing.Name} has left, and the model learns no more from its data; {_roster.Present.Count + 1} of the peers remain"
@@ -220,7 +236,7 @@ internal sealed class PeerNode
             case < PeerPhase.Frozen and not PeerPhase.Adopting when Donor() is { } donor:
                 Fetch(donor);
                 return PeerPhase.Adopting;
-            case PeerPhase.Waiting when IsAdmitted && _roster.HasHeardAll && others.Count + 1 >= _settings.Peers && others.All(IsYounger):
+            case PeerPhase.Waiting when IsAdmitted && _roster.HasHeardAll && others.Count + 1 >= Expected && others.All(IsYounger):
                 _lineage = _settings.Since;
                 return PeerPhase.Ready;
             case PeerPhase.Adopting when _download!.IsDone:
@@ -229,14 +245,14 @@ internal sealed class PeerNode
                 _download = null;
                 return _hasStarted ? PeerPhase.Training : PeerPhase.Waiting;
             case PeerPhase.Ready
-                when others.Count(peer => peer.Standing.HasModel()) + 1 >= _settings.Peers
+                when others.Count(peer => peer.Standing.HasModel()) + 1 >= Expected
                     || others.Any(peer => peer.Standing.Phase >= PeerPhase.Training):
                 _hasStarted = true;
                 _driver.Start();
                 return PeerPhase.Training;
-            case PeerPhase.Waiting or PeerPhase.Ready when IsAdmitted && _waitsWith != others.Count && others.Count + 1 < _settings.Peers:
+            case PeerPhase.Waiting or PeerPhase.Ready when IsAdmitted && _roster.HasHeardAll && _waitsWith != others.Count && others.Count + 1 < Expected:
                 _waitsWith = others.Count;
-                _driver.Notice($"{others.Count + 1} of {_settings.Peers} peers are there; waiting for the others");
+                _driver.Notice($"{others.Count + 1} of {Expected} peers are there; waiting for the others");
                 return Phase;
             case PeerPhase.Training when _hasFinished:
                 return PeerPhase.Finished;

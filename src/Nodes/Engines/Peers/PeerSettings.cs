@@ -1,3 +1,6 @@
+using System.Globalization;
+using Gossip.Topology;
+
 namespace Gossip.Nodes.Peers;
 
 /// <summary>What a peer is told at its start.</summary>
@@ -17,9 +20,30 @@ internal sealed record PeerSettings(string Name, long Since)
     /// <summary>Seconds without a greeting after which a peer counts as gone.</summary>
     public double Silence { get; init; } = 15;
 
-    /// <summary>Whether a peer, by its address, is a neighbour. Exchanges use only neighbours; the start and the final mean use all.</summary>
-    public Func<string, bool> IsNeighbour { get; init; } = _ => true;
+    /// <summary>
+    /// The rates of the edges to its neighbours, by their addresses; null where all peers are neighbours alike. Exchanges follow these rates;
+    /// the start and the final mean use all peers.
+    /// </summary>
+    public IReadOnlyDictionary<string, double>? Rates { get; private init; }
 
-    /// <inheritdoc cref="TrailingAverage.Push"/>
-    public float Push { get; init; } = 0.5f;
+    /// <summary>The settings of a graph's node, whose edges exchange the whole model so often in a step.</summary>
+    public static PeerSettings OnGraph(RatedGraph rated, int node, string name, long since)
+    {
+        Neighbour[] neighbours = rated.Graph.NeighboursOf(node).ToArray();
+        Dictionary<string, double> rates = neighbours.ToDictionary(each => AddressOf(each.Node), each => rated.Rates[each.Edge]);
+        return new(name, since) { Rates = rates, Every = 1 / rates.Values.Sum() };
+    }
+
+    /// <summary>The address of a graph's node.</summary>
+    public static string AddressOf(int node) => node.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>The graph's node of an address.</summary>
+    public static int NodeOf(string address) => int.Parse(address, CultureInfo.InvariantCulture);
+
+    /// <summary>The partners among the peers that can mix, with their rates. The rates of absent neighbours are spread over all, which keeps the graph connected.</summary>
+    public (string Address, double Rate)[] Partners(IReadOnlyCollection<string> able)
+    {
+        double spread = Rates is null ? 1 : Rates.ExceptBy(able, edge => edge.Key).Sum(edge => edge.Value) / able.Count;
+        return [.. able.Select(address => (address, Rate: spread + (Rates?.GetValueOrDefault(address) ?? 0))).Where(each => each.Rate > 0)];
+    }
 }

@@ -11,20 +11,15 @@ internal sealed class ModuleTensors
     private readonly Tensor[] _tensors;
     private readonly long[] _offsets;
 
-    public ModuleTensors(nn.Module module)
+    public ModuleTensors((string Name, Tensor Tensor)[] weights, (string Name, Tensor Tensor)[] statistics, (string Name, Tensor Tensor)[] frozen)
     {
-        (string Name, Tensor Tensor)[] parameters =
-        [
-            .. module.named_parameters().DistinctBy(each => each.parameter.Handle).Select(each => (each.name, (Tensor)each.parameter)),
-        ];
-        (string Name, Tensor Tensor)[] weights = [.. parameters.Where(each => each.Tensor.requires_grad)];
-        (string Name, Tensor Tensor)[] all = [.. weights, .. module.named_buffers().Where(each => each.buffer.is_floating_point())];
+        (string Name, Tensor Tensor)[] all = [.. weights, .. statistics];
         _tensors = [.. all.Select(each => each.Tensor)];
         _offsets = new long[all.Length + 1];
         for (int k = 0; k < all.Length; k++)
             _offsets[k + 1] = _offsets[k] + _tensors[k].numel();
         (Weights, Statistics) = (_offsets[weights.Length], _offsets[^1] - _offsets[weights.Length]);
-        Description = string.Join('\n', [.. all.Select(Shape), Hash(parameters.Where(each => !each.Tensor.requires_grad))]);
+        Description = string.Join('\n', [.. all.Select(Shape), Hash(frozen)]);
     }
 
     public long Weights { get; }
@@ -33,6 +28,19 @@ internal sealed class ModuleTensors
 
     /// <summary>The names and shapes of the tensors, and a hash of the frozen weights.</summary>
     public string Description { get; }
+
+    public static ModuleTensors Of(nn.Module module)
+    {
+        (string Name, Tensor Tensor)[] parameters =
+        [
+            .. module.named_parameters().DistinctBy(each => each.parameter.Handle).Select(each => (each.name, (Tensor)each.parameter)),
+        ];
+        return new(
+            [.. parameters.Where(each => each.Tensor.requires_grad)],
+            [.. module.named_buffers().Where(each => each.buffer.is_floating_point())],
+            [.. parameters.Where(each => !each.Tensor.requires_grad)]
+        );
+    }
 
     /// <summary>Calls <paramref name="work"/> with each tensor's part of a stretch of the row, and the same part of <paramref name="mirror"/>, which holds that stretch.</summary>
     public void ForEachPart(long offset, Tensor mirror, Action<Tensor, Tensor> work)

@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using Gossip.Core;
+using Gossip.Experiments.Exports;
+using Gossip.Experiments.Peers;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Peers;
+using Gossip.Nodes.Studies;
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>
+/// A process's part in a run of peers. The loops train and take their final mean by themselves, whatever happens to the study's rounds.
+/// Small sums follow them, and in the end score the mean on the rows of all members.
+/// </summary>
+internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string> progress, Action<string> notice) : IDisposable
+{
+    private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
+
+    private readonly PeerLog _log = new(setup);
+    private readonly Stopwatch _watch = new();
+    private PeerModel[]? _models;
+    private PeerGroup? _group;
+    private FinalMean? _mean;
+    private volatile bool _isStopping;
+
+    /// <summary>What all members must agree on beside the experiment.</summary>
+    public IEnumerable<string> Terms => [$"{Models[0].Fragments.Length}", .. setup.Features?.Columns ?? []];
+
+    private PeerModel[] Models => _models ??= [.. Enumerable.Range(0, setup.Own.Count).Select(setup.ModelOf)];
+
+    /// <summary>Follows the loops with the members of a round, until all have ended. The root returns the result, and the others nothing.</summary>
+    public async Task<byte[]> Run(SumRound round, Presence presence, SumLane lane)
+    {
+        await _log.Recall(round);
+        if (_log.IsEmpty)
+            _log.Begin(await Score(round));
+        PeerPulse pulse = await TakePulse(round);
+        if (!pulse.HasAnyEnded)
+            Start(presence, lane);
+        for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round))
+            await Task.Delay(s_pause, round.Over);
+        _watch.Stop();
+        _group?.Dispose();
+        _mean = FinalMean.Parse(await round.Fold(OwnMean()?.ToBytes() ?? [], FinalMean.OfMoreNodes));
+        if (_mean is not null)
+            Models[0].Write(_mean.Model);
+        PeerScore? score = _mean is null ? null : await Score(round);
+        return round.Self == MemberTree.Root ? Result(score, pulse, presence).ToBytes() : [];
+    }
+
+    /// <summary>Writes all files of a result, and has them on the disk before it returns.</summary>
+    public Summary Write(RunFolder folder, byte[] result)
+    {
+        folder.Write(RunFolder.Experiment, text => text.Write(setup.Experiment.ResolvedFor(folder.Path)));
+        Summary summary = PeerResult.Parse(result).Conclude(setup, folder, new() { Folder = folder.Path }).Summary;
+        RunExports.Write(setup.Experiment.Record, folder);
+        folder.FlushToDisk();
+        return summary;
+    }
+
+    /// <summary>A process that ends leaves the models to the system: a sum that was given up may still score one.</summary>
+    public void Dispose() => _group?.Dispose();
+
+    private void Start(Presence presence, SumLane lane)
+    {
+        if (_group is null)
+        {
+            long since = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+            IEnumerable<(int, PeerSettings, IPeerModel)> own = setup.Own.Select(
+                (node, k) => (node, PeerSettings.OnGraph(setup.Rated, node, presence.NameOf(node), since), (IPeerModel)Models[k])
+            );
+            LongVectors.Release(setup.Dimension);
+            _group = new(lane.Wire, own, setup.Experiment.Stop.Time!.Value, notice);
+            state.Describe = report => PeerProgress.Describe(report, [.. _group.Loops.Select(loop => loop.Progress)], setup.Nodes);
+            state.Finish = () => _isStopping = true;
+            _watch.Start();
+        }
+        _group.See(
+            presence
+                .Names.Zip(presence.NodesOf, (name, nodes) => nodes.Select(node => (Node: node, Lane: lane.LaneOf(name))))
+                .SelectMany(nodes => nodes)
+                .DistinctBy(each => each.Node)
+                .ToDictionary()
+        );
+    }
+
+    private async Task<PeerPulse> TakePulse(SumRound round)
+    {
+        bool hasEnded = _mean is not null || _group?.HaveEnded() == true;
+        PeerPulse pulse = await _log.Take(round, _group?.Loops ?? [], hasEnded, _isStopping);
+        _group?.IsFinishing = pulse.IsStopping;
+        state.Measured = SiteRecord.Cells(_log.Last);
+        progress(state.Standing = _log.Words());
+        return pulse;
+    }
+
+    private async Task<PeerScore> Score(SumRound round)
+    {
+        // An earlier round may have left its scoring unfinished, and a module serves one thread.
+        PeerScore own = await Task.Run(() =>
+        {
+            lock (_log)
+                return setup.Score(Models[0], round.Over);
+        });
+        return new((await round.Sum(new() { Sums = own.Sums })).Sums);
+    }
+
+    private FinalMean? OwnMean() =>
+        _mean
+        ?? _group
+            ?.Loops.Where(loop => loop.HasMean)
+            .Select(loop => new FinalMean([.. loop.Contributors!], Models[setup.Own.ToList().IndexOf(loop.Number)].Read()))
+            .FirstOrDefault();
+
+    private PeerResult Result(PeerScore? score, PeerPulse pulse, Presence presence)
+    {
+        StopReason reason =
+            _mean is null ? StopReason.Diverged
+            : pulse.IsStopping ? StopReason.StoppedByOperator
+            : StopReason.Time;
+        IEnumerable<int> lacking = _mean is null ? [] : Enumerable.Range(0, setup.Nodes).Except(_mean.Nodes);
+        return new(reason, _log.Close(score), [.. lacking.Select(presence.NameOf)], _watch.Elapsed.TotalSeconds)
+        {
+            Model = _mean?.Model ?? [],
+            Confusion = score?.Confusion,
+        };
+    }
+}

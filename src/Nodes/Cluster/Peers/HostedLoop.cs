@@ -1,0 +1,107 @@
+using System.Collections.Concurrent;
+using Gossip.Core;
+
+namespace Gossip.Nodes.Peers;
+
+/// <summary>The driver of one node of a <see cref="PeerGroup"/>: a thread that trains until the common clock has reached the run's end.</summary>
+internal sealed class HostedLoop : IPeerDriver, IPeerLinks
+{
+    private readonly PeerGroup _group;
+    private readonly IPeerModel _model;
+    private readonly PeerNode _node;
+    private readonly BlockingCollection<Action> _orders = [];
+    private volatile Standing _told;
+    private double _loss;
+    private long _bytes;
+    private bool _hasStarted;
+    private bool _hasEnded;
+
+    public HostedLoop(PeerGroup group, int number, PeerSettings settings, IPeerModel model)
+    {
+        (_group, Number, _model) = (group, number, model);
+        _node = new(PeerSettings.AddressOf(number), settings, model.Fragments, this, this);
+        _told = Now();
+    }
+
+    public int Number { get; }
+
+    public PeerProgress Progress => _told.Progress;
+
+    public PeerCounts Counts => _told.Counts;
+
+    /// <summary>The nodes whose models are in the final mean, as far as this peer has seen; null while loops train.</summary>
+    public IReadOnlyList<int>? Contributors { get; private set; }
+
+    /// <summary>Whether the model is the final mean. A loop that has ended without it has diverged.</summary>
+    public bool HasMean { get; private set; }
+
+    /// <summary>Calls the node. Only the group's thread does that.</summary>
+    public void Call(Action<PeerNode> call, double now)
+    {
+        _node.Now = now;
+        call(_node);
+        if (_node.Phase < PeerPhase.Frozen)
+            Contributors = null;
+        else if (_node.Phase == PeerPhase.Frozen && _node.Sound.Select(PeerSettings.NodeOf) is var sound)
+            Contributors = [.. Contributors?.Intersect(sound) ?? sound];
+        _told = Now();
+    }
+
+    /// <summary>Waits for the common weights, trains until a count of steps or until told to finish, and waits for the final mean.</summary>
+    /// <exception cref="RunFailedException">The model cannot take its step.</exception>
+    public void Run(double end, CancellationToken stop)
+    {
+        while (!_hasStarted && !_hasEnded)
+            _orders.Take(stop)();
+        for (long steps = 0; !_group.IsFinishing && ClockAfter(steps) is var clock && clock < end - 0.5; steps++)
+        {
+            stop.ThrowIfCancellationRequested();
+            double loss = _model.Step(clock, 1);
+            _group.Post(this, node => Count(node, loss));
+            for (int waiting = _orders.Count; waiting > 0; waiting--)
+                _orders.Take(stop)();
+        }
+        _group.Post(this, node => node.Finish());
+        while (!_hasEnded)
+            _orders.Take(stop)();
+    }
+
+    Span<float> IPeerDriver.Mirror(long offset, int count) => _model.Mirror(offset, count);
+
+    void IPeerDriver.Order(DriverOrder order, int fragment, long offset, int count) =>
+        _orders.Add(() =>
+        {
+            _model.CarryOut(order, offset);
+            _group.Post(this, node => node.Done(fragment));
+        });
+
+    void IPeerDriver.Start() => _orders.Add(() => _hasStarted = true);
+
+    void IPeerDriver.End(string? failure) => _orders.Add(() => (HasMean, _hasEnded) = (failure is null, true));
+
+    void IPeerDriver.Notice(string line) => _group.Notice(line.Replace("this peer", Progress.Members[0], StringComparison.Ordinal));
+
+    bool IPeerLinks.TrySend(string to, in PeerMessage message, ReadOnlySpan<byte> bytes)
+    {
+        bool isSent = _group.TrySend(Number, PeerSettings.NodeOf(to), message, bytes);
+        _bytes += isSent && message.Kind != PeerMessageKind.Hello ? bytes.Length : 0;
+        return isSent;
+    }
+
+    private void Count(PeerNode node, double loss)
+    {
+        _loss += double.IsFinite(loss) ? loss : 0;
+        node.Step();
+    }
+
+    /// <summary>The common clock, with the own steps that the node has not heard of yet.</summary>
+    private double ClockAfter(long steps)
+    {
+        PeerProgress told = Progress;
+        return told.Steps + steps - told.OwnSteps;
+    }
+
+    private Standing Now() => new(PeerProgress.Of(_node, _bytes), new(_node.Steps, _node.Exchanges / 2, _bytes, _loss));
+
+    private sealed record Standing(PeerProgress Progress, PeerCounts Counts);
+}
