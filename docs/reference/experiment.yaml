@@ -19,16 +19,18 @@ method:                     # the method: on a graph (docs/methods), with a serv
   name: dadao               # a2cid2 | accelerated-gossip | ad-psgd | adagrad | ader | adom-plus | allreduce-gd | allreduce-nesterov | async-fedavg |
                             #   bo-rep | cbo | chebyshev-gossip | choco | continuized | dadao | dgd | extra | fedavg | fedbuff | fedfix |
                             #   finite-differences | fzoos | gossip | gradient-tracking | lbfgs | lead | lv-hba | msda | newton | nids | oftl | ogd |
-                            #   optimistic-ftrl | relu-admm | sea-ensemble | sea-omd
+                            #   optimistic-ftrl | peers | relu-admm | sea-ensemble | sea-omd
   step-size: null           # a2cid2, ad-psgd: the step size; default 1/(2L), less for small batches (docs/methods/minibatches.md) | for an online
                             #   learner: a constant step size instead of the method's own | allreduce-gd, allreduce-nesterov, lead, nids: the step
                             #   size; default 1/L | choco: the step size; default 1/(2L) | dgd, extra: the step size; default (1 + λ_min(W))/(2L) |
                             #   finite-differences: η; default 1/(steps·L), less with random directions | fzoos: η; default 1/(2·steps·L), and then no
-                            #   step is longer than length | gradient-tracking: the step size; default (1 + λ_min(W))²/(8L)
-  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the last share of stop.time, in which the step size falls to zero: 1 for
-                            #   convex losses, 0.25 for networks
-  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the first share of stop.time, in which the step size rises from zero
-  shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, dgd: the course of the step size over stop.time, instead of decay and warm-up
+                            #   step is longer than length | gradient-tracking: the step size; default (1 + λ_min(W))²/(8L) | peers: the learning rate
+                            #   of AdamW; default 0.001
+  decay: null               # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the last share of stop.time, in which the step size falls to zero: 1
+                            #   for convex losses, 0.25 for networks
+  warm-up: null             # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the first share of stop.time, in which the step size rises from zero
+  shape:                    # a2cid2, ad-psgd, allreduce-gd, choco, dgd, peers: the course of the step size over stop.time, instead of decay and
+                            #   warm-up
     kind: null              # refined
     norms: null             # refined: the metrics.csv of a run with record.measures: [gradient-norm], or any table with a column gradient_norm
                             #   (required)
@@ -197,6 +199,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   penalty-growth: null      # lv-hba: p in that penalty; default 0.3
   standard-errors: null     # newton: classical | sandwich: robust to a wrong variance (HC0) | none; default: classical for likelihoods, else sandwich
   largest-step-size: null   # nids: each node takes 1/L of its own objective, up to this; faster if a few nodes have a much larger L
+  weight-decay: null        # peers: each step shrinks the model by this times the step size; default 0.01
   rho: null                 # relu-admm: ρ: the weight of the augmented Lagrangian; default 5·l2, at least 0.01
 
 problem:                    # the objective and its data
