@@ -135,6 +135,36 @@ public sealed class Fits_of_pooled_rows : IDisposable
         Math.Sqrt(estimated.Fit!.Deviance!.Value - best.Fit.Deviance.Value).ShouldBeLessThan(estimated.Fit.Distance!.Value);
     }
 
+    [Theory]
+    [InlineData(Sick + ";problem.l2=0.01", false)]
+    [InlineData(Sick + ";problem.l2=0.01;problem.free-intercept=false", false)]
+    [InlineData(Sick + ";problem.l2=0.01;problem.standardise=false", false)]
+    [InlineData(Sick + ";problem.regulariser={ elastic-net: 0.05, l1-ratio: 0.5 }", false)]
+    [InlineData(Visits + Both + ";problem.l2=0.003", false)]
+    [InlineData(Stage + ";problem.l2=0.003", false)]
+    [InlineData(Sick + ";problem.l2=1e-14", true)]
+    [InlineData(Sick + ";problem.regulariser={ l1: 0.02 }", true)]
+    public void Bound_that_distance_without_a_Hessian_where_a_penalty_allows(string changes, bool isEstimate)
+    {
+        Summary best = Run($"{changes};method={{ name: newton, tolerance: 1e-6 }}");
+        double weight = changes.Contains(Weights, StringComparison.Ordinal) ? TotalWeight() : 400;
+
+        foreach (double tolerance in (double[])[1, 0.1, 0.01])
+        {
+            Summary run = Run(FormattableString.Invariant($"{changes};method={{ name: lbfgs, tolerance: {tolerance} }}"));
+            double distance = Math.Sqrt(2 * weight * Math.Max(0, run.Loss!.Value - best.Loss!.Value));
+            (run.StopReason, run.Fit!.IsEstimate).ShouldBe((StopReason.Error, isEstimate));
+            run.Fit.Distance!.Value.ShouldBeInRange(distance, tolerance);
+        }
+
+        static double TotalWeight()
+        {
+            string[][] rows = [.. File.ReadLines(s_table).Select(line => line.Split(','))];
+            int column = Array.IndexOf(rows[0], "weight");
+            return rows.Skip(1).Sum(row => double.Parse(row[column], System.Globalization.CultureInfo.InvariantCulture));
+        }
+    }
+
     [Fact]
     public void Leave_a_model_that_has_its_errors_adds_the_offset_and_needs_no_weights()
     {

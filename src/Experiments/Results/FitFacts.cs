@@ -11,7 +11,7 @@ public sealed record FitFacts
     /// <summary>The distance to the optimum in standard errors. It bounds that distance for every coefficient.</summary>
     public double? Distance { get; init; }
 
-    /// <summary>Whether <see cref="Distance"/> was estimated without a Hessian.</summary>
+    /// <summary>Whether <see cref="Distance"/> was estimated from the last steps, and is no bound.</summary>
     public bool IsEstimate { get; init; }
 
     /// <summary>Whether <see cref="Distance"/> is within <c>method.tolerance</c>.</summary>

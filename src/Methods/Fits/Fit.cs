@@ -36,6 +36,9 @@ internal abstract class Fit(FitProblem problem)
     /// <summary>The distance from <see cref="X"/> to the optimum, in standard errors; NaN while it is unknown.</summary>
     public double Distance { get; protected set; } = double.NaN;
 
+    /// <summary>Whether <see cref="Distance"/> is an estimate, and no bound.</summary>
+    public bool IsEstimate { get; protected set; }
+
     /// <summary>Whether the fit has ended within its tolerance.</summary>
     public bool HasConverged { get; protected set; }
 

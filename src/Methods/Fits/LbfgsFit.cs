@@ -4,8 +4,8 @@ namespace Gossip.Methods.Fits;
 
 /// <summary>
 /// Preconditioned L-BFGS with backtracking. With absolute values or bounds, a step stays within its orthant and stops at zero exactly, as in
-/// OWL-QN (Andrew and Gao, 2007). Without a Hessian the distance to the optimum is an estimate: the larger of the quasi-Newton decrement
-/// and of the distance that the last fifth of the steps has covered.
+/// OWL-QN (Andrew and Gao, 2007). It ends when <see cref="DecrementBound"/> certifies the distance to the optimum. Until then, that
+/// distance is an estimate: the larger of the quasi-Newton decrement and of the distance that the last fifth of the steps has covered.
 /// </summary>
 internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(problem)
 {
@@ -18,18 +18,34 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
     /// <summary>The share of its slope that a step must not keep.</summary>
     private const double Steep = 0.9;
 
+    /// <summary>A weak penalty gives a loose bound. An estimate so many times below the tolerance ends the fit without a certificate.</summary>
+    private const double Loosest = 100;
+
+    /// <summary>Within so many tolerances, the next step may be the last.</summary>
+    private const double LastStep = 2;
+
     private readonly CurvaturePairs _pairs = new(problem.Shape.Dimension);
     private readonly List<double> _values = [];
     private readonly double[] _slopes = new double[problem.Shape.Dimension];
     private readonly double[] _uphill = new double[problem.Shape.Dimension];
+    private DecrementBound? _bound;
+    private bool _isWithinTolerance;
 
     protected override IEnumerable<SumRequest> Steps()
+    {
+        foreach (SumRequest request in Descent())
+            yield return request;
+        HasConverged = _isWithinTolerance;
+    }
+
+    private IEnumerable<SumRequest> Descent()
     {
         Wanted curvature = Preconditioner.Needs(Problem);
         // At the start, all residuals may lie where Huber's loss has no curvature. At the targets, none does.
         bool mayBeFlat = Problem.Family is { HasDispersion: true, IsQuadratic: false };
         yield return new(X, Wanted.Gradient | curvature | (mayBeFlat ? Wanted.FromTargets : Wanted.None));
         Preconditioner preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, null);
+        _bound = DecrementBound.For(Problem, Penalty.L2);
         if (mayBeFlat)
         {
             yield return new(X, Wanted.Gradient);
@@ -39,9 +55,10 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
         for (int step = 1; ; step++)
         {
             double decrement = Direct(preconditioner);
-            if (Certify(decrement))
+            if (Ends(decrement))
                 yield break;
-            Wanted wanted = step == Refresh && !Problem.Family.IsQuadratic ? Wanted.Gradient | curvature : Wanted.Gradient;
+            bool refreshes = step == Refresh && !Problem.Family.IsQuadratic;
+            Wanted wanted = Wanted.Gradient | (refreshes ? curvature : ForCertificate());
             // The first step promises no more than the whole loss.
             double size = _pairs.Count == 0 && Problem.Family.IsNonnegative ? Math.Min(reach, 2 * Value / decrement) : reach;
             while (true)
@@ -60,7 +77,7 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
             }
             // Where the slope has hardly changed, the step was too short (Wolfe's condition), so the next one tries a longer one.
             reach = Penalty.Kinks is null && Reals.Dot(At.Gradient, _uphill) > Steep * decrement ? 4 * size : 1;
-            if (wanted != Wanted.Gradient)
+            if (refreshes)
                 preconditioner = Preconditioner.Of(Problem, At, Penalty.L2, preconditioner);
         }
     }
@@ -80,15 +97,27 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
         return Reals.Dot(_slopes, _uphill);
     }
 
-    private bool Certify(double decrement)
+    /// <summary>Finds the distance to the optimum, and returns whether no further step is to be taken.</summary>
+    private bool Ends(double decrement)
     {
         _values.Add(Value);
         int window = Math.Max(LeastWindow, _values.Count / 5);
         double decrease = _values[Math.Max(0, _values.Count - 1 - window)] - Value;
-        Distance = Math.Sqrt(Math.Max(Math.Max(0, decrement), 2 * decrease) / Scale(0));
-        HasConverged = Distance <= tolerance && (_values.Count > window || decrement == 0);
-        return HasConverged || !(decrement > 0) || (_values.Count > 4 * window && IsRounding(decrease));
+        double estimate = InStandardErrors(Math.Max(Math.Max(0, decrement), 2 * decrease));
+        double certified = InStandardErrors(_bound?.Of(_slopes, At) ?? double.PositiveInfinity);
+        IsEstimate = !(certified <= tolerance);
+        Distance = IsEstimate ? estimate : certified;
+        _isWithinTolerance = Distance <= tolerance && (!IsEstimate || _values.Count > window || decrement == 0);
+        bool awaitsCertificate = IsEstimate && _bound is not null && estimate > tolerance / Loosest;
+        bool isStuck = !(decrement > 0) || (_values.Count > 4 * window && IsRounding(decrease));
+        return isStuck || (_isWithinTolerance && !awaitsCertificate);
     }
+
+    /// <summary>The further sums with which the next point could be certified.</summary>
+    private Wanted ForCertificate() =>
+        _bound is { Needs: not Wanted.None } && InStandardErrors(_bound.Least(_slopes)) <= LastStep * tolerance ? _bound.Needs : Wanted.None;
+
+    private double InStandardErrors(double squaredDecrement) => Math.Sqrt(squaredDecrement / Scale(0));
 
     private double[] Trial(double size)
     {

@@ -7,7 +7,7 @@ namespace Gossip.Methods.Fits;
 public sealed record LbfgsOptions : FitOptions
 {
     /// <inheritdoc/>
-    [Key("the estimated distance to the optimum at which the fit ends, in standard errors", Above = 0)]
+    [Key("the distance to the optimum at which the fit ends, in standard errors", Above = 0)]
     public override double Tolerance { get; init; } = 0.1;
 
     internal override Fit Begin(FitProblem problem) => new LbfgsFit(problem, Tolerance);

@@ -40,7 +40,9 @@ internal sealed class RowPass(Family family, ModelShape shape, FitRows rows, Sum
             if (!diagonal.IsEmpty)
                 _design.AddSquares(first, _outputs, _block.Curvatures, diagonal);
             if (factor is not null)
-                AddFactors(first, factor);
+                AddFeatureFactor(first, factor);
+            if (!totals.OutputFactor.IsEmpty)
+                AddOutputFactor();
             if (hessian is not null || meat is not null)
                 AddMatrices(first, hessian, meat);
         }
@@ -129,12 +131,17 @@ internal sealed class RowPass(Family family, ModelShape shape, FitRows rows, Sum
     }
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddFactors(int first, GramBlocks factor)
+    private void AddFeatureFactor(int first, GramBlocks factor)
     {
         Array.Clear(_pairs);
         for (int at = 0; at < _outputs * Block; at++)
             _pairs[at % Block] += _block.Curvatures[at];
         factor.Add(first, 0, 0, _pairs);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void AddOutputFactor()
+    {
         Span<double> sums = totals.OutputFactor;
         for (int o = 0, at = 0; o < _outputs; o++)
         for (int other = 0; other <= o; other++, at++)

@@ -21,7 +21,7 @@ internal sealed class RowTotals
             (Wanted.Gradient, d),
             (Wanted.Diagonal, d),
             (Wanted.Kronecker, Triangle(shape.Width)),
-            (Wanted.Kronecker, Triangle(shape.Outputs)),
+            (Wanted.Kronecker | Wanted.OutputFactor, Triangle(shape.Outputs)),
             (Wanted.Hessian, Triangle(d)),
             (Wanted.Meat, Triangle(d)),
             (Wanted.Scores, Moments),

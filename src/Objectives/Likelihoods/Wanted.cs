@@ -24,4 +24,7 @@ internal enum Wanted
 
     /// <summary>Each row's loss is expanded at a prediction that its target suggests, as iteratively reweighted least squares begin.</summary>
     FromTargets = 64,
+
+    /// <summary>The factor S of <see cref="Kronecker"/> alone. It is the Hessian of the intercepts.</summary>
+    OutputFactor = 128,
 }

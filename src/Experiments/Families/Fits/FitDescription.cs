@@ -21,7 +21,7 @@ internal sealed class FitDescription(FitSetup setup) : RunDescription
         yield return new(
             "distance to the optimum",
             $"{Display.Number(fit.Distance ?? double.NaN)} standard errors",
-            fit.IsEstimate ? "estimated from the last steps" : "Newton's decrement: it bounds the distance of every coefficient"
+            fit.IsEstimate ? "estimated from the last steps" : "Newton's decrement, or more: it bounds the distance of every coefficient"
         );
         yield return new("passes", Display.Count(fit.Passes), $"{Display.Number(summary.Seconds)} s; the last pass scores the model");
         yield return new("bytes sent", Display.Count(summary.BytesSent), "the payload of all links, both ways");

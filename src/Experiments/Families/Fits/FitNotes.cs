@@ -58,7 +58,7 @@ internal static class FitNotes
     /// <summary>What would leave a site during a fit, as lines for a person.</summary>
     public static IEnumerable<string> Disclosure(Experiment experiment)
     {
-        string matrix = experiment.Method is NewtonOptions ? "its Hessian" : "at most twice a summary of its curvature";
+        string matrix = experiment.Method is NewtonOptions ? "its Hessian" : "in the first and last passes a summary of its curvature";
         string receiver =
             experiment.Exchange.Secure == true ? "the first site would get, only in the total of all sites," : "a neighbour would get";
         yield return $"In each pass, {receiver} this site's loss, accuracy and gradient, and {matrix}.";

@@ -48,7 +48,7 @@ internal sealed class FitStatistics(FitSetup setup, Fit fit, RowTotals closing)
         FitFacts facts = Counts(progress, members) with
         {
             Distance = Summary.Known(fit.Distance),
-            IsEstimate = _newton is null,
+            IsEstimate = fit.IsEstimate,
             HasConverged = fit.HasConverged,
             Rows = (long)closing.Rows,
             StandardErrors = hasErrors ? setup.StandardErrors : StandardErrors.None,
