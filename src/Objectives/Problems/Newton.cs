@@ -21,6 +21,9 @@ internal sealed class Newton
     /// <summary>So many products with the Hessian cost less than to factorise it anew.</summary>
     private const int Soon = 50;
 
+    /// <summary>Up to this dimension, a new Hessian costs fewer products than an old one needs, until a step shrinks |∇F| by <see cref="Near"/>.</summary>
+    private const int Small = 400, Near = 5;
+
     /// <summary>The least multiple of L that is added.</summary>
     private const double Damping = 1e-6;
 
@@ -51,10 +54,12 @@ internal sealed class Newton
         Func<double[], double[]>? inverse = null;
         double damping = 0;
         int steps = 0;
-        for (; steps < MaxSteps && _residual > 0; steps++)
+        for (double before = _residual; steps < MaxSteps && _residual > 0; steps++)
         {
+            bool isStale = !_problem.IsLegacy && _problem.Dimension <= Small && IsFar && Near * _residual > before;
+            before = _residual;
             double[]? step = !_isDense ? ConjugateGradients(r => [.. r], 2 * _problem.Dimension, _isQuadratic ? 1e-12 : 1e-3)
-                : inverse is null || _isQuadratic ? null
+                : inverse is null || _isQuadratic || isStale ? null
                 : ConjugateGradients(inverse, Soon, 1e-3);
             bool isNewton = step is null;
             if (isNewton && (inverse is null || !_isQuadratic)) inverse = Factorised(damping);
@@ -82,6 +87,7 @@ internal sealed class Newton
         for (int halvings = 0; halvings < 40; halvings++, size /= 2)
         {
             for (int k = 0; k < _problem.Dimension; k++) _trial[k] = _x[k] - size * step[k];
+            if (_trial.AsSpan().SequenceEqual(_x)) break;
             if (falls && !(_problem.Value(_trial) < value - 1e-4 * size * slope)) continue;
             _problem.Gradient(_trial, _trialGradient);
             double next = Norm(_trialGradient);

@@ -16,7 +16,7 @@ internal static class BaselineProblems
         if (!BeginsAtOptima(experiment)) return StartingPoints.Of(experiment, problem, nodes, own);
         if (!problem.IsSmooth)
             throw InputException.At(experiment.Source.Root.Place("start"), "nothing", $"a file with one row per node: {experiment.Method.Name} averages these, and the optima of this loss are unknown");
-        return [.. problem.Objectives.Select(f => new Problem([f]).Optimum.Point[..problem.Dimension])];
+        return [.. problem.Objectives.Select(f => new Problem([f]) { IsLegacy = problem.IsLegacy }.Optimum.Point[..problem.Dimension])];
     }
 
     /// <summary>The problem itself, or for averaging that of the vectors' mean: fᵢ(x) = ½|x − cᵢ|².</summary>
