@@ -94,6 +94,22 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
         }
     }
 
+    [Fact]
+    public void Leave_out_side_work_that_would_outweigh_the_training()
+    {
+        string[] large = ["problem.hidden=[1000, 500]", "graph=ring:3", "method.step-size=0.01", "stop.time=40"];
+        List<string> notes = [];
+        RunResult run = Runner.Run(Read(large), new() { Folder = _lab["out"], Notice = notes.Add, Compares = true });
+
+        // A measurement takes 240 rows forward. A unit of time takes 48 rows forward and back, and so on: as much as 234 rows.
+        notes.ShouldContain(note => note.StartsWith("measurements are 5 units", StringComparison.Ordinal));
+        run.Points.Count.ShouldBe(9);
+        notes.ShouldContain("no comparison with one process: it would take as long as the run; record.one-process: true adds it");
+        run.Summary.OneProcess.ShouldBeNull();
+        using Setup asked = Setup.Of(Read([.. large, "record.every=2"]));
+        asked.Experiment.Record.Every.ShouldBe(2);
+    }
+
     [FullFact]
     public void Stand_in_a_table_whose_methods_all_run()
     {

@@ -23,7 +23,7 @@ public sealed record RecordSettings(
     [Key("averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or cohorts", Also = "mean-from", Least = 0, Below = 1, For = typeof(ServerOptions))] double? AverageFrom = null,
     [Key("for rows: write predictions.csv; default true for live streams", For = typeof(LearnerOptions))] bool? Predictions = null,
     [Key("the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on", Name = "comparators", For = typeof(LearnerOptions))] string? ComparedWith = null,
-    [Key("for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true, except on clusters and with privacy. Sweeps never do")] bool? OneProcess = null) : IChecked
+    [Key("for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true for runs of a few seconds, except on clusters and with privacy. Sweeps never do")] bool? OneProcess = null) : IChecked
 {
     /// <summary>Where the dimension is small enough to find it in no time.</summary>
     public const string Auto = "auto";

@@ -22,10 +22,12 @@ internal static class Aside
     /// <param name="other">The other one, in words.</param>
     /// <param name="run">The run.</param>
     /// <param name="options">Who is told, and what interrupts.</param>
+    /// <param name="cure">What the user can do for a comparison that is too costly; null where it is affordable.</param>
     /// <param name="compare">Given the name of this phase, and who is told of it.</param>
-    public static T? Compare<T>(string other, Summary run, RunOptions options, Func<string, SetupOptions, T?> compare) where T : class
+    public static T? Compare<T>(string other, Summary run, RunOptions options, string? cure, Func<string, SetupOptions, T?> compare) where T : class
     {
         if (run is not { StopReason: StopReason.Time or StopReason.Goal or StopReason.Budget, Gradients: > 0 }) return null;
+        if (cure is not null) return Without($"it would take as long as the run; {cure}");
         try
         {
             return Try(() => compare($"done; comparing with {other} (Ctrl-C skips this)", new() { Told = options.Planning, Stop = options.Stop }), failure => Without(failure.Message));

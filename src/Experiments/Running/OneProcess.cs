@@ -26,7 +26,9 @@ public sealed record OneProcess(double StepSize, double? Loss, double? Accuracy,
     {
         Experiment experiment = setup.Experiment;
         bool isWanted = experiment.Record.OneProcess ?? (options.Compares && experiment is { Runtime.Kind: not RuntimeSettings.Cluster, Privacy: null, Profile.IsOfPeers: false });
-        return !isWanted || experiment.Problem.Network is null ? null : Aside.Compare("one process", run, options, (phase, told) =>
+        if (!isWanted || experiment.Problem.Network is null) return null;
+        string? cure = experiment.Record.OneProcess == true || SideWork.AffordsTraining(setup, run.Gradients) ? null : "record.one-process: true adds it";
+        return Aside.Compare("one process", run, options, cure, (phase, told) =>
             Of(setup, NetworkModels.Pool(setup.Data!, int.MaxValue) ?? throw new RunFailedException("this loss depends on which rows a node has"), run.Gradients, phase, told));
     }
 

@@ -7,7 +7,7 @@ internal static class Price
 {
     /// <summary>The most telling measure of both runs; null where that is not wanted.</summary>
     public static string? Of(Setup setup, Summary run, RunOptions options) =>
-        !options.Compares || setup is not { Account.Audit: null, Data: not null } ? null : Aside.Compare("a run without privacy", run, options, (phase, told) =>
+        !options.Compares || setup is not { Account.Audit: null, Data: not null } ? null : Aside.Compare("a run without privacy", run, options, Cure(setup, run), (phase, told) =>
         {
             told.Begin(phase);
             Experiment e = setup.Experiment.InOneProcess();
@@ -20,4 +20,6 @@ internal static class Price
             return reason == StopReason.Diverged ? throw new Core.RunFailedException("it diverges")
                 : Summaries.Beside(Summaries.Scores(run), Summaries.Scores(Summaries.Of(plain, session.Outcome(reason), "", options.Stop))).FirstOrDefault();
         });
+
+    private static string? Cure(Setup setup, Summary run) => SideWork.AffordsTraining(setup, run.Gradients) ? null : "run the file again with --set privacy=null";
 }
