@@ -3,6 +3,7 @@
 
 The table is a CSV file with a header, such as Adult of the UCI Machine Learning Repository. Both programs get its raw columns and an
 intercept. The loss is the mean logistic loss of each row before the update. CPU seconds are those of the whole process, as a median.
+A run on the first 100 rows shows what each program needs to start and to write its results.
 """
 
 import argparse
@@ -66,15 +67,17 @@ def main() -> None:
     options = parser.parse_args()
     gossip = [options.gossip, "run", "run.yaml", "--out", "out"]
     vw = [*shlex.split(options.vw), "--data", "rows.vw", "--loss_function", "logistic"]
-    with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        write_inputs(read_rows(options.table, options.drop), options.target, folder)
-        turns = [(timed(gossip, folder), timed(vw, folder)) for _ in range(options.runs)]
-        summary = json.loads((folder / "out" / "summary.json").read_text())
-    ours, theirs = (statistics.median(turn[k][0] for turn in turns) for k in range(2))
+    rows = read_rows(options.table, options.drop)
+    with tempfile.TemporaryDirectory() as whole, tempfile.TemporaryDirectory() as few:
+        write_inputs(rows, options.target, Path(whole))
+        write_inputs(rows[:100], options.target, Path(few))
+        turns = [[timed(command, Path(folder)) for folder in (whole, few) for command in (gossip, vw)] for _ in range(options.runs)]
+        summary = json.loads((Path(whole) / "out" / "summary.json").read_text())
+    ours, theirs, our_start, their_start = (statistics.median(turn[k][0] for turn in turns) for k in range(4))
     their_loss = float(re.findall(r"average loss = ([\d.]+)", turns[-1][1][1])[0])
-    print(f"sea-omd        mean loss {summary['loss']:.4f}, {ours:.2f} CPU seconds, of which learning {summary['seconds']:.2f}")
-    print(f"Vowpal Wabbit  mean loss {their_loss:.4f}, {theirs:.2f} CPU seconds; sea-omd takes {ours / theirs:.2f} times as long")
+    learning = f"learning alone takes {summary['seconds']:.2f} s on the clock"
+    print(f"sea-omd        mean loss {summary['loss']:.4f}, {ours:.2f} CPU seconds, {our_start:.2f} on 100 rows; {learning}")
+    print(f"Vowpal Wabbit  mean loss {their_loss:.4f}, {theirs:.2f} CPU seconds, {their_start:.2f} on 100 rows")
 
 
 if __name__ == "__main__":

@@ -54,6 +54,7 @@ public sealed class GrowingLearner : IOnlineLearner
     public ReadOnlySpan<double> Point => _played;
 
     /// <inheritdoc/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Learn(ReadOnlySpan<double> gradient)
     {
         Descend(gradient);

@@ -21,12 +21,13 @@ internal static class Sizes
     /// <summary>The largest absolute value of each feature, in rows that are <paramref name="step"/> apart.</summary>
     public static double[] Largest(IReadOnlyList<Table> tables, int step)
     {
-        double[] largest = new double[tables[0].Width];
+        double[] largest = new double[tables[0].Width], row = new double[largest.Length];
         foreach (Table table in tables)
             for (int r = 0; r < table.Rows; r += step)
             {
                 SparseRows? sparse = table.Sparse;
-                ReadOnlySpan<double> values = sparse is null ? table.CopyOf(r) : sparse.ValuesOf(r);
+                if (sparse is null) table.CopyRow(r, row);
+                ReadOnlySpan<double> values = sparse is null ? row : sparse.ValuesOf(r);
                 for (int e = 0; e < values.Length; e++)
                 {
                     int k = sparse is null ? e : sparse.ColumnsOf(r)[e];

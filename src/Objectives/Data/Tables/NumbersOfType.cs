@@ -34,6 +34,11 @@ internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where
 
     public override void CopyTo(int start, Span<double> to)
     {
+        if (divisor == 1 && values is double[] wide)
+        {
+            wide.AsSpan(start, to.Length).CopyTo(to);
+            return;
+        }
         ReadOnlySpan<T> from = values.AsSpan(start, to.Length);
         for (int k = 0; k < from.Length; k++) to[k] = double.CreateTruncating(from[k]) / divisor;
     }

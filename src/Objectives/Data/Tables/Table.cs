@@ -119,6 +119,9 @@ public sealed class Table
         return features;
     }
 
+    /// <summary>Writes the features of a row, without widening the table's numbers.</summary>
+    internal void CopyRow(int row, Span<double> features) => _features.CopyRow(row, features);
+
     /// <summary>One feature of a row. Compressed rows stay compressed.</summary>
     internal double At(int row, int column) => Sparse is { } sparse ? sparse[row, column] : this[row][column];
 
