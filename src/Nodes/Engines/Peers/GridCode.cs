@@ -1,6 +1,6 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace Gossip.Nodes.Peers;
 
@@ -15,59 +15,28 @@ internal static class GridCode
     /// <summary>The numbers that share one grid.</summary>
     public const int Block = 256;
 
-    private const float Most = 127;
-
     /// <summary>Below this, 1/h would overflow. Such a block is not mixed.</summary>
     private const float Finest = 1e-30f;
+
+    /// <summary>2³² over the golden ratio. Its multiples spread evenly over the unsigned integers.</summary>
+    private const uint Golden = 0x9E3779B9;
 
     /// <summary>The bytes of the code of so many numbers, a multiple of 8.</summary>
     public static int Bytes(int count) => (Blocks(count) * (sizeof(float) + Block) + 7) & -8;
 
+    public static int Blocks(int count) => (count + Block - 1) / Block;
+
     /// <summary>Writes the offer of a snapshot s; false if a number of s is not finite.</summary>
-    public static bool TryOffer(ReadOnlySpan<float> s, long seed, Span<byte> code)
-    {
-        Span<float> grids = Grids(code, s.Length);
-        Span<float> last = stackalloc float[Block],
-            a = stackalloc float[Block];
-        for (int b = 0; b < grids.Length; b++)
-        {
-            ReadOnlySpan<float> block = Whole(s, b, last);
-            float h = Largest(block) / Most;
-            if (!float.IsFinite(h))
-                return false;
-            grids[b] = h < Finest ? 0 : h;
-            Round(block, grids[b], seed, b, a);
-            Narrow(a, Levels(code, s.Length, b));
-        }
-        return true;
-    }
+    public static bool TryOffer(ReadOnlySpan<float> s, long seed, Span<byte> code) => TryCode(s, seed, code, isAnswer: false);
 
     /// <summary>Turns an offer into the answer of a snapshot s, in place; false if a number of s is not finite.</summary>
-    public static bool TryAnswer(ReadOnlySpan<float> s, long seed, Span<byte> code)
-    {
-        Span<float> grids = Grids(code, s.Length);
-        Span<float> last = stackalloc float[Block],
-            a = stackalloc float[Block],
-            own = stackalloc float[Block];
-        Span<Vector<float>> e = Vectors(a);
-        for (int b = 0; b < grids.Length; b++)
-        {
-            ReadOnlySpan<float> block = Whole(s, b, last);
-            if (!float.IsFinite(Largest(block)))
-                return false;
-            Widen(Levels(code, s.Length, b), a);
-            Round(block, grids[b], seed, b, own);
-            for (int k = 0; k < e.Length; k++)
-                e[k] -= Vectors(own)[k];
-            Narrow(a, Levels(code, s.Length, b));
-        }
-        return true;
-    }
+    public static bool TryAnswer(ReadOnlySpan<float> s, long seed, Span<byte> code) => TryCode(s, seed, code, isAnswer: true);
 
     /// <summary>Whether a code has the length of so many numbers, and grids that are finite.</summary>
     public static bool IsValid(ReadOnlySpan<byte> code, int count) =>
         code.Length == Bytes(count) && IsFinite(MemoryMarshal.Cast<byte, float>(code)[..Blocks(count)]);
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static bool IsFinite(ReadOnlySpan<float> numbers)
     {
         Span<float> last = stackalloc float[Block];
@@ -80,91 +49,74 @@ internal static class GridCode
     }
 
     /// <summary>The differences w of block b of an answer, a whole block.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Decode(ReadOnlySpan<byte> answer, int count, int b, Span<float> w)
     {
         float h = MemoryMarshal.Cast<byte, float>(answer)[b];
-        Widen(MemoryMarshal.Cast<byte, sbyte>(answer.Slice(Blocks(count) * sizeof(float) + b * Block, Block)), w);
-        foreach (ref Vector<float> each in Vectors(w))
-            each *= h;
+        ReadOnlySpan<Vector128<sbyte>> e = MemoryMarshal.Cast<byte, Vector128<sbyte>>(answer.Slice(Start(count, b), Block));
+        Span<Vector512<float>> differences = MemoryMarshal.Cast<float, Vector512<float>>(w);
+        for (int k = 0; k < e.Length; k++)
+            differences[k] = h * Levels.Widen(e[k]);
     }
 
-    public static int Blocks(int count) => (count + Block - 1) / Block;
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private static bool TryCode(ReadOnlySpan<float> snapshot, long seed, Span<byte> code, bool isAnswer)
+    {
+        Span<float> grids = MemoryMarshal.Cast<byte, float>(code)[..Blocks(snapshot.Length)];
+        Span<float> last = stackalloc float[Block];
+        for (int b = 0; b < grids.Length; b++)
+        {
+            ReadOnlySpan<Vector512<float>> s = Whole(snapshot, b, last);
+            float h = Largest(s) / Levels.Most;
+            if (!float.IsFinite(h))
+                return false;
+            if (!isAnswer)
+                grids[b] = h < Finest ? 0 : h;
+            Vector512<float> inverse = Vector512.Create(grids[b] > 0 ? 1 / grids[b] : 0);
+            Span<Vector128<sbyte>> levels = MemoryMarshal.Cast<byte, Vector128<sbyte>>(code.Slice(Start(snapshot.Length, b), Block));
+            // The dither starts at random, and advances by the golden ratio. Each u is therefore uniform.
+            Vector512<uint> dither = Vector512.Create(Hash(seed, b)) + Vector512<uint>.Indices * Golden;
+            for (int k = 0; k < levels.Length; k++)
+            {
+                Vector512<float> u = Vector512.ConvertToSingle((dither >>> 16).AsInt32()) * (1f / 65536);
+                Vector512<float> own = Vector512.Floor(s[k] * inverse + u);
+                levels[k] = Levels.Narrow(isAnswer ? Levels.Widen(levels[k]) - own : own);
+                dither += Vector512.Create(unchecked(16 * Golden));
+            }
+        }
+        return true;
+    }
 
-    private static Span<float> Grids(Span<byte> code, int count) => MemoryMarshal.Cast<byte, float>(code)[..Blocks(count)];
-
-    private static Span<sbyte> Levels(Span<byte> code, int count, int b) =>
-        MemoryMarshal.Cast<byte, sbyte>(code.Slice(Blocks(count) * sizeof(float) + b * Block, Block));
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static Span<Vector<float>> Vectors(Span<float> block) => MemoryMarshal.Cast<float, Vector<float>>(block);
+    /// <summary>The first byte of the levels of block b.</summary>
+    private static int Start(int count, int b) => Blocks(count) * sizeof(float) + b * Block;
 
     /// <summary>Block b of s. A last block that is not whole is filled up with zeros in <paramref name="last"/>.</summary>
-    private static ReadOnlySpan<float> Whole(ReadOnlySpan<float> s, int b, Span<float> last)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static ReadOnlySpan<Vector512<float>> Whole(ReadOnlySpan<float> s, int b, Span<float> last)
     {
         if (s.Length - b * Block >= Block)
-            return s.Slice(b * Block, Block);
+            return MemoryMarshal.Cast<float, Vector512<float>>(s.Slice(b * Block, Block));
         last.Clear();
         s[(b * Block)..].CopyTo(last);
-        return last;
+        return MemoryMarshal.Cast<float, Vector512<float>>(last);
     }
 
     /// <summary>max |s|, which is not finite if any number is not. The bits of sizes have the order of the sizes, and those of NaN come last.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static float Largest(ReadOnlySpan<float> block)
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static float Largest(ReadOnlySpan<Vector512<float>> block)
     {
-        Vector<int> most = default;
-        foreach (Vector<int> bits in MemoryMarshal.Cast<float, Vector<int>>(block))
-            most = Vector.Max(most, bits & new Vector<int>(int.MaxValue));
-        int largest = 0;
-        for (int lane = 0; lane < Vector<int>.Count; lane++)
-            largest = Math.Max(largest, most[lane]);
-        return BitConverter.Int32BitsToSingle(largest);
+        Vector512<int> most = default;
+        foreach (Vector512<float> s in block)
+            most = Vector512.Max(most, Vector512.Abs(s).AsInt32());
+        Vector256<int> half = Vector256.Max(most.GetLower(), most.GetUpper());
+        Vector128<int> four = Vector128.Max(half.GetLower(), half.GetUpper());
+        return BitConverter.Int32BitsToSingle(Math.Max(Math.Max(four[0], four[1]), Math.Max(four[2], four[3])));
     }
 
-    /// <summary>⌊s/h + u⌋, or 0 where h is 0. The dither u of a number is a hash of the seed and of the number's place.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Round(ReadOnlySpan<float> block, float h, long seed, int b, Span<float> levels)
+    private static uint Hash(long seed, int b)
     {
-        ReadOnlySpan<Vector<float>> s = MemoryMarshal.Cast<float, Vector<float>>(block);
-        float inverse = h > 0 ? 1 / h : 0;
-        Vector<uint> place = Vector<uint>.Indices + new Vector<uint>((uint)seed + (uint)(b * Block));
-        for (int k = 0; k < s.Length; k++, place += new Vector<uint>((uint)Vector<uint>.Count))
-        {
-            Vector<uint> hash = place * 0x9E3779B1u;
-            hash = (hash ^ (hash >>> 15)) * 0x85EBCA6Bu;
-            Vector<float> u = Vector.ConvertToSingle(Vector.AsVectorInt32((hash ^ (hash >>> 13)) >>> 16)) * (1f / 65536);
-            Vectors(levels)[k] = Vector.Floor(s[k] * inverse + u);
-        }
-    }
-
-    /// <summary>Whole numbers as bytes, clamped to ±127.</summary>
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Narrow(Span<float> levels, Span<sbyte> bytes)
-    {
-        Span<Vector<float>> from = Vectors(levels);
-        Span<Vector<sbyte>> to = MemoryMarshal.Cast<sbyte, Vector<sbyte>>(bytes);
-        for (int k = 0; k < to.Length; k++)
-        {
-            Vector<short> low = Vector.Narrow(Clamped(from[4 * k]), Clamped(from[4 * k + 1]));
-            Vector<short> high = Vector.Narrow(Clamped(from[4 * k + 2]), Clamped(from[4 * k + 3]));
-            to[k] = Vector.Narrow(low, high);
-        }
-
-        static Vector<int> Clamped(Vector<float> level) => Vector.ConvertToInt32Native(Vector.ClampNative(level, new(-Most), new(Most)));
-    }
-
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Widen(ReadOnlySpan<sbyte> bytes, Span<float> levels)
-    {
-        ReadOnlySpan<Vector<sbyte>> from = MemoryMarshal.Cast<sbyte, Vector<sbyte>>(bytes);
-        Span<Vector<float>> to = Vectors(levels);
-        for (int k = 0; k < from.Length; k++)
-        {
-            Vector.Widen(from[k], out Vector<short> low, out Vector<short> high);
-            to[4 * k] = Vector.ConvertToSingle(Vector.WidenLower(low));
-            to[4 * k + 1] = Vector.ConvertToSingle(Vector.WidenUpper(low));
-            to[4 * k + 2] = Vector.ConvertToSingle(Vector.WidenLower(high));
-            to[4 * k + 3] = Vector.ConvertToSingle(Vector.WidenUpper(high));
-        }
+        uint hash = ((uint)seed + (uint)b) * Golden;
+        hash = (hash ^ (hash >>> 15)) * 0x85EBCA6Bu;
+        return hash ^ (hash >>> 13);
     }
 }

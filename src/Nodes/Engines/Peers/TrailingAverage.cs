@@ -1,6 +1,6 @@
-using System.Numerics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics;
 
 namespace Gossip.Nodes.Peers;
 
@@ -22,6 +22,7 @@ internal sealed class TrailingAverage(int fragments)
     /// <param name="s">The snapshot.</param>
     /// <param name="answer">The code of w ≈ sᵢ − sⱼ.</param>
     /// <param name="share">m = s + share·w, which is −½ at the initiator i and ½ at j.</param>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public void Correct(int fragment, Span<float> s, ReadOnlySpan<byte> answer, float share)
     {
         float[] z = _z[fragment] ??= s.ToArray();
@@ -41,17 +42,17 @@ internal sealed class TrailingAverage(int fragments)
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Correct(Span<float> s, Span<float> z, Span<float> w, float share)
     {
-        Span<Vector<float>> sv = MemoryMarshal.Cast<float, Vector<float>>(s);
-        Span<Vector<float>> zv = MemoryMarshal.Cast<float, Vector<float>>(z);
-        Span<Vector<float>> wv = MemoryMarshal.Cast<float, Vector<float>>(w);
+        Span<Vector512<float>> sv = MemoryMarshal.Cast<float, Vector512<float>>(s);
+        Span<Vector512<float>> zv = MemoryMarshal.Cast<float, Vector512<float>>(z);
+        Span<Vector512<float>> wv = MemoryMarshal.Cast<float, Vector512<float>>(w);
         for (int k = 0; k < sv.Length; k++)
         {
-            Vector<float> move = share * wv[k];
-            Vector<float> d = Trail * (sv[k] + move - zv[k]);
+            Vector512<float> move = share * wv[k];
+            Vector512<float> d = Trail * (sv[k] + move - zv[k]);
             zv[k] += d;
             sv[k] = move + Push * d;
         }
-        for (int k = sv.Length * Vector<float>.Count; k < s.Length; k++)
+        for (int k = sv.Length * Vector512<float>.Count; k < s.Length; k++)
         {
             float move = share * w[k];
             float d = Trail * (s[k] + move - z[k]);
