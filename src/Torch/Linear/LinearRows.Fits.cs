@@ -65,20 +65,18 @@ internal sealed partial class LinearRows
             yield return a.Combine(slopes);
         if (request.Wants(Wanted.Diagonal))
             yield return a.Squared().Combine(curvatures);
-        if (!request.Wants(Matrices))
-            yield break;
 
-        torch.Tensor dense = a.Dense();
-        torch.Tensor? shares = _data.Loss.Labels == Labels.Classes ? t.softmax(1) : null;
+        torch.Tensor? dense = request.Wants(Matrices) ? a.Dense() : null;
+        bool needsShares = _data.Loss.Labels == Labels.Classes && request.Wants(Matrices | Wanted.OutputFactor);
+        torch.Tensor? shares = needsShares ? t.softmax(1) : null;
         if (request.Wants(Wanted.Kronecker))
-        {
-            yield return Triangle(Gram(dense, curvatures.sum(1, keepdim: true)));
+            yield return Triangle(Gram(dense!, curvatures.sum(1, keepdim: true)));
+        if (request.Wants(Wanted.Kronecker | Wanted.OutputFactor))
             yield return Triangle(shares is null ? curvatures.sum(dim: 0).diag() : (w * shares).sum(dim: 0).diag() - Gram(shares, w));
-        }
         if (request.Wants(Wanted.Hessian))
-            yield return Blocks(dense, (o, e) => o == e ? Of(curvatures, o) : shares is null ? null : -w * Of(shares, o) * Of(shares, e));
+            yield return Blocks(dense!, (o, e) => o == e ? Of(curvatures, o) : shares is null ? null : -w * Of(shares, o) * Of(shares, e));
         if (request.Wants(Wanted.Meat))
-            yield return Blocks(dense, (o, e) => Of(slopes, o) * Of(slopes, e));
+            yield return Blocks(dense!, (o, e) => Of(slopes, o) * Of(slopes, e));
 
         static torch.Tensor Of(torch.Tensor byOutput, int output) => byOutput.narrow(1, output, 1);
     }
