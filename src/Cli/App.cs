@@ -82,6 +82,10 @@ internal static class App
         {
             return Tell($"the disk is full: {error.Message}; free some space, or choose another folder", ExitCode.Failed);
         }
+        catch (OutOfMemoryException) when (MemoryLimit.Exhausted is { } line)
+        {
+            return Tell(line, ExitCode.BadInput);
+        }
         catch (Exception error) when (OpenFiles.AreUsedUp(error))
         {
             return Tell($"too many open files: the limit is {OpenFiles.Allowed()}; raise it with 'ulimit -n' in this shell", ExitCode.Failed);

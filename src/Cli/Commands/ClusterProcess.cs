@@ -93,10 +93,12 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         using Health health = new();
         SiteOptions? page = SiteSettings.Of(parsed);
         using Telemetry? telemetry = page is not null || Telemetry.IsWanted ? new(name, health) : null;
+        using MemoryLimit? memory = MemoryLimit.Watch(Tell);
         DashboardState board = new();
+        ExportRoom download = new();
         using TemporaryPageHost hosted = TemporaryPageHost.Start(
             page,
-            telemetry is null ? [] : [new PageRoom(board), new HealthRoom(health), telemetry]
+            telemetry is null ? [] : [new PageRoom(board), new HealthRoom(health), telemetry, download]
         );
         OutsideMeter? meter = MeasuresError
             ? Shown(told => OutsideMeter.Of(experiment, new() { Told = told, Stop = signals.Token }))
@@ -147,8 +149,9 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             },
             Updates = updates?.Recording,
             Health = health,
+            Memory = memory,
             Ledger = ledger,
-            Watch = hosted.IsOpen ? (setup, options, lane) => Watch(board, telemetry!, setup, options, lane, meter) : null,
+            Watch = hosted.IsOpen ? (setup, options, lane) => Watch(board, telemetry!, download, setup, options, lane, meter) : null,
             Signals = signals,
             WithParent = WithParent,
             Tell = Tell,
@@ -186,6 +189,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             Port = Address.Port,
             LanePort = NodeOptions.DataPort.Port(parsed),
             Secret = Security.Secret,
+            SecondSecret = Security.SecondSecret,
             Certificate = Security.Certificate,
             Insecure = IsInsecure,
             Float32 = !IsVirtual && (experiment.Cluster.Float32 || experiment.Messages is SinglePrecision),
@@ -204,12 +208,19 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     private ClusterSource Watch(
         DashboardState board,
         Telemetry telemetry,
+        ExportRoom download,
         NodeSetup setup,
         HostOptions options,
         PeerAddress lane,
         OutsideMeter? meter
     )
     {
+        download.Prepare = async (scratch, stop) =>
+        {
+            ClusterClient client = PageClient.Of($"download {Guid.NewGuid():N}", options.Secret, options.Certificate);
+            await using ClusterInspector visit = ClusterInspector.Through(client, lane, options);
+            return await ExportRoom.OfCluster(visit, scratch, stop);
+        };
         ClusterFeed feed = new(board, experiment.Name, $"{experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using System.Formats.Tar;
 using Gossip.Core;
+using Gossip.Dashboard.Operation;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
@@ -12,12 +12,17 @@ internal static class ExportCommand
 {
     private static readonly TimeSpan Apart = TimeSpan.FromSeconds(1);
     private static readonly Option<string> Out = new("--out") { Description = "The folder to write to; - writes a tar archive to standard output.", HelpName = "DIR", DefaultValueFactory = _ => "export" };
+    private static readonly NodeOption Results = new("results", "DIR", "The run's output folder. Once the run has ended, its files are exported instead.");
+    private static readonly Option<bool> Serve = new("--serve") { Description = "Keep running, and offer the archive at /api/export of --http." };
 
     public static Command Create()
     {
         Command command = new("export", "Write the model and the state of a running cluster to files.") { OutsideOptions.File };
         OutsideOptions.AddTo(command);
         command.Add(Out);
+        command.Add(Results.Option);
+        command.Add(Serve);
+        foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
         command.Add(Execution.Set);
         command.SetAction(Run);
         return command;
@@ -25,9 +30,11 @@ internal static class ExportCommand
 
     private static int Run(ParseResult parsed)
     {
+        if (parsed.GetValue(Serve)) return Offer(parsed);
         Experiment? experiment = OutsideOptions.Experiment(parsed);
         bool isArchive = parsed.GetValue(Out) == "-";
         if (isArchive && parsed.GetValue(OutsideOptions.Json)) throw InputException.At("--json", "--out - as well", "one of the two: both write to standard output");
+        if (Finished(parsed) is { } results) return Copy(parsed, results);
         return OutsideOptions.Visit(parsed, experiment, async (visit, stop) =>
         {
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
@@ -38,7 +45,7 @@ internal static class ExportCommand
                 try
                 {
                     using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, stop).ConfigureAwait(false);
-                    if (isArchive) await TarFile.CreateFromDirectoryAsync(folder.Path, Console.OpenStandardOutput(), includeBaseDirectory: false, stop).ConfigureAwait(false);
+                    if (isArchive) await ResultFiles.Archive(folder.Path, Console.OpenStandardOutput(), stop).ConfigureAwait(false);
                 }
                 finally
                 {
@@ -49,5 +56,51 @@ internal static class ExportCommand
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
             return status.Silent.IsEmpty ? ExitCode.Done : ExitCode.Failed;
         });
+    }
+
+    /// <summary>The output folder of a run that has ended, or of a script, which has no cluster to ask; else null.</summary>
+    private static string? Finished(ParseResult parsed)
+    {
+        if (Results.Of(parsed) is not { } folder) return null;
+        bool hasCluster = OutsideOptions.HasSeeds(parsed) || (parsed.GetValue(OutsideOptions.File) ?? OutsideOptions.InvitationOfEnvironment) is not null;
+        if (hasCluster && !File.Exists(Path.Combine(folder, RunFolder.Summary))) return null;
+        if (!Directory.Exists(folder)) throw InputException.At(Results.Place(parsed), $"'{folder}', which is no folder", "the run's output folder");
+        ResultFiles.Require(folder);
+        return folder;
+    }
+
+    private static int Copy(ParseResult parsed, string results)
+    {
+        string target = parsed.GetValue(Out)!;
+        if (target == "-") ResultFiles.Archive(results, Console.OpenStandardOutput(), default).GetAwaiter().GetResult();
+        else ResultFiles.Copy(results, target);
+        if (parsed.GetValue(OutsideOptions.Json)) Console.Out.WriteLine(System.Text.Json.JsonSerializer.Serialize(new { results }));
+        else (target == "-" ? Console.Error : Console.Out).WriteLine($"the files of {results}: {(target == "-" ? "standard output" : target)}");
+        return ExitCode.Done;
+    }
+
+    /// <summary>Serves the archive until a signal comes.</summary>
+    private static int Offer(ParseResult parsed)
+    {
+        using Signals signals = new();
+        using Nodes.Vitals.Health health = new();
+        health.Trust();
+        Lock asking = new();
+        ExportRoom download = new() { Prepare = (scratch, stop) => Task.Run(() => Finished(parsed) ?? Running(scratch, stop), stop) };
+        using TemporaryPageHost page = TemporaryPageHost.Start(SiteSettings.OrDefault(parsed), [download, new HealthRoom(health)]);
+        signals.First.Wait();
+        return ExitCode.Done;
+
+        string Running(string scratch, CancellationToken stop)
+        {
+            // visitors of one process have one name, so they take turns
+            using Lock.Scope turn = asking.EnterScope();
+            int code = OutsideOptions.Visit(parsed, null, async (visit, _) =>
+            {
+                await ExportRoom.OfCluster(visit, scratch, stop).ConfigureAwait(false);
+                return ExitCode.Done;
+            });
+            return code == ExitCode.Done ? scratch : throw new RunFailedException("the run has no result yet, and none of its processes answers");
+        }
     }
 }

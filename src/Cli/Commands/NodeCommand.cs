@@ -42,6 +42,9 @@ internal static class NodeCommand
         bool isVirtual = experiment.Runtime.IsVirtualCluster;
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");
         ClusterSecurity security = ClusterSecurity.Of(experiment, NodeOptions.Security(parsed));
+        // a server's noise follows from the secret, so that a new leader repeats a round with the same noise
+        if (security.SecondSecret is not null && experiment is { Privacy: not null, Profile.HasServer: true })
+            throw InputException.At(NodeOptions.SecondSecret.Place(parsed), "a second secret in a private run with a server", "none: another secret could release a round twice");
         string? events = NodeOptions.Events.Of(parsed), folder = parsed.GetValue(Out);
         if (isVirtual && events is not null) throw InputException.At(NodeOptions.Events.Place(parsed), "a file", "none: in virtual time, the seed fixes all events");
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");

@@ -44,6 +44,9 @@ internal sealed class NodeHostLoop
 
     public required Health Health { get; init; }
 
+    /// <summary>The limit of its container; null for none.</summary>
+    public required MemoryLimit? Memory { get; init; }
+
     /// <summary>Counts the privacy that its nodes spend, or null.</summary>
     public required Ledger? Ledger { get; init; }
 
@@ -82,6 +85,9 @@ internal sealed class NodeHostLoop
             if (isFirst && Request is { Out: null }) Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
             site?.Prepare(setup!);
             if (site is { WasOver: true }) return await WriteAgain(site, setup!).ConfigureAwait(false);
+            Memory?.Require(setup!);
+            CheckpointDesk? desk = CheckpointDesk.Of(options, setup!.Live?.Digest ?? setup.Federated?.Digest, setup.OwnNodes, setup.Model?.Dimension ?? 0);
+            if (desk is not null) await desk.FetchOwn().ConfigureAwait(false);
             Handover? place = lobby is null || setup!.StaysInLobby ? null : await lobby.Yield().ConfigureAwait(false);
             ClusterHost host = setup!.StaysInLobby ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
             if (host is ProcessHost live)
@@ -89,6 +95,7 @@ internal sealed class NodeHostLoop
                 setup.ForgetStarts();
                 Health.Watch(live);
                 ExportDesk.Open(live, request => SiteOutput.Answer(setup.Model!, request));
+                desk?.Open(live);
                 site?.Begin(live);
             }
             else Health.Trust();
@@ -102,7 +109,7 @@ internal sealed class NodeHostLoop
             int code = end is null ? CodeOf(null) : Report(end);
             Health.Wait(end?.Next is null ? "it is leaving" : "it is switching to other nodes");
             if (study.IsCompleted) await Task.Delay(Linger).ConfigureAwait(false);
-            TimeSpan saving = ClusterClient.TimeFor((long)setup.OwnNodes.Count * (setup.Model?.Dimension ?? 0));
+            TimeSpan saving = ClusterClient.TimeFor((long)setup.OwnNodes.Count * (setup.Model?.Dimension ?? 0)) + (desk?.Patience ?? TimeSpan.Zero);
             Task ending = end?.Next is not null ? host.DisposeAsync().AsTask() : host.Stop(withAll: parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully);
             await Task.WhenAny(ending, Task.Delay((end?.Next is null ? EndPatience : MovePatience) + saving, CancellationToken.None)).ConfigureAwait(false);
             setup.Release();

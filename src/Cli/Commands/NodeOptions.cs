@@ -25,6 +25,7 @@ internal static class NodeOptions
     public static readonly NodeOption Events = new("events", "FILE", "Record all gradients and exchanges with their times in this file.");
     public static readonly NodeOption Secret = new("secret", "TEXT", "The cluster's secret. Other users can read options; prefer GOSSIP_SECRET or a file.");
     public static readonly NodeOption SecretFile = new("secret-file", "FILE", "A file with the cluster's secret.");
+    public static readonly NodeOption SecondSecret = new("second-secret", "TEXT", "Another secret to accept, while the cluster changes its secret; prefer GOSSIP_SECOND_SECRET.");
     public static readonly NodeOption Certificate = new("certificate", "FILE", "This process's certificate: a .pfx file, or PEM with --certificate-key.");
     public static readonly NodeOption CertificateKey = new("certificate-key", "FILE", "The PEM file of the certificate's key.");
     public static readonly NodeOption CertificatePassword = new("certificate-password", "TEXT", "The password of the .pfx file; prefer GOSSIP_CERTIFICATE_PASSWORD.");
@@ -34,7 +35,7 @@ internal static class NodeOptions
 
     /// <summary>All that have a variable.</summary>
     public static IReadOnlyList<NodeOption> All { get; } =
-        [Nodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events, Secret, SecretFile, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
+        [Nodes, Replica, Replicas, Seeds, Name, Host, PublicHost, Port, DataPort, Device, Checkpoint, Events, Secret, SecretFile, SecondSecret, Certificate, CertificateKey, CertificatePassword, Authority, .. SiteSettings.All];
 
     /// <summary>Those that mean the same for a site of an invitation.</summary>
     public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];

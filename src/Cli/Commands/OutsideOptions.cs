@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
@@ -11,6 +12,7 @@ namespace Gossip.Cli.Commands;
 /// <summary>What commands share that come to a running cluster from outside: whom to ask, and what lets them in.</summary>
 internal static class OutsideOptions
 {
+    private const int MostSearches = 3;
     public static readonly Argument<string?> File = new("FILE") { Description = "An invitation, for its seeds and secret; or the experiment file, to measure the error where the data of all nodes are here.", Arity = ArgumentArity.ZeroOrOne };
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object on standard output, everything else on standard error." };
     private static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Processes of the cluster to contact, as in their own --seeds; one that answers is enough.");
@@ -21,6 +23,9 @@ internal static class OutsideOptions
 
     /// <summary>Whether seeds were given, also by the environment.</summary>
     public static bool HasSeeds(ParseResult parsed) => Seeds.Of(parsed) is not null;
+
+    /// <summary>The invitation that stands for seeds and secret where none are given; null for none.</summary>
+    public static string? InvitationOfEnvironment => Environment.GetEnvironmentVariable("GOSSIP_INVITATION") is { Length: > 0 } file ? file : null;
 
     /// <summary>Adds the options to a command.</summary>
     public static void AddTo(Command command)
@@ -44,22 +49,34 @@ internal static class OutsideOptions
     public static OutsideMeter? Meter(Experiment? experiment, ClusterInspector visit) => experiment is null ? null
         : ProgressView.Watch(experiment.Name, "reading", (told, stop) => OutsideMeter.Where(experiment, visit.Digest, new() { Told = told, Stop = stop }));
 
+    /// <summary>A search that took twice its time has run on an overloaded machine, and says nothing about the cluster: it is repeated.</summary>
+    private static async Task<ClusterInspector?> Come(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, CancellationToken stop)
+    {
+        for (int searches = 1; ; searches++)
+        {
+            long began = Stopwatch.GetTimestamp();
+            ClusterInspector? visit = await ClusterInspector.Begin(who, seeds, security, Patience, stop).ConfigureAwait(false);
+            if (visit is not null || searches == MostSearches || Stopwatch.GetElapsedTime(began) < 2 * Patience) return visit;
+        }
+    }
+
     private static async Task<int> VisitAsync(ParseResult parsed, Experiment? experiment, Func<ClusterInspector, CancellationToken, Task<int>> act)
     {
         bool takesFile = parsed.CommandResult.Command.Arguments.Contains(File);
-        Invitation? invitation = takesFile && parsed.GetValue(File) is { } file && Invitation.IsAt(file) ? Invitation.Read(file) : null;
+        Invitation? invitation = takesFile && parsed.GetValue(File) is { } file && Invitation.IsAt(file) ? Invitation.Read(file)
+            : !HasSeeds(parsed) && InvitationOfEnvironment is { } named ? Invitation.Read(named) : null;
         IReadOnlyList<PeerAddress> seeds = Seeds.Of(parsed) is { } text ? PeerAddress.ParseAll(text, Seeds.Place(parsed))
             : invitation is not null ? SiteAddress.Of(invitation.Seeds, null, null, 0).Seeds
             : throw InputException.At("--seeds", "nothing", "host:port of a process of the cluster (or GOSSIP_SEEDS)");
         SecuritySources given = NodeOptions.Security(parsed);
         ClusterSecurity security = invitation is not null ? InvitedSecurity.Of(invitation, given) : experiment is null ? ClusterSecurity.Of(given) : ClusterSecurity.Of(experiment, given);
         using Signals signals = new();
-        Task<ClusterInspector?> coming = ClusterInspector.Begin($"gossip {parsed.CommandResult.Command.Name} {Environment.ProcessId}", seeds, security, Patience, signals.Token).WaitAsync(signals.Token);
+        Task<ClusterInspector?> coming = Come($"gossip {parsed.CommandResult.Command.Name} {Environment.ProcessId}", seeds, security, signals.Token).WaitAsync(signals.Token);
         await Waits.Explain(coming, () => Console.Error.WriteLine($"contacting {string.Join(", ", seeds)} for up to {Patience.TotalSeconds:0} s")).ConfigureAwait(false);
         ClusterInspector? visit = await coming.ConfigureAwait(false);
         if (visit is null)
         {
-            string hint = security is { Secret: null, Certificate: null } ? " (if they use a secret or certificate, pass it here too)" : " (do they use the same secret or certificate?)";
+            string hint = security is { Secret: null, Certificate: null } ? " (if they use a secret or certificate, pass it here too)" : " (are they overloaded, or do they use another secret or certificate?)";
             Console.Error.WriteLine($"error: no process answers at {string.Join(", ", seeds)}{hint}");
             return ExitCode.Failed;
         }

@@ -24,6 +24,7 @@ public sealed class Telemetry : IEndpointModule, IDisposable
     private readonly Instruments? _instruments;
     private readonly MeterProvider _metrics;
     private readonly TracerProvider? _traces;
+    private readonly ExportFailures? _failures;
 
     /// <summary>Whether a collector is named.</summary>
     public static bool IsWanted => !string.IsNullOrEmpty(Environment.GetEnvironmentVariable(Endpoint));
@@ -34,6 +35,7 @@ public sealed class Telemetry : IEndpointModule, IDisposable
         string? collector = Environment.GetEnvironmentVariable(Endpoint);
         if (IsWanted && !Uri.TryCreate(collector, UriKind.Absolute, out _)) throw InputException.At(Endpoint, $"'{collector}'", "a collector's address, such as http://localhost:4317");
         ResourceBuilder resource = ResourceBuilder.CreateDefault().AddService("gossip", serviceInstanceId: name).AddEnvironmentVariableDetector();
+        if (IsWanted) _failures = new(Console.Error.WriteLine);
         if (health is not null) _instruments = new(health);
         MeterProviderBuilder metrics = Sdk.CreateMeterProviderBuilder().SetResourceBuilder(resource).AddMeter(Instruments.Name).AddPrometheusExporter();
         _metrics = (IsWanted ? metrics.AddOtlpExporter() : metrics).Build();
@@ -56,6 +58,7 @@ public sealed class Telemetry : IEndpointModule, IDisposable
     {
         _traces?.Dispose();
         _metrics.Dispose();
+        _failures?.Dispose();
         _instruments?.Dispose();
         Cluster.Dispose();
     }

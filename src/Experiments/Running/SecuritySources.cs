@@ -9,6 +9,9 @@ public sealed record SecuritySources
     /// <summary>The secret itself.</summary>
     public string? Secret { get; init; }
 
+    /// <summary>Another secret that is accepted too.</summary>
+    internal string? SecondSecret { get; init; }
+
     /// <summary>A file with the secret.</summary>
     public string? SecretFile { get; init; }
 

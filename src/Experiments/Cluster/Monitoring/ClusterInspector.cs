@@ -36,9 +36,12 @@ public sealed class ClusterInspector : IAsyncDisposable
     /// <summary>Looks for a process at the addresses that processes give each other as seeds; null where none answers in time.</summary>
     public static async Task<ClusterInspector?> Begin(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, TimeSpan patience, CancellationToken stop = default)
     {
-        HostOptions options = new() { Name = who, Nodes = [], Seeds = seeds, Secret = security.Secret, Certificate = security.Certificate };
+        HostOptions options = new() { Name = who, Nodes = [], Seeds = seeds, Secret = security.Secret, SecondSecret = security.SecondSecret, Certificate = security.Certificate };
         return await ClusterDiscovery.Find(options, patience, stop).ConfigureAwait(false) is { } found ? new(found.Client, found.Digest, found.Lanes, options) : null;
     }
+
+    /// <summary>The cluster as a member sees it, through its own lane.</summary>
+    internal static ClusterInspector Through(ClusterClient client, PeerAddress lane, HostOptions member) => new(client, "", [lane], member);
 
     /// <summary>What all processes say that answer.</summary>
     public async Task<IReadOnlyList<ProcessReport>> Ask(bool allRows, CancellationToken stop = default)

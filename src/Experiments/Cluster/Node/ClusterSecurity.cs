@@ -12,6 +12,9 @@ public sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certifi
     /// <summary>Whether the secret was made for one run, so that nobody else has it.</summary>
     internal bool IsRandom { get; private init; }
 
+    /// <summary>Another secret that is accepted from other processes, while the cluster changes its secret.</summary>
+    internal string? SecondSecret { get; private init; }
+
     /// <summary>What the experiment's file says, unless it is given otherwise.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="given">What the process was told: paths as they stand.</param>
@@ -36,9 +39,12 @@ public sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certifi
         (string? certificate, string? key, string? authority) = (given.Certificate, given.CertificateKey, given.Authority);
         if (certificate is null && (key ?? authority) is { } alone)
             throw InputException.At(alone, "a key or an authority without a certificate", "a certificate as well");
+        string? second = given.SecondSecret?.Trim();
+        if (second is not null && (secret is null || second.Length < SecretKey.LeastLength))
+            throw InputException.At("the second secret", secret is null ? "no first one" : $"{second.Length} characters", $"two secrets of at least {SecretKey.LeastLength} characters, such as from 'gossip secret'");
         return new(secret, certificate is null ? null
             : key is null ? ClusterCertificate.FromPfx(certificate, given.Password, authority)
-            : ClusterCertificate.FromPem(certificate, key, authority));
+            : ClusterCertificate.FromPem(certificate, key, authority)) { SecondSecret = second };
     }
 
     /// <summary>The same, and a random secret where there is nothing.</summary>

@@ -67,6 +67,14 @@ internal static class PeerStart
     private static SiteAddress AddressOf(PeerOptions options, IReadOnlyList<PeerAddress> seeds)
     {
         (string? host, string? publicHost) = (ProcessSettings.ValueOf("host"), ProcessSettings.ValueOf("public-host"));
+        // Numbered pods know each other by name: a name may resolve only later, and to another address after each restart.
+        if (
+            seeds.Count > 0
+            && host is not null
+            && publicHost is not null
+            && PodIdentity.Peers(publicHost, options.Port ?? 0, seeds.Count).SequenceEqual(seeds)
+        )
+            return new(seeds, host, publicHost, options.Port ?? 0);
         if (seeds.Count > 0)
             return SiteAddress.Of(seeds, host, publicHost, options.Port ?? 0, "seeds");
         return options.Peers > 1

@@ -39,6 +39,7 @@ public sealed class Instruments : IDisposable
         Gauge("gossip.unit", "s", "Seconds per unit of time", r => r.Unit);
         Gauge("gossip.stability_margin", null, "The unit divided by the shortest safe unit; below 1 the run is outside its safe region", r => r.Margin);
         Gauge("gossip.paused", null, "1 if the process's clocks are paused, else 0", r => r.Paused.Length > 0 ? 1 : 0);
+        Gauge("gossip.held", null, "1 if the process is paused on request or has spent its privacy budget, else 0", r => r.IsHeld ? 1 : 0);
         Gauge("gossip.membership", null, "The current membership as a number below 2^32, equal at all processes that agree; with a server, its term", r => r.Epoch % (1UL << 32));
         Counter("gossip.memberships", null, "Memberships that the process has entered; each change of members creates one", r => r.Epochs);
         Gauge("gossip.members", null, "Nodes that take part", r => r.Members);

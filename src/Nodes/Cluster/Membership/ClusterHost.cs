@@ -48,6 +48,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Incarnation = incarnation,
             Experiment = digest,
             Secret = options.Secret,
+            SecondSecret = options.SecondSecret,
             Certificate = options.Certificate,
             Insecure = options.Insecure,
             Float32 = options.Float32,
@@ -287,9 +288,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     private protected abstract void DisposeNodes();
 
-    /// <summary>The lanes of the other members.</summary>
+    /// <summary>The lanes of the other members; replicas in the order of their numbers.</summary>
     private protected ImmutableArray<PeerAddress> Others() => _system is not { } system ? []
-        : [.. Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Cluster.Get(system).SelfUniqueAddress).Select(m => MemberRoles.Of(m)?.LaneOf(m)).OfType<PeerAddress>()];
+        : [.. Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Cluster.Get(system).SelfUniqueAddress).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.Of(m)?.LaneOf(m)).OfType<PeerAddress>()];
 
     private async Task Begin()
     {

@@ -28,7 +28,8 @@ internal static class ControlChannelTls
             return new DotNettySslSetup(certificate.Own, false, true, (peer, _, _, _, _) => IsOfAuthority(peer, certificate));
         if (options.Secret is not { } secret) return null;
         X509Certificate2 own = Derived.GetOrAdd(secret, FromSecret);
-        return new DotNettySslSetup(own, false, true, (peer, _, _, _, _) => peer is not null && peer.GetPublicKey().AsSpan().SequenceEqual(own.GetPublicKey()));
+        byte[][] accepted = [own.GetPublicKey(), Derived.GetOrAdd(options.SecondSecret ?? secret, FromSecret).GetPublicKey()];
+        return new DotNettySslSetup(own, false, true, (peer, _, _, _, _) => peer is not null && accepted.Any(key => key.AsSpan().SequenceEqual(peer.GetPublicKey())));
     }
 
     /// <summary>

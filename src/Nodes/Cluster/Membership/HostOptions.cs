@@ -48,6 +48,9 @@ public sealed record HostOptions
     /// <summary>The cluster's secret.</summary>
     public string? Secret { get; init; }
 
+    /// <summary>Another secret that is accepted from other processes, while the cluster changes its secret.</summary>
+    internal string? SecondSecret { get; init; }
+
     /// <summary>The certificate for both lanes.</summary>
     public ClusterCertificate? Certificate { get; init; }
 

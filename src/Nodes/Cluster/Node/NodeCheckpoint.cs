@@ -47,6 +47,14 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
         return new(id, incarnation, time, gradients, x);
     }
 
+    /// <summary>How far the node in a file has come: later checkpoints have larger stamps. Zero for a file of another experiment or version.</summary>
+    public static (uint Incarnation, long Gradients) StampOf(BinaryReader from, ReadOnlySpan<byte> digest)
+    {
+        if (from.ReadString() != Mark || !EarlierDigests.Match(from.ReadBytes(digest.Length), digest)) return default;
+        (_, uint incarnation, _, long gradients) = (from.ReadInt32(), from.ReadUInt32(), from.ReadDouble(), from.ReadInt64());
+        return (incarnation, gradients);
+    }
+
     /// <summary>Whether a folder has a checkpoint of a node.</summary>
     public static bool IsIn(string folder, int node) => File.Exists(PathOf(folder, node));
 
@@ -69,5 +77,6 @@ internal sealed record NodeCheckpoint(int Node, uint Incarnation, double Time, l
 
     private static Span<byte> BytesOf(double[] x, int first) => MemoryMarshal.AsBytes(x.AsSpan(first, Math.Min(Part, x.Length - first)));
 
-    private static string PathOf(string folder, int node) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint"));
+    /// <summary>The file of a node's latest checkpoint.</summary>
+    public static string PathOf(string folder, int node) => Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{node}.checkpoint"));
 }

@@ -5,7 +5,7 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// Lets a visitor without data send a model's numbers to a process, and get the model's files back. Only peers that the lane has let in
-/// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length.
+/// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length. Other requests for files have channels of their own.
 /// </summary>
 internal static class ExportDesk
 {
@@ -15,17 +15,21 @@ internal static class ExportDesk
     private static readonly TimeSpan s_memory = TimeSpan.FromMinutes(1);
 
     /// <summary>Answers the requests that come to a host.</summary>
-    public static void Open(ClusterHost host, Func<byte[], byte[]> answer)
+    public static void Open(ClusterHost host, Func<byte[], byte[]> answer) =>
+        Open(host, ControlChannel.Export, request => Task.FromResult(answer(request)));
+
+    /// <summary>Answers the requests that come to a host on a channel.</summary>
+    public static void Open(ClusterHost host, ControlChannel channel, Func<byte[], Task<byte[]>> answer)
     {
         Dictionary<(PeerAddress, long), Conversation> conversations = [];
-        host.Wire.Listen(ControlChannel.Export, (from, bytes) =>
+        host.Wire.Listen(channel, (from, bytes) =>
         {
             if (SumPacket.Parse(bytes) is not { } packet)
                 return;
             lock (conversations)
             {
                 if (!conversations.TryGetValue((from, packet.Attempt), out Conversation? conversation))
-                    _ = Serve(conversation = conversations[(from, packet.Attempt)] = new(host.Wire, from, packet.Attempt));
+                    _ = Serve(conversation = conversations[(from, packet.Attempt)] = new(host.Wire, channel, from, packet.Attempt));
                 conversation.Receive(packet);
             }
         });
@@ -41,20 +45,29 @@ internal static class ExportDesk
         }
     }
 
-    /// <summary>The answer of a process to a request; null where the process stays silent for <paramref name="patience"/>.</summary>
+    /// <summary>The answer of a process to a request; null where nobody listens, or the process stays silent for <paramref name="patience"/>.</summary>
     public static async Task<byte[]?> Ask(
         TransportOptions visitor,
         PeerAddress process,
         byte[] request,
         TimeSpan patience,
-        CancellationToken stop
+        CancellationToken stop,
+        ControlChannel channel = ControlChannel.Export
     )
     {
-        Transport wire = TcpTransport.Start(visitor, HandshakeFrame.ThisVersion);
+        // A process refuses two visitors of one name.
+        Transport wire = TcpTransport.Start(
+            visitor with
+            {
+                Identity = $"{visitor.Identity} {Guid.NewGuid():N}",
+            },
+            HandshakeFrame.ThisVersion
+        );
         await using (wire.ConfigureAwait(false))
         {
-            Conversation conversation = new(wire, process, Environment.TickCount64);
-            wire.Listen(ControlChannel.Export, (_, bytes) =>
+            Conversation conversation = new(wire, channel, process, Environment.TickCount64);
+            wire.Refused += _ => conversation.Refuse();
+            wire.Listen(channel, (_, bytes) =>
             {
                 if (SumPacket.Parse(bytes) is { } packet)
                     conversation.Receive(packet);
@@ -65,13 +78,13 @@ internal static class ExportDesk
     }
 
     /// <summary>One message each way, for several threads.</summary>
-    private sealed class Conversation(Transport wire, PeerAddress peer, long id)
+    private sealed class Conversation(Transport wire, ControlChannel channel, PeerAddress peer, long id)
     {
         private readonly Lock _gate = new();
-        private readonly Courier _courier = new(
-            (_, packet) => wire.TrySend(ControlChannel.Export, peer, (packet with { Attempt = id }).ToBytes())
-        );
+        private readonly Courier _courier = new((_, packet) => wire.TrySend(channel, peer, (packet with { Attempt = id }).ToBytes()));
         private long _heardAt = Environment.TickCount64;
+        private volatile bool _hasHeard;
+        private volatile bool _isRefused;
 
         public PeerAddress Peer => peer;
 
@@ -85,8 +98,12 @@ internal static class ExportDesk
                 _courier.Send(0, 0, message);
         }
 
+        /// <summary>The connection has failed. A conversation that has begun waits for the next one.</summary>
+        public void Refuse() => _isRefused = true;
+
         public void Receive(SumPacket packet)
         {
+            _hasHeard = true;
             Volatile.Write(ref _heardAt, Environment.TickCount64);
             lock (_gate)
                 _courier.Receive(0, packet);
@@ -100,7 +117,7 @@ internal static class ExportDesk
             while (await Task.WhenAny(message, Task.Delay(s_beat, stop)).ConfigureAwait(false) != message)
             {
                 stop.ThrowIfCancellationRequested();
-                if (Silence > patience)
+                if (Silence > patience || (_isRefused && !_hasHeard))
                     return null;
                 lock (_gate)
                     _courier.Beat();

@@ -59,6 +59,9 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Has checkpoints written; null where none are kept.</summary>
     internal CheckpointWriter? Checkpoints { get; }
 
+    /// <summary>Gives the last checkpoints to the members at these lanes, before the process leaves; null keeps them here alone.</summary>
+    internal Func<IReadOnlyList<PeerAddress>, Task>? HandOver { get; set; }
+
     /// <summary>Why time stands still; null where it does not.</summary>
     internal string? PausedBecause { get; private set; } = "";
 
@@ -196,10 +199,11 @@ public abstract class ProcessHost : ClusterHost
         ReturnNodes();
     }
 
-    private protected override Task Finish()
+    private protected override async Task Finish()
     {
         Clock.Pause();
-        return Waits.Explain(SaveAll(), () => Notice("leaving; waiting for the nodes' checkpoints"));
+        await Waits.Explain(SaveAll(), () => Notice("leaving; waiting for the nodes' checkpoints")).ConfigureAwait(false);
+        if (HandOver is not null && !Orders.IsStopping) await HandOver(Others()).ConfigureAwait(false);
     }
 
     private protected override void DisposeClocks()

@@ -8,4 +8,7 @@ internal enum ControlChannel
 
     /// <summary>A visitor's request for the files of a model, and its answer.</summary>
     Export = 3,
+
+    /// <summary>Checkpoints of nodes that move to another process.</summary>
+    Checkpoints = 7,
 }

@@ -14,6 +14,9 @@ internal sealed class Handshake(HandshakePayload own, string? secret, ushort ver
 {
     private readonly byte[]? _key = string.IsNullOrEmpty(secret) ? null : SecretKey.Of(secret, "lane"u8);
 
+    /// <summary>The handshake of a second secret. The answering end goes on with the secret that the dialling end has proved.</summary>
+    public Handshake? Second { get; init; }
+
     /// <returns>What the peer says of itself, and the connection as it goes on.</returns>
     /// <exception cref="WireException">Either end refuses.</exception>
     public async Task<(HandshakePayload Theirs, Stream Lane)> DialAsync(Stream stream, PeerAddress to, CancellationToken stop)
@@ -45,10 +48,11 @@ internal sealed class Handshake(HandshakePayload own, string? secret, ushort ver
             byte[] myBytes = own.Fresh().ToBytes();
             await HandshakeFrame.WriteAsync(stream, GreetingType.Hello, myBytes, version, stop).ConfigureAwait(false);
             byte[] proof = await Expect(stream, GreetingType.Proof, stop).ConfigureAwait(false);
-            if (!Proves(proof, Role.Dialler, theirBytes, myBytes)) throw new WireException(RefusalCause.Secret, "the cluster secret differs");
+            Handshake proved = Second?.Proves(proof, Role.Dialler, theirBytes, myBytes) == true ? Second : this;
+            if (!proved.Proves(proof, Role.Dialler, theirBytes, myBytes)) throw new WireException(RefusalCause.Secret, "the cluster secret differs");
             judge(theirs);
-            await HandshakeFrame.WriteAsync(stream, GreetingType.Welcome, Proof(Role.Answerer, theirBytes, myBytes), version, stop).ConfigureAwait(false);
-            return (theirs, Seal(stream, Role.AnswererSends, Role.DiallerSends, theirBytes, myBytes));
+            await HandshakeFrame.WriteAsync(stream, GreetingType.Welcome, proved.Proof(Role.Answerer, theirBytes, myBytes), version, stop).ConfigureAwait(false);
+            return (theirs, proved.Seal(stream, Role.AnswererSends, Role.DiallerSends, theirBytes, myBytes));
         }
         catch (WireException e) when (!e.ByPeer && e.Cause != RefusalCause.Lost)
         {

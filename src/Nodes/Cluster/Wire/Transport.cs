@@ -32,7 +32,7 @@ internal sealed class Transport : ITransport
         (_links, Options) = (links, options);
         _chunks = new ChunkPool(64 + (int)(Math.Max(options.MaxQueuedBytes, Encoder.LongSize(EdgeHeader.MaxSize, 8L * options.MaxVector)) / Frame.MaxSize));
         _own = HandshakePayload.Of(options, links.Address);
-        _handshake = new Handshake(_own, options.Secret, version);
+        _handshake = new Handshake(_own, options.Secret, version) { Second = options.SecondSecret is { } second ? new(_own, second, version) : null };
         _log = new RefusalLog(refusal => Refused?.Invoke(refusal));
         TimeSpan tick = TimeSpan.FromMilliseconds(Math.Clamp(options.Heartbeat.TotalMilliseconds / 4, 5, 1000));
         _timer = new Timer(_ => Tick(), null, tick, tick);

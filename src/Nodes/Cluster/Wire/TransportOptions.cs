@@ -33,6 +33,9 @@ public sealed record TransportOptions
     /// <summary>Secret of the cluster: each end proves to the other that it has it, and it is never sent. Where there is no certificate, keys that follow from it seal the traffic.</summary>
     public string? Secret { get; init; }
 
+    /// <summary>Another secret that a dialling end may prove, while the cluster changes its secret.</summary>
+    internal string? SecondSecret { get; init; }
+
     /// <summary>Mutual TLS with this certificate; peers need one of the same authority.</summary>
     public ClusterCertificate? Certificate { get; init; }
 

@@ -1,0 +1,48 @@
+using Gossip.Core;
+using Gossip.Dashboard.Serving;
+using Gossip.Experiments.Outside;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Routing;
+
+namespace Gossip.Cli;
+
+/// <summary><c>/api/export</c>: the archive of <c>gossip export --out -</c> as a download, or 503 with the reason.</summary>
+internal sealed class ExportRoom : IEndpointModule
+{
+    /// <summary>Returns the folder with the files, and may write them to the empty folder that it is given.</summary>
+    public Func<string, CancellationToken, Task<string>> Prepare { get; set; } =
+        (_, _) => throw new RunFailedException("the run has not started, so it has no model yet");
+
+    /// <summary>Writes the export of a running cluster to a folder, and returns the folder. A download has no exit code, so it is whole or refused.</summary>
+    public static async Task<string> OfCluster(ClusterInspector visit, string folder, CancellationToken stop)
+    {
+        ClusterStatus status = await visit.Look(TimeSpan.FromSeconds(1), stop);
+        if (status.Silent is [var lane, ..])
+            throw new RunFailedException($"the process at {lane} does not answer; try again");
+        await ClusterExport.Write(visit, status, null, new(folder), stop);
+        return folder;
+    }
+
+    public void Map(IEndpointRouteBuilder routes) => routes.MapGet("/api/export", Download);
+
+    private async Task Download(HttpContext context)
+    {
+        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-export-");
+        try
+        {
+            string folder = await Prepare(scratch.FullName, context.RequestAborted);
+            context.Response.ContentType = "application/x-tar";
+            context.Response.Headers.ContentDisposition = "attachment; filename=model.tar";
+            await ResultFiles.Archive(folder, context.Response.Body, context.RequestAborted);
+        }
+        catch (RunFailedException failure)
+        {
+            await Results.Text($"{failure.Message}\n", statusCode: StatusCodes.Status503ServiceUnavailable).ExecuteAsync(context);
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+}

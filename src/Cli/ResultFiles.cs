@@ -1,0 +1,45 @@
+using System.Formats.Tar;
+using Gossip.Core;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Cli;
+
+/// <summary>The files of an output folder, without hidden ones such as locks and files that are being written.</summary>
+internal static class ResultFiles
+{
+    /// <exception cref="RunFailedException">The folder is empty, or its run has ended without a model.</exception>
+    public static void Require(string folder)
+    {
+        string[] files = Of(folder);
+        if (files.Length == 0)
+            throw new RunFailedException($"{folder} has no files yet");
+        bool isOfRun = files.Contains(RunFolder.Summary) && files.Contains(RunFolder.Experiment);
+        if (isOfRun && !files.Intersect([RunFolder.Model, RunFolder.Parameters, RunFolder.State]).Any())
+            throw new RunFailedException($"the run in {folder} has ended without a model; the last line of its log says why");
+    }
+
+    /// <summary>Writes them as a tar archive.</summary>
+    public static async Task Archive(string folder, Stream to, CancellationToken stop)
+    {
+        await using TarWriter archive = new(to, leaveOpen: true);
+        foreach (string file in Of(folder))
+            await archive.WriteEntryAsync(Path.Combine(folder, file), file.Replace(Path.DirectorySeparatorChar, '/'), stop);
+    }
+
+    /// <summary>Copies them to another folder.</summary>
+    public static void Copy(string folder, string target)
+    {
+        using FolderLock held = FolderLock.Take(target);
+        foreach (string file in Of(folder))
+        {
+            using FileStream from = File.OpenRead(Path.Combine(folder, file));
+            AtomicFile.WriteBytes(Path.Combine(target, file), from.CopyTo);
+        }
+    }
+
+    private static string[] Of(string folder)
+    {
+        IEnumerable<string> all = Directory.EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true });
+        return [.. all.Select(file => Path.GetRelativePath(folder, file)).Order(StringComparer.Ordinal)];
+    }
+}
