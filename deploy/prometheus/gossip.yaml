@@ -17,12 +17,43 @@ groups:
           summary: "{{ $labels.instance }} is outside the safe region"
           description: The unit of time is {{ $value | humanize }} of the shortest that is safe. It grows by itself; where it stays, the process has too little CPU or its links are overloaded.
       - alert: GossipNoProgress
-        expr: max by (namespace, job) (changes(gossip_time[5m])) == 0 or sum by (namespace, job) (increase(gossip_node_gradients_total[10m])) == 0
+        expr: >-
+          (max by (namespace, job) (changes(gossip_time[5m])) == 0 or sum by (namespace, job) (increase(gossip_node_gradients_total[10m])) == 0)
+          unless min by (namespace, job) (gossip_held) == 1
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: No node takes gradients
-          description: Time stands still or nothing is computed. `gossip status` says why; a run that was paused on request stands here too.
+          description: Time stands still or nothing is computed. `gossip status` says why.
+      - alert: GossipPodDown
+        expr: up{job=~".*gossip.*"} == 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} does not answer"
+          description: Its process does not start, or crashes. The last line of its log says why.
+      - alert: GossipPodsMissing
+        # kube-state-metrics tells a run that has completed or is suspended from one that is lost
+        expr: >-
+          max by (namespace, job) (max_over_time(gossip_ready[1h])) unless max by (namespace, job) (gossip_ready)
+          unless on (namespace, job) label_replace(kube_job_complete{condition="true"} == 1, "job", "$1", "job_name", "(.*?)(-0)?")
+          unless on (namespace, job) label_replace(kube_job_status_active + kube_job_status_failed == 0, "job", "$1", "job_name", "(.*?)(-0)?")
+          unless on (namespace, job) label_replace(kube_statefulset_replicas == 0, "job", "$1", "statefulset", "(.*)")
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: No pod of {{ $labels.job }} reports any more
+          description: All its pods are gone or down, and it has not completed. The alert ends an hour after the last report.
+      - alert: GossipDiverges
+        # a number that has overflowed to NaN is absent, so the last line remembers it
+        expr: >-
+          max by (namespace, job) (gossip_loss > 1 and gossip_loss > 100 * min_over_time(gossip_loss[1h]) or gossip_consensus_distance > 1e20)
+          or max by (namespace, job) (max_over_time(gossip_consensus_distance[1h]) > 1e100)
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} diverges"
+          description: The loss has grown a hundredfold, or the nodes have drifted apart without bound. Lower the step size, or raise cluster.min-time-scale.
       - alert: GossipNotReady
         expr: gossip_ready == 0
         for: 10m

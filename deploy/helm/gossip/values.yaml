@@ -1,17 +1,34 @@
 # Every value with its default. `values.schema.json` holds the same keys with their types and refuses others.
 
+# statefulset: the run goes on until it is uninstalled, as learners do. job: it obeys `stop`, writes the model and completes.
+mode: statefulset
+
+# true stops all pods and keeps their checkpoints; false continues.
+suspend: false
+
+job:
+  # Seconds after which the job fails; 0: never. They count anew after a suspension.
+  deadline: 0
+  # How often pods may crash before the job fails. Evictions do not count, and bad input fails it at once.
+  retries: 6
+
 # Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes.
 replicas: 4
 
 # The experiment file as text: --set-file experiment=my.yaml. Empty: the example in files/experiment.yaml.
 experiment: ""
 
-# More arguments of `gossip node`, such as ["--set", "cluster.checkpoint-every=10"].
+# A program that runs instead of `gossip node`, such as [python, /app/train.py]. Its pods have no probes.
+command: []
+
+# More arguments of `gossip node`, `gossip join` or the command, such as ["--set", "cluster.checkpoint-every=10"].
 extraArgs: []
 
 image:
   repository: gossip
-  # Empty: the chart's appVersion, and "-cuda" behind it where pods have a GPU.
+  # Empty: the chart's appVersion.
+  version: ""
+  # The whole tag. Empty: the version, with "-python" behind it for a command, or else "-cuda" where pods have a GPU.
   tag: ""
   # "sha256:..." of the image that was pushed: pods run exactly that one, whatever the tag points at later.
   digest: ""
@@ -24,23 +41,43 @@ data:
   # The source of a volume as Kubernetes writes it: {persistentVolumeClaim: {claimName: patients}}, {nfs: ...}, {csi: ...},
   # {configMap: {name: small}}. Empty: no volume; the example's data are in the image.
   volume: {}
+  # Instead of a volume: pod N mounts your claim data-NAME-N, where NAME is the name of the StatefulSet or Job.
+  claimPerPod: false
   mountPath: /data
   # A folder of the volume.
   subPath: ""
 
-# Each pod keeps the checkpoints of its nodes and goes on from them.
+# One site of an invitation, whose other members are elsewhere: one pod that runs `gossip join`. It needs mode=job.
+site:
+  # A Secret whose key `invitation` holds the file of `gossip invite`. Empty: no site.
+  invitation: ""
+  # The site's name. Empty: the release's.
+  name: ""
+  # The site's table, such as /data/patients.csv.
+  data: ""
+  # The address at which the other sites reach the Service below.
+  publicHost: ""
+  # Whether programs and plug-ins of the invitation may run.
+  allowPrograms: false
+  # LoadBalancer, ClusterIP, or NodePort with ports.control and ports.lane in the cluster's range of node ports.
+  service: { type: LoadBalancer, loadBalancerIP: "", annotations: {} }
+  # The other sites, as peers of a NetworkPolicy. Empty: any address.
+  peers: []
+
+# Each pod keeps the checkpoints of its nodes and goes on from them. The pods of a job share one claim, which also holds the results.
 checkpoints:
   # false: on the pod's own disk, which goes with the pod.
   persistent: true
   size: 1Gi
   # Empty: the cluster's default class.
   storageClass: ""
+  # Without ReadWriteMany, all pods of a job that share a claim run on one machine.
   accessModes: [ReadWriteOnce]
   # What happens to claims of pods that were scaled away, and of a release that was uninstalled: Retain or Delete.
   whenScaled: Retain
   whenDeleted: Retain
 
-# GPUs of each pod; above 0 objectives compute on `device`.
+# GPUs of each pod; above 0 objectives compute on `device`: cuda:N, or round-robin over all GPUs of the pod.
 gpu:
   count: 0
   resource: nvidia.com/gpu
@@ -48,17 +85,20 @@ gpu:
 
 resources:
   requests: { cpu: 500m, memory: 256Mi }
-  limits: { memory: 1Gi }
+  # auto: 1Gi; 4Gi with a command; 8Gi with a GPU.
+  limits: { memory: auto }
 
 # What lets a process into the cluster, and a person to the page.
 auth:
-  # A Secret with the keys cluster-secret and http-token. Empty: one is made.
+  # A Secret with the keys cluster-secret, http-token and, during a rotation, second-secret. Empty: one is made.
   existingSecret: ""
   # The values of the Secret that is made. Empty: random, and kept at upgrades. Tools that only render the chart (Argo CD,
   # `helm template | kubectl apply`) cannot see what is there, so random values would change at every rendering: give
   # existingSecret or both of these.
   clusterSecret: ""
   httpToken: ""
+  # Another secret that pods accept, during a rotation.
+  secondSecret: ""
 
 # Mutual TLS between pods. Either of the two below gives the Secret with tls.crt, tls.key and ca.crt.
 tls:
@@ -84,7 +124,7 @@ probes:
 # Seconds for a pod to save, hand over and leave after SIGTERM.
 terminationGracePeriodSeconds: 30
 
-# A cluster goes on while a majority is there: drains take pods one by one.
+# A cluster goes on while a majority is there: drains take pods one by one. A job has no budget.
 disruptionBudget:
   enabled: true
   maxUnavailable: 1
@@ -112,7 +152,7 @@ metrics:
   # A ConfigMap with the board, which Grafana's sidecar finds by its labels.
   dashboard: { enabled: false, labels: { grafana_dashboard: "1" } }
 
-# OTLP endpoint for traces and metrics, such as http://collector:4317; empty: none.
+# OTLP endpoint for traces and metrics, such as http://collector:4317; empty: none. Port 4318 gets HTTP, others gRPC.
 otlpEndpoint: ""
 
 # Pods on different machines and zones where that can be had. Empty: the two rules of the chart.
@@ -127,3 +167,5 @@ podLabels: {}
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []
+# Containers that run first, such as to fetch data. Unless they say otherwise, they have the image, variables, rights and mounts of the main one.
+initContainers: []

@@ -11,12 +11,12 @@ resources:
 configMapGenerator:
   - name: gossip
     files: [experiment.yaml]
+    # named by its content: a pod keeps the file that it was made with
+    options: { immutable: true }
 secretGenerator:
   - name: gossip-auth
     files: [secret/cluster-secret, secret/http-token]
-generatorOptions:
-  # names stay, so that a changed experiment restarts nobody: kubectl rollout restart does
-  disableNameSuffixHash: true
+    options: { disableNameSuffixHash: true }
 labels:
   - pairs: { app.kubernetes.io/name: gossip, app.kubernetes.io/instance: gossip }
     includeSelectors: true

@@ -47,18 +47,21 @@ spec:
             - /etc/gossip/experiment.yaml
           env:
             - { name: HOME, value: /tmp }
-            - name: GOSSIP_NAME
-              valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - name: GOSSIP_REPLICA
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
+            - { name: GOSSIP_NAME, value: "gossip-$(GOSSIP_REPLICA)" }
             - { name: GOSSIP_REPLICAS, value: "4" }
             - { name: GOSSIP_HOST, value: "0.0.0.0" }
             - { name: GOSSIP_PUBLIC_HOST, value: "$(GOSSIP_NAME).gossip" }
             - { name: GOSSIP_PORT, value: "4053" }
-            - { name: GOSSIP_LANE_PORT, value: "4054" }
+            - { name: GOSSIP_DATA_PORT, value: "4054" }
+            - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
+            - name: GOSSIP_MEMORY_LIMIT
+              valueFrom: { resourceFieldRef: { resource: limits.memory } }
             - { name: GOSSIP_SEEDS, value: "gossip-0.gossip:4053,gossip-1.gossip:4053,gossip-2.gossip:4053,gossip-3.gossip:4053" }
             - { name: GOSSIP_SECRET_FILE, value: /var/run/secrets/gossip/cluster-secret }
-            - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
+            - name: GOSSIP_SECOND_SECRET
+              valueFrom: { secretKeyRef: { name: gossip-auth, key: second-secret, optional: true } }
             - { name: GOSSIP_HTTP, value: "0.0.0.0:8080" }
             - { name: GOSSIP_HTTP_TOKEN_FILE, value: /var/run/secrets/gossip/http-token }
           ports:
@@ -91,17 +94,17 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: { drop: [ALL] }
           volumeMounts:
-            - { name: experiment, mountPath: /etc/gossip, readOnly: true }
             - { name: auth, mountPath: /var/run/secrets/gossip, readOnly: true }
-            - { name: checkpoints, mountPath: /var/lib/gossip }
             - { name: tmp, mountPath: /tmp }
+            - { name: experiment, mountPath: /etc/gossip, readOnly: true }
+            - { name: checkpoints, mountPath: /var/lib/gossip }
       volumes:
-        - name: experiment
-          configMap: { name: gossip }
         - name: auth
           secret: { secretName: gossip-auth, defaultMode: 0440 }
         - name: tmp
           emptyDir: {}
+        - name: experiment
+          configMap: { name: gossip }
   volumeClaimTemplates:
     - metadata:
         name: checkpoints

@@ -1,12 +1,33 @@
-{{/* The name that all objects begin with: the release's. At most 50 characters, for "-2147483647" and the like behind it. */}}
+{{/* The name that all objects begin with: the release's, as a Service may have it. At most 50 characters, for "-2147483647" and the like behind it. */}}
 {{- define "gossip.name" -}}
 {{- $name := ternary .Release.Name (printf "%s-gossip" .Release.Name) (contains "gossip" .Release.Name) -}}
-{{- trunc 50 $name | trimSuffix "-" -}}
+{{- $name = ternary (printf "gossip-%s" .Release.Name) $name (regexMatch "^[0-9]" $name) -}}
+{{- replace "." "-" $name | trunc 50 | trimSuffix "-" -}}
+{{- end -}}
+
+{{/* "true" for a job, else nothing. After `helm upgrade --reuse-values`, values that an earlier chart lacked are missing. */}}
+{{- define "gossip.isJob" -}}
+{{- if eq (.Values.mode | default "") "job" }}true{{ end -}}
+{{- end -}}
+
+{{/* The Secret with the invitation of a site, else nothing. */}}
+{{- define "gossip.invitation" -}}
+{{- (.Values.site).invitation | default "" -}}
+{{- end -}}
+
+{{/* The number of pods: a site is one. */}}
+{{- define "gossip.pods" -}}
+{{- if include "gossip.invitation" . }}1{{ else }}{{ int .Values.replicas }}{{ end -}}
+{{- end -}}
+
+{{/* "true" where pods get an experiment file, else nothing. */}}
+{{- define "gossip.hasExperiment" -}}
+{{- if or .Values.experiment (not (or .Values.command (include "gossip.invitation" .))) }}true{{ end -}}
 {{- end -}}
 
 {{- define "gossip.selector" -}}
 app.kubernetes.io/name: gossip
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
 {{- define "gossip.labels" -}}
@@ -18,8 +39,20 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- .Values.experiment | default (.Files.Get "files/experiment.yaml") -}}
 {{- end -}}
 
+{{/* Named by its content: a pod keeps the file that it was made with. */}}
+{{- define "gossip.configMap" -}}
+{{- printf "%s-%s" (include "gossip.name" .) (include "gossip.experiment" . | sha256sum | trunc 10) -}}
+{{- end -}}
+
+{{/* A value as text. Helm reads 20261226 as a number, and may print it with an exponent. */}}
+{{- define "gossip.text" -}}
+{{- if kindIs "float64" . }}{{ int64 . }}{{ else }}{{ . | default "" }}{{ end -}}
+{{- end -}}
+
 {{- define "gossip.image" -}}
-{{- $tag := .Values.image.tag | default (printf "%s%s" .Chart.AppVersion (ternary "-cuda" "" (gt (int .Values.gpu.count) 0))) -}}
+{{- $version := include "gossip.text" .Values.image.version | default .Chart.AppVersion -}}
+{{- $suffix := ternary "-python" (ternary "-cuda" "" (gt (int .Values.gpu.count) 0)) (not (empty .Values.command)) -}}
+{{- $tag := include "gossip.text" .Values.image.tag | default (print $version $suffix) -}}
 {{- printf "%s:%s%s" .Values.image.repository $tag (ternary (printf "@%s" .Values.image.digest) "" (ne .Values.image.digest "")) -}}
 {{- end -}}
 
@@ -68,28 +101,41 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 {{- end -}}
 
-{{/* What the schema cannot see. */}}
-{{- define "gossip.check" -}}
-{{- $nodes := int (include "gossip.nodes" .) -}}
-{{- if and (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
-{{- fail (printf "replicas: %d, but the experiment has %d nodes; at most as many pods as nodes" (int .Values.replicas) $nodes) -}}
+{{/* All values that decide the claims of a StatefulSet, which cannot change. */}}
+{{- define "gossip.claims" -}}
+{{- with .Values.checkpoints -}}
+{{- if .persistent }}{{ .size }} {{ join "," .accessModes }} {{ .storageClass | default "default" }}{{ else }}none{{ end -}}
 {{- end -}}
-{{- if and .Values.auth.existingSecret (or .Values.auth.clusterSecret .Values.auth.httpToken) -}}
-{{- fail "auth: existingSecret, and clusterSecret or httpToken; either the Secret or its values" -}}
+{{- if .Values.data.claimPerPod }}, data{{ end -}}
 {{- end -}}
-{{- if .Values.tls.enabled -}}
-{{- if and .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
-{{- fail "tls: existingSecret and certManager; one of the two" -}}
-{{- else if not (or .Values.tls.existingSecret .Values.tls.certManager.enabled) -}}
-{{- fail "tls: enabled without a certificate; tls.existingSecret=NAME or tls.certManager.enabled=true" -}}
-{{- else if and .Values.tls.certManager.enabled (not .Values.tls.certManager.issuer.name) -}}
-{{- fail "tls.certManager.issuer.name: nothing; the name of an Issuer or ClusterIssuer" -}}
+
+{{- define "gossip.claimSpec" -}}
+accessModes: {{- toYaml .Values.checkpoints.accessModes | nindent 2 }}
+{{- with .Values.checkpoints.storageClass }}
+storageClassName: {{ . }}
+{{- end }}
+resources:
+  requests:
+    storage: {{ .Values.checkpoints.size }}
 {{- end -}}
-{{- else if or .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
-{{- fail "tls: a certificate, but enabled is false; tls.enabled=true" -}}
+
+{{/* The pods that may talk to each other, as a selector. */}}
+{{- define "gossip.members" -}}
+{{- if include "gossip.isJob" . -}}
+matchLabels:
+  app.kubernetes.io/instance: {{ .Release.Name | quote }}
+matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [gossip, gossip-results] }]
+{{- else -}}
+matchLabels: {{- include "gossip.selector" . | nindent 2 }}
 {{- end -}}
-{{- $ports := list (int .Values.ports.control) (int .Values.ports.lane) (int .Values.ports.http) -}}
-{{- if ne (len (uniq $ports)) 3 -}}
-{{- fail (printf "ports: %s; three different ones" (join ", " $ports)) -}}
+{{- end -}}
+
+{{/* The memory limit; nothing for none. */}}
+{{- define "gossip.memory" -}}
+{{- $given := include "gossip.text" (.Values.resources.limits).memory -}}
+{{- if ne $given "auto" }}{{ $given }}
+{{- else if gt (int .Values.gpu.count) 0 }}8Gi
+{{- else if .Values.command }}4Gi
+{{- else }}1Gi
 {{- end -}}
 {{- end -}}

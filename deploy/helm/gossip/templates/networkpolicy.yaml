@@ -1,17 +1,16 @@
 {{- if .Values.networkPolicy.enabled }}
+{{- $sites := (.Values.site).peers | default (list (dict "ipBlock" (dict "cidr" "0.0.0.0/0")) (dict "ipBlock" (dict "cidr" "::/0"))) }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
   name: {{ include "gossip.name" . }}
   labels: {{- include "gossip.labels" . | nindent 4 }}
 spec:
-  podSelector:
-    matchLabels: {{- include "gossip.selector" . | nindent 6 }}
+  podSelector: {{- include "gossip.members" . | nindent 4 }}
   policyTypes: [Ingress, Egress]
   ingress:
     - from:
-        - podSelector:
-            matchLabels: {{- include "gossip.selector" . | nindent 14 }}
+        - podSelector: {{- include "gossip.members" . | nindent 12 }}
       ports:
         - { port: control, protocol: TCP }
         - { port: lane, protocol: TCP }
@@ -23,10 +22,15 @@ spec:
         {{- end }}
       ports:
         - { port: http, protocol: TCP }
+    {{- if include "gossip.invitation" . }}
+    - from: {{- toYaml $sites | nindent 8 }}
+      ports:
+        - { port: control, protocol: TCP }
+        - { port: lane, protocol: TCP }
+    {{- end }}
   egress:
     - to:
-        - podSelector:
-            matchLabels: {{- include "gossip.selector" . | nindent 14 }}
+        - podSelector: {{- include "gossip.members" . | nindent 12 }}
       ports:
         - { port: control, protocol: TCP }
         - { port: lane, protocol: TCP }
@@ -42,6 +46,12 @@ spec:
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
+    {{- if include "gossip.invitation" . }}
+    # other sites choose their own ports
+    - to: {{- toYaml $sites | nindent 8 }}
+      ports:
+        - { protocol: TCP }
+    {{- end }}
     {{- with .Values.networkPolicy.extraEgress }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

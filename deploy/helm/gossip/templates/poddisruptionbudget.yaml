@@ -1,4 +1,4 @@
-{{- if .Values.disruptionBudget.enabled }}
+{{- if and .Values.disruptionBudget.enabled (not (include "gossip.isJob" .)) }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -9,5 +9,8 @@ metadata:
 type: Opaque
 data:
   cluster-secret: {{ .Values.auth.clusterSecret | b64enc | default (index $old "cluster-secret") | default (randAlphaNum 48 | b64enc) }}
+  {{- with .Values.auth.secondSecret }}
+  second-secret: {{ b64enc . }}
+  {{- end }}
   http-token: {{ .Values.auth.httpToken | b64enc | default (index $old "http-token") | default (randAlphaNum 32 | b64enc) }}
 {{- end }}

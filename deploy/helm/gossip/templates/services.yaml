@@ -31,3 +31,36 @@ spec:
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:
     - { name: http, port: {{ .Values.ports.http }}, targetPort: http, protocol: TCP }
+{{- if include "gossip.invitation" . }}
+{{- $service := .Values.site.service | default dict }}
+---
+# the way in for other sites, also while this one waits for them
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "gossip.name" . }}-site
+  labels:
+    {{- include "gossip.labels" . | nindent 4 }}
+    app.kubernetes.io/component: site
+  {{- with $service.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  type: {{ $service.type | default "LoadBalancer" }}
+  {{- with $service.loadBalancerIP }}
+  loadBalancerIP: {{ . | quote }}
+  {{- end }}
+  publishNotReadyAddresses: true
+  selector: {{- include "gossip.selector" . | nindent 4 }}
+  ports:
+    {{- range $port := list "control" "lane" }}
+    - name: {{ $port }}
+      port: {{ get $.Values.ports $port }}
+      targetPort: {{ $port }}
+      protocol: TCP
+      {{- if eq ($service.type | default "") "NodePort" }}
+      # a site announces the ports that it listens on
+      nodePort: {{ get $.Values.ports $port }}
+      {{- end }}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,109 @@
+{{/* What all pods of a release have in common: their rights, their machines, and what lets them into the run. */}}
+
+{{- define "gossip.podBasics" -}}
+serviceAccountName: {{ include "gossip.serviceAccount" . }}
+automountServiceAccountToken: false
+enableServiceLinks: false
+terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+securityContext:
+  runAsNonRoot: true
+  runAsUser: 1654
+  runAsGroup: 1654
+  fsGroup: 1654
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile: { type: RuntimeDefault }
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ . }}
+  {{- end }}
+{{- end }}
+{{- with .Values.priorityClassName }}
+priorityClassName: {{ . }}
+{{- end }}
+{{- with .Values.nodeSelector }}
+nodeSelector: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- with .Values.tolerations }}
+tolerations: {{- toYaml . | nindent 2 }}
+{{- end }}
+{{- end -}}
+
+{{/* The user's affinity. Pods that share a claim which only one machine can mount also stay together. Takes root and claim. */}}
+{{- define "gossip.affinity" -}}
+{{- $affinity := deepCopy (.root.Values.affinity | default dict) -}}
+{{- if and .claim (not (has "ReadWriteMany" .root.Values.checkpoints.accessModes)) -}}
+{{- $term := dict "topologyKey" "kubernetes.io/hostname" "labelSelector" (dict "matchLabels" (dict "gossip/claim" (trimPrefix "checkpoints-" .claim))) -}}
+{{- $near := $affinity.podAffinity | default dict -}}
+{{- $key := "requiredDuringSchedulingIgnoredDuringExecution" -}}
+{{- $_ := set $affinity "podAffinity" (set $near $key (append (get $near $key | default list) $term)) -}}
+{{- end -}}
+{{- with $affinity -}}
+affinity: {{- toYaml . | nindent 2 }}
+{{- end -}}
+{{- end -}}
+
+{{- define "gossip.containerBasics" -}}
+image: {{ include "gossip.image" . }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+# a mistake is the last line of the log, and so the reason that `describe pod` shows
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities: { drop: [ALL] }
+{{- end -}}
+
+{{- define "gossip.accessEnv" -}}
+{{- if include "gossip.invitation" . -}}
+- { name: GOSSIP_INVITATION, value: /var/run/secrets/gossip-invitation/invitation }
+{{- else -}}
+- { name: GOSSIP_SEEDS, value: "{{ include "gossip.seeds" . }}" }
+- { name: GOSSIP_SECRET_FILE, value: /var/run/secrets/gossip/cluster-secret }
+- name: GOSSIP_SECOND_SECRET
+  valueFrom: { secretKeyRef: { name: {{ include "gossip.secret" . }}, key: second-secret, optional: true } }
+{{- end }}
+{{- if .Values.tls.enabled }}
+- { name: GOSSIP_CERTIFICATE, value: /var/run/secrets/gossip-tls/tls.crt }
+- { name: GOSSIP_CERTIFICATE_KEY, value: /var/run/secrets/gossip-tls/tls.key }
+- { name: GOSSIP_AUTHORITY, value: /var/run/secrets/gossip-tls/ca.crt }
+{{- end }}
+{{- end -}}
+
+{{- define "gossip.httpEnv" -}}
+- { name: GOSSIP_HTTP, value: "0.0.0.0:{{ .Values.ports.http }}" }
+- { name: GOSSIP_HTTP_TOKEN_FILE, value: /var/run/secrets/gossip/http-token }
+{{- end -}}
+
+{{- define "gossip.accessMounts" -}}
+- { name: auth, mountPath: /var/run/secrets/gossip, readOnly: true }
+{{- if .Values.tls.enabled }}
+- { name: tls, mountPath: /var/run/secrets/gossip-tls, readOnly: true }
+{{- end }}
+{{- if include "gossip.invitation" . }}
+- { name: invitation, mountPath: /var/run/secrets/gossip-invitation, readOnly: true }
+{{- end }}
+- { name: tmp, mountPath: /tmp }
+{{- end -}}
+
+{{- define "gossip.accessVolumes" -}}
+- name: auth
+  secret: { secretName: {{ include "gossip.secret" . }}, defaultMode: 0440 }
+{{- if .Values.tls.enabled }}
+- name: tls
+  secret: { secretName: {{ include "gossip.tlsSecret" . }}, defaultMode: 0440 }
+{{- end }}
+{{- with include "gossip.invitation" . }}
+- name: invitation
+  secret: { secretName: {{ . }}, defaultMode: 0440 }
+{{- end }}
+- name: tmp
+  emptyDir: {}
+{{- end -}}
+
+{{/* Changes with the secrets, so that pods restart. It is too short to test guesses against. */}}
+{{- define "gossip.authChecksum" -}}
+{{- with .Values.auth -}}
+{{- list .clusterSecret (.secondSecret | default "") .httpToken | toJson | sha256sum | trunc 5 | quote -}}
+{{- end -}}
+{{- end -}}

@@ -1,0 +1,75 @@
+{{/* What the schema cannot see. */}}
+{{- define "gossip.check" -}}
+{{- $nodes := int (include "gossip.nodes" .) -}}
+{{- if and (not .Values.command) (not (include "gossip.invitation" .)) (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
+{{- fail (printf "replicas: %d, but the experiment has %d nodes; at most as many pods as nodes" (int .Values.replicas) $nodes) -}}
+{{- end -}}
+{{- if and .Values.auth.existingSecret (or .Values.auth.clusterSecret .Values.auth.httpToken) -}}
+{{- fail "auth: existingSecret, and clusterSecret or httpToken; either the Secret or its values" -}}
+{{- end -}}
+{{- if and .Values.auth.existingSecret .Values.auth.secondSecret -}}
+{{- fail "auth: existingSecret and secondSecret; the key second-secret in that Secret" -}}
+{{- end -}}
+{{- include "gossip.checkMode" . -}}
+{{- include "gossip.checkChange" . -}}
+{{- if .Values.tls.enabled -}}
+{{- if and .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
+{{- fail "tls: existingSecret and certManager; one of the two" -}}
+{{- else if not (or .Values.tls.existingSecret .Values.tls.certManager.enabled) -}}
+{{- fail "tls: enabled without a certificate; tls.existingSecret=NAME or tls.certManager.enabled=true" -}}
+{{- else if and .Values.tls.certManager.enabled (not .Values.tls.certManager.issuer.name) -}}
+{{- fail "tls.certManager.issuer.name: nothing; the name of an Issuer or ClusterIssuer" -}}
+{{- end -}}
+{{- else if or .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
+{{- fail "tls: a certificate, but enabled is false; tls.enabled=true" -}}
+{{- end -}}
+{{- $ports := list (int .Values.ports.control) (int .Values.ports.lane) (int .Values.ports.http) -}}
+{{- if ne (len (uniq $ports)) 3 -}}
+{{- fail (printf "ports: %s; three different ones" (join ", " $ports)) -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "gossip.checkMode" -}}
+{{- $isJob := include "gossip.isJob" . -}}
+{{- if and $isJob (not .Values.checkpoints.persistent) -}}
+{{- fail "checkpoints.persistent: false, but a job keeps its model on this claim; true" -}}
+{{- end -}}
+{{- if and $isJob (has "ReadWriteOncePod" .Values.checkpoints.accessModes) -}}
+{{- fail "checkpoints.accessModes: ReadWriteOncePod, but a second pod hands a job's model out; ReadWriteOnce or ReadWriteMany" -}}
+{{- end -}}
+{{- if and .Values.data.claimPerPod .Values.data.volume -}}
+{{- fail "data: volume and claimPerPod; one of the two" -}}
+{{- end -}}
+{{- if and .Values.data.claimPerPod (not $isJob) (has "Delete" (list .Values.checkpoints.whenScaled .Values.checkpoints.whenDeleted)) -}}
+{{- fail "checkpoints: Delete, which would also delete the claims of data.claimPerPod; Retain" -}}
+{{- end -}}
+{{- if include "gossip.invitation" . -}}
+{{- if not $isJob -}}
+{{- fail "site.invitation: a site ends with the model; mode=job" -}}
+{{- else if not .Values.site.publicHost -}}
+{{- fail "site.publicHost: nothing; the address at which the other sites reach this one" -}}
+{{- else if .Values.experiment -}}
+{{- fail "experiment: a file, but the invitation has the experiment; one of the two" -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* What the cluster would refuse halfway, or what would break a run. `lookup` finds nothing where the chart is only rendered. */}}
+{{- define "gossip.checkChange" -}}
+{{- $name := include "gossip.name" . -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $results := lookup "apps/v1" "Deployment" .Release.Namespace (printf "%s-results" $name) -}}
+{{- if and .Release.IsUpgrade (ternary $set $results (eq (include "gossip.isJob" .) "true")) -}}
+{{- fail "mode: not the one that this release was installed with; a release with another name" -}}
+{{- end -}}
+{{- with (($set.metadata).annotations | default dict) -}}
+{{- if and (hasKey . "gossip/claims") (ne (get . "gossip/claims") (include "gossip.claims" $)) -}}
+{{- fail (printf "checkpoints: Kubernetes cannot change the claims of a StatefulSet; first 'kubectl delete statefulset %s --cascade=orphan', which keeps pods and claims" $name) -}}
+{{- end -}}
+{{- end -}}
+{{- $stored := (lookup "v1" "Secret" .Release.Namespace (include "gossip.secret" .)).data | default dict -}}
+{{- $known := list (get $stored "cluster-secret") (get $stored "second-secret") -}}
+{{- if and $stored .Values.auth.clusterSecret (not .Values.suspend) (not (has (b64enc .Values.auth.clusterSecret) $known)) -}}
+{{- fail "auth.clusterSecret: a secret that the running pods would refuse; first roll it out as auth.secondSecret, or change it with suspend=true" -}}
+{{- end -}}
+{{- end -}}

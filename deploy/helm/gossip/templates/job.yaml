@@ -1,0 +1,61 @@
+{{- if include "gossip.isJob" . }}
+{{- $pods := int (include "gossip.pods" .) }}
+{{- $settings := .Values.job | default dict }}
+{{- /* All pods of a Job mount the same claims, so pods with claims of their own get a Job each. */}}
+{{- $apart := .Values.data.claimPerPod }}
+{{- range $index := until (int (ternary $pods 1 (not (empty $apart)))) }}
+{{- $name := include "gossip.name" $ }}
+{{- if $apart }}{{ $name = printf "%s-%d" $name $index }}{{ end }}
+{{- $claim := printf "checkpoints-%s" $name }}
+{{- $template := include "gossip.pod" (dict "root" $ "claim" $claim "index" (ternary (toString $index) "" (not (empty $apart)))) }}
+{{- $checksum := sha256sum $template | trunc 16 }}
+{{- with lookup "batch/v1" "Job" $.Release.Namespace $name }}
+{{- if ne (get (.metadata.annotations | default dict) "checksum/pods") $checksum }}
+{{- fail (printf "job: Kubernetes cannot change the pods of a Job; first 'kubectl delete job -l app.kubernetes.io/instance=%s --cascade=foreground', which keeps the checkpoints" $.Release.Name) }}
+{{- end }}
+{{- end }}
+---
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $claim }}
+  labels: {{- include "gossip.selector" $ | nindent 4 }}
+  {{- if eq $.Values.checkpoints.whenDeleted "Retain" }}
+  annotations: { helm.sh/resource-policy: keep }
+  {{- end }}
+spec: {{- include "gossip.claimSpec" $ | nindent 2 }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}
+  labels: {{- include "gossip.labels" $ | nindent 4 }}
+  annotations:
+    checksum/pods: {{ quote $checksum }}
+spec:
+  {{- if not $apart }}
+  completionMode: Indexed
+  completions: {{ $pods }}
+  parallelism: {{ $pods }}
+  {{- end }}
+  suspend: {{ $.Values.suspend | default false }}
+  {{- with $settings.deadline }}
+  activeDeadlineSeconds: {{ int . }}
+  {{- end }}
+  {{- if hasKey $settings "retries" }}
+  backoffLimit: {{ int $settings.retries }}
+  {{- end }}
+  podFailurePolicy:
+    rules:
+      # evicted, preempted, or lost with its machine
+      - action: Ignore
+        onPodConditions: [{ type: DisruptionTarget, status: "True" }]
+      # bad input: another try would end alike
+      - action: FailJob
+        onExitCodes: { operator: In, values: [2] }
+      # stopped by a signal before the end
+      - action: Ignore
+        onExitCodes: { operator: In, values: [130, 143] }
+  template: {{- $template | nindent 4 }}
+{{- end }}
+{{- end }}
