@@ -11,14 +11,18 @@ public sealed class The_base
         Tool.Need();
         Manifests chart = Chart.Manifests(), kustomized = Base(withSecret: true);
         new References(kustomized).ShouldHold();
-        // the values of secrets are everybody's own, and a sum over the experiment can be taken by helm alone
+        // the values of secrets are everybody's own, and each tool takes its own sums
         foreach (Manifests all in (Manifests[])[chart, kustomized])
         {
             V1Secret secret = all.Only<V1Secret>();
             secret.Data = secret.Data.Keys.ToDictionary(key => key, _ => Array.Empty<byte>());
+            V1ConfigMap experiment = all.Only<V1ConfigMap>();
+            experiment.Metadata.Name.ShouldMatch("^gossip-[a-z0-9]{10}$");
+            experiment.Metadata.Annotations = null;
+            experiment.Metadata.Name = all.Pod.Volumes.Single(v => v.Name == "experiment").ConfigMap.Name = "gossip";
         }
-        chart.Set.Spec.Template.Metadata.Annotations.Keys.ShouldBe(["checksum/experiment"]);
-        chart.Set.Spec.Template.Metadata.Annotations = null;
+        chart.Set.Spec.Template.Metadata.Annotations.Keys.ShouldBe(["checksum/auth"]);
+        (chart.Set.Spec.Template.Metadata.Annotations, chart.Set.Metadata.Annotations) = (null, null);
         Dictionary<string, string> expected = chart.ByName(), found = kustomized.ByName();
         found.Keys.ShouldBe(expected.Keys, ignoreOrder: true);
         foreach ((string name, string text) in expected) found[name].ShouldBe(text, name);

@@ -25,6 +25,10 @@ public sealed class The_chart
         { "nothing", [], [] },
         { "another name and namespace", ["trial", "--namespace", "lab"], [] },
         { "a long name", ["a-release-that-somebody-gave-a-name-of-50-characters"], [] },
+        { "a name that begins with a digit", ["2024-run"], [] },
+        { "a name with a dot", ["run.1"], [] },
+        { "values that an earlier chart left", ["--set", "mode=null,suspend=null,job=null,site=null,command=null,initContainers=null,image.version=null,auth.secondSecret=null,data.claimPerPod=null"], [] },
+        { "a claim for each pod", ["--set", "data.claimPerPod=true"], [] },
         { "one pod", ["--set", "replicas=1"], [] },
         { "a pod for each node", ["--set", "replicas=8"], [] },
         { "a certificate", ["--set", "tls.enabled=true,tls.existingSecret=certificate"], ["certificate"] },
@@ -96,6 +100,23 @@ public sealed class The_chart
         eight.Container.Env.Single(e => e.Name == "GOSSIP_SEEDS").Value = four.Variable("GOSSIP_SEEDS");
         eight.ByName().ShouldBe(four.ByName());
     }
+
+    [Theory]
+    [InlineData("gpu.count=1,image.version=0.2.0", "gossip:0.2.0-cuda", "8Gi")]
+    [InlineData("gpu.count=1,image.tag=0.2.0,resources.limits.memory=1Gi", "gossip:0.2.0", "1Gi")]
+    [InlineData("image.tag=20261226", "gossip:20261226", "1Gi")]
+    [InlineData("command={python,train.py}", "gossip:0.1.0-python", "4Gi")]
+    public void Chooses_image_and_memory_for_the_work(string values, string image, string memory)
+    {
+        V1Container container = Chart.Manifests("--set", values).Container;
+        (container.Image, container.Resources.Limits["memory"].ToString()).ShouldBe((image, memory));
+    }
+
+    [Theory]
+    [InlineData("http://collector:4318", "http/protobuf")]
+    [InlineData("http://collector:4317", null)]
+    public void Speaks_the_protocol_of_the_collectors_port(string endpoint, string? protocol) =>
+        Chart.Manifests("--set", $"otlpEndpoint={endpoint}").Variable("OTEL_EXPORTER_OTLP_PROTOCOL").ShouldBe(protocol);
 
     [Fact]
     public void Makes_secrets_that_nobody_can_guess()

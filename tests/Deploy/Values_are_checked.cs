@@ -7,6 +7,9 @@ public sealed class Values_are_checked
 {
     private static readonly (string Value, string Told)[] Wrong =
     [
+        ("mode=deployment", "/mode"),
+        ("job.deadline=-1", "/job/deadline"),
+        ("site.data=patients.csv", "/site/data"),
         ("replicas=0", "/replicas"),
         ("replica=4", "'replica' not allowed"),
         ("image.repository=", "/image/repository"),
@@ -50,6 +53,10 @@ public sealed class Values_are_checked
     [InlineData("tls.enabled=true", "tls: enabled without a certificate; tls.existingSecret=NAME or tls.certManager.enabled=true")]
     [InlineData("tls.enabled=true,tls.certManager.enabled=true", "tls.certManager.issuer.name: nothing; the name of an Issuer or ClusterIssuer")]
     [InlineData("tls.enabled=true,tls.certManager.enabled=true,tls.existingSecret=x", "tls: existingSecret and certManager; one of the two")]
+    [InlineData("mode=job,checkpoints.persistent=false", "checkpoints.persistent: false, but a job keeps its model on this claim; true")]
+    [InlineData("data.claimPerPod=true,checkpoints.whenScaled=Delete", "checkpoints: Delete, which would also delete the claims of data.claimPerPod; Retain")]
+    [InlineData("site.invitation=study", "site.invitation: a site ends with the model; mode=job")]
+    [InlineData("mode=job,site.invitation=study", "site.publicHost: nothing; the address at which the other sites reach this one")]
     [InlineData("tls.existingSecret=x", "tls: a certificate, but enabled is false; tls.enabled=true")]
     [InlineData("ports.lane=4053", "ports: 4053, 4053, 8080; three different ones")]
     [InlineData("experiment=my.yaml", "experiment: not an experiment file but 'my.yaml'; --set-file experiment=my.yaml reads the file")]

@@ -28,5 +28,6 @@ internal static class Tool
         return (process.ExitCode, process.ExitCode == 0 ? output : output + error.Result);
     }
 
-    private static string? Find(string name) => Folders.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
+    /// <summary>The path of a program; null where it is missing.</summary>
+    public static string? Find(string name) => Folders.Select(folder => Path.Combine(folder, name)).FirstOrDefault(File.Exists);
 }

@@ -1,0 +1,65 @@
+using System.Text.Json.Nodes;
+
+namespace Gossip.Deploy.Tests;
+
+/// <summary>DADAO as a Job of real processes. The exact optimum is found without the program.</summary>
+public sealed class A_job(TestCluster cluster)
+{
+    [FullFact]
+    public void Survives_a_kill_and_scaling_completes_and_hands_over_the_optimum()
+    {
+        using Operator user = new(cluster, "story");
+        user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
+        // The run needs at least 20 s, and stands still while a pod is missing: it cannot end before it is scaled.
+        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 0.05));
+        user.Follow("Your experiment and data");
+        user.Until(() => user.Logs("study-gossip-1").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
+
+        user.Run("kubectl delete pod -l batch.kubernetes.io/job-completion-index=1 --grace-period=0 --force --wait=false");
+        // An export fails until the others have given the killed pod up.
+        user.Follow("Fetch the model", tries: 10);
+        user.Unpack().AsObject().ShouldContainKey("processes");
+        File.Exists(user.Files["model/model.json"]).ShouldBeTrue();
+        user.Until(() => user.Logs("study-gossip-1") is [_, var second] && second.Contains("8 of 8 nodes"));
+        user.Logs("study-gossip-1")[1].ShouldContain("node 3 resumes from its checkpoint");
+
+        user.Follow("Scale a job");
+        string scaled = user.Logs("study-gossip-0")[^1] + user.Logs("study-gossip-1")[^1];
+        foreach (int node in Enumerable.Range(0, Lab.Nodes))
+            scaled.ShouldContain($"node {node} resumes from its checkpoint");
+
+        user.Follow("Fetch the model");
+        JsonNode summary = user.Unpack();
+        summary["time"]!.GetValue<double>().ShouldBe(400, tolerance: 1);
+        summary["sites"]!.AsArray().Count.ShouldBe(2);
+        ShouldBeOptimum(user);
+        user.Run("./gossip score model shards/node-00.csv --out predictions.csv");
+        File.ReadLines(user.Files["predictions.csv"]).Count().ShouldBe(1 + Lab.Rows);
+
+        user.Follow("Download the model");
+        user.Unpack().ToJsonString().ShouldBe(summary.ToJsonString());
+    }
+
+    /// <summary>The problem of <see cref="Lab"/> with its data at /data.</summary>
+    internal static string Experiment(string stop, double unit) =>
+        FormattableString.Invariant(
+            $$"""
+            problem: { loss: least-squares, data: /data, l2: 4, mu: 4, l: 10 }
+            graph: exponential:8
+            method: dadao
+            stop: {{stop}}
+            cluster: { min-time-scale: {{unit}}, checkpoint-every: 0.5 }
+            """
+        );
+
+    internal static void ShouldBeOptimum(Operator user)
+    {
+        JsonNode model = JsonNode.Parse(File.ReadAllText(user.Files["model/model.json"]))!;
+        double[] x = [.. model["outputs"]![0]!["coefficients"]!.AsObject().Select(coefficient => coefficient.Value!.GetValue<double>())];
+        x.Length.ShouldBe(Lab.Dimension);
+        Lab.Distance([x], Enumerable.Range(0, Lab.Nodes)).ShouldBeLessThan(1e-5);
+    }
+
+    private static bool HasCheckpoints(Operator user) =>
+        Directory.GetFiles($"{user.Volume("checkpoints-study-gossip")}/checkpoints", "node-*.checkpoint.previous").Length == Lab.Nodes;
+}

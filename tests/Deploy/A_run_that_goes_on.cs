@@ -1,0 +1,103 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+
+namespace Gossip.Deploy.Tests;
+
+/// <summary>The StatefulSet with real processes, under the real controller.</summary>
+public sealed class A_run_that_goes_on(TestCluster cluster)
+{
+    [FullFact]
+    public void Keeps_every_node_through_scaling_down_and_a_new_secret()
+    {
+        using Operator user = new(cluster, "live");
+        // At its own pace, the example would take all processors.
+        const string Example = "deploy/helm/gossip/files/experiment.yaml";
+        user.Files.Write(Example, File.ReadAllText(user.Files[Example]).Replace("min-time-scale: 0.005", "min-time-scale: 0.5"));
+        user.Follow("A run that goes on");
+        user.Unpack();
+        File.Exists(user.Files["model/model.json"]).ShouldBeTrue();
+
+        long[] before = Saved(user, pods: 4);
+        user.Follow("Scale a StatefulSet");
+        ShouldHaveResumed(user, before, pods: 2);
+
+        const string Secret = "kubectl get secret live-gossip-auth -o jsonpath='{.data.cluster-secret} {.data.second-secret}'";
+        string old = user.Run(Secret);
+        user.Follow("Rotate the secret");
+        user.Run(Secret).Split(' ').ShouldHaveSingleItem().ShouldNotBe(old);
+        user.Logs("live-gossip").ShouldAllBe(log => !log.Contains("error:") && !log.Contains("another secret") && !log.Contains("secret differs"));
+
+        // Now the controller stops all pods at once.
+        before = Saved(user, pods: 2);
+        user.Run(Readme.Commands["Scale a StatefulSet"].Replace("replicas=2", "replicas=1"));
+        ShouldHaveResumed(user, before, pods: 1);
+    }
+
+    [LongFact]
+    public void Gets_no_new_privacy_budget_by_scaling()
+    {
+        using Operator user = new(cluster, "private");
+        user.Files.Write(
+            "my.yaml",
+            """
+            problem: { loss: logistic, l2: 0.05, data: /opt/gossip/examples/data/breast_cancer.csv, bias: true }
+            graph: ring:8
+            method: { name: ad-psgd, step-size: 0.1 }
+            privacy: { epsilon: 3, delta: 1.0e-5, protects: rows }
+            stop: { time: 20 }
+            cluster: { min-time-scale: 0.1 }
+            """
+        );
+        const string Spent = "budget is spent";
+        user.Run("helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=1 --set-file experiment=my.yaml");
+        user.Until(() => user.Logs("live-gossip-0").Any(log => log.Contains(Spent)));
+        // The first node to reach its limit holds the process, so the largest count is the limit.
+        long limit = Enumerable.Range(0, Lab.Nodes).Max(node => Releases(0, node));
+
+        user.Follow("Scale a StatefulSet");
+        user.Until(() => user.Logs("live-gossip-1")[^1].Contains(Spent));
+        user.Run("helm upgrade live deploy/helm/gossip --reuse-values --set suspend=true; kubectl wait pod --all --for=delete --timeout=1h");
+        // Gradients continue from the checkpoints, so they count the releases of both pods.
+        Saved(user, pods: 2).ShouldAllBe(gradients => gradients <= limit);
+        user.Logs("live-gossip-1")[^1].ShouldContain("node 7 resumes from its checkpoint");
+
+        long Releases(int pod, int node) =>
+            BitConverter.ToInt64(File.ReadAllBytes($"{user.Volume($"checkpoints-live-gossip-{pod}")}/node-{node}.checkpoint.privacy"));
+    }
+
+    /// <summary>The gradients of each node in the checkpoint of the pod that hosts it, once all nodes have some.</summary>
+    private static long[] Saved(Operator user, int pods)
+    {
+        long[] gradients = [];
+        user.Until(() => (gradients = [.. Enumerable.Range(0, Lab.Nodes).Select(Read)]).All(count => count > 0));
+        return gradients;
+
+        long Read(int node)
+        {
+            try
+            {
+                string folder = user.Volume($"checkpoints-live-gossip-{node * pods / Lab.Nodes}");
+                using BinaryReader file = new(File.OpenRead($"{folder}/node-{node}.checkpoint"));
+                // the mark, then the digest, the node, its incarnation and its time
+                file.ReadString();
+                file.ReadBytes(32 + 4 + 4 + 8);
+                return file.ReadInt64();
+            }
+            catch (FileNotFoundException)
+            {
+                return 0;
+            }
+        }
+    }
+
+    private static void ShouldHaveResumed(Operator user, long[] before, int pods)
+    {
+        string logs = string.Concat(Enumerable.Range(0, pods).Select(pod => user.Logs($"live-gossip-{pod}")[^1]));
+        foreach ((int node, long gradients) in before.Index())
+        {
+            Match resumed = Regex.Match(logs, $@"node {node} resumes from its checkpoint after (\d+) gradients");
+            resumed.Success.ShouldBeTrue($"node {node}\n{logs}");
+            long.Parse(resumed.Groups[1].Value, CultureInfo.InvariantCulture).ShouldBeGreaterThanOrEqualTo(gradients, logs);
+        }
+    }
+}
