@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Writes what a release consists of to artifacts/: the packages for NuGet, and for each platform a program that needs no .NET.
+# Writes what a release consists of to artifacts/: the packages for NuGet, and for each platform a program and a wheel that need no .NET.
 #   deploy/publish.sh              everything
 #   deploy/publish.sh linux-x64    the program for this platform alone
+#   deploy/publish.sh wheels       the wheels alone, or those of the platforms that follow
 set -euo pipefail
 cd "$(dirname "$0")/.."
 version=$(sed -n 's:.*<Version>\(.*\)</Version>.*:\1:p' Directory.Build.props)
@@ -44,12 +45,31 @@ END
   rm -rf "$root"
 }
 
-if [ $# -gt 0 ]; then
+# A wheel without its program would install, and fail at the first call.
+wheels() {
+  local platform wheel
+  [ $# -gt 0 ] || set -- linux-x64 linux-arm64 osx-x64 osx-arm64 win-x64
+  for platform; do
+    GOSSIP_PLATFORM=$platform python3 -m pip wheel -q --no-deps -w "$artifacts" .
+  done
+  for wheel in "$artifacts"/*.whl; do
+    [ "$(python3 -m zipfile -l "$wheel" | grep -cE '^gossip_program/(gossip(\.exe)?|(lib)?coreclr\.(so|dylib|dll)) ')" = 2 ] ||
+      { echo "$wheel: found no program with its .NET" >&2; exit 1; }
+  done
+}
+
+if [ "${1-}" = wheels ]; then
+  wheels "${@:2}"
+  set --
+elif [ $# -gt 0 ]; then
   dotnet build src/Cli "${same[@]}"
 else
   dotnet pack Gossip.sln "${same[@]}" -p:PackageOutputPath="$artifacts"
   dotnet pack templates "${same[@]}" -p:PackageOutputPath="$artifacts"
   set -- linux-x64 linux-arm64 osx-arm64 win-x64
+  everything=true
 fi
 for platform; do archive "$platform"; done
+# last, since they build the projects again with other options
+[ -z "${everything-}" ] || wheels
 (cd "$artifacts" && sha256sum -- * >SHA256SUMS && cat SHA256SUMS)

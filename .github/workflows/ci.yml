@@ -25,3 +25,5 @@ jobs:
       # .ci/run installs these itself only as root. Without them, the tests against other programs skip.
       - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends coinor-csdp python3-numpy python3-networkx python3-pandas
       - run: .ci/run
+      # The tests of the Kubernetes cluster need root, so .ci/run has skipped them.
+      - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" GOSSIP_FULL=1 tests/Deploy/bin/Release/net10.0/Gossip.Deploy.Tests
