@@ -11,17 +11,18 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     {
         using Operator user = new(cluster, "idle-changes");
         user.Run($"helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=2; {Rollout}");
-        const string FileOfFirst = "kubectl get pod live-gossip-0 -o jsonpath='{.metadata.uid} {.spec.volumes[*].configMap.name}'";
-        string[] before = user.Run(FileOfFirst).Split(' ');
+        const string FileOfFirst = """
+            name=$(kubectl get pod live-gossip-0 -o jsonpath='{.spec.volumes[*].configMap.name}')
+            kubectl get configmap "$name" -o jsonpath='{.data}'
+            """;
+        string before = user.Run(FileOfFirst);
 
         // The image is missing, so the rollout stands at pod 1.
         user.Files.Write("my.yaml", "problem: { loss: quadratic }\ngraph: ring:5\n");
-        user.Run($"{Upgrade} --set image.version=missing --set-file experiment=my.yaml; kubectl delete pod live-gossip-0");
-        user.Run(
-            "kubectl wait pod/live-gossip-0 --for=create --timeout=1h; kubectl wait pod/live-gossip-0 --for=condition=ready --timeout=1h"
-        );
-        string[] after = user.Run(FileOfFirst).Split(' ');
-        (after[0] == before[0], after[1]).ShouldBe((false, before[1]));
+        user.Run($"{Upgrade} --set image.version=missing --set-file experiment=my.yaml");
+        user.Run("kubectl wait statefulset/live-gossip --for=jsonpath='{.status.updatedReplicas}'=1 --timeout=1h");
+        user.Run(FileOfFirst).ShouldBe(before);
+        user.Run(FileOfFirst.Replace("gossip-0", "gossip-1")).ShouldContain("ring:5");
         user.Run($"helm rollback live; {Rollout}");
 
         user.Follow("Upgrade and roll back");

@@ -25,7 +25,7 @@ internal static class OutsideOptions
     public static bool HasSeeds(ParseResult parsed) => Seeds.Of(parsed) is not null;
 
     /// <summary>The invitation that stands for seeds and secret where none are given; null for none.</summary>
-    public static string? InvitationOfEnvironment => Environment.GetEnvironmentVariable("GOSSIP_INVITATION") is { Length: > 0 } file ? file : null;
+    public static string? InvitationOfEnvironment => ProcessSettings.ValueOf("invitation");
 
     /// <summary>Adds the options to a command.</summary>
     public static void AddTo(Command command)

@@ -33,6 +33,7 @@ internal static class ProcessSettings
         {
             Secret = valueOf("secret"),
             SecretFile = valueOf("secret-file"),
+            SecondSecret = valueOf("second-secret"),
             Certificate = valueOf("certificate"),
             CertificateKey = valueOf("certificate-key"),
             Password = valueOf("certificate-password"),

@@ -59,6 +59,7 @@ internal static class PeerStart
             Port = address.Port,
             LanePort = ProcessSettings.Port(ProcessSettings.ValueOf("data-port"), ProcessSettings.VariableOf("data-port")),
             Secret = security.Secret,
+            SecondSecret = security.SecondSecret,
             Certificate = security.Certificate,
             StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1),
         };
