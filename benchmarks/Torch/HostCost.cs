@@ -33,19 +33,39 @@ internal static unsafe class HostCost
     public static void Print(int turns)
     {
         Libtorch.Require("host");
-        if (!NativeLibrary.TryLoad("libtorch_cuda.so", out nint library) || !NativeLibrary.TryGetExport(library, "standin_counters", out nint counters))
+        if (
+            !NativeLibrary.TryLoad("libtorch_cuda.so", out nint library)
+            || !NativeLibrary.TryGetExport(library, "standin_counters", out nint counters)
+        )
             throw new InputException("host: run tests/Torch/standin/build.sh, and set GOSSIP_LIBTORCH=tests/Torch/obj/standin/torch");
         s_counters = ((delegate* unmanaged<Counters*>)counters)();
 
         Console.WriteLine($"CPU milliseconds outside forward and backward, medians of {turns} turns");
-        Console.WriteLine($"parameters  plain with kernels  plain  here  exchange  here/plain  (here + exchange/{Usual})/plain with kernels");
-        foreach (int[] hidden in (int[][])[[1024, 256], [4096, 1920]])
+        Console.WriteLine(
+            $"parameters  plain with kernels  plain  here  exchange  here/plain  (here + exchange/{Usual})/plain with kernels"
+        );
+        foreach (
+            int[] hidden in (int[][])
+                [
+                    [1024, 256],
+                    [4096, 1920],
+                ]
+        )
             Compare(hidden, turns);
     }
 
     private static void Compare(int[] hidden, int turns)
     {
-        Network network = new(new() { Model = "mlp", Hidden = hidden, Device = "cuda:0" }, Features, Classes);
+        Network network = new(
+            new()
+            {
+                Model = "mlp",
+                Hidden = hidden,
+                Device = "cuda:0",
+            },
+            Features,
+            Classes
+        );
         Table table = new("ones", [.. Enumerable.Repeat("x", Features)], [.. Enumerable.Repeat(1.0, Rows * Features)], new double[Rows]);
         DeviceSteps steps = DeviceSteps.Of(new Minibatch(network.Objective(table, 0, 0), 1, new(1, RandomStreamId.Minibatch)), new Sgd())!;
         double[] x = Core.Padding.Copy(network.Start);
@@ -60,7 +80,9 @@ internal static unsafe class HostCost
         }
         // The first turn compiles the code and uploads the rows.
         double[] m = [.. Enumerable.Range(0, 4).Select(column => Step.Median([.. measured.Skip(1).Select(each => each[column])]))];
-        Console.WriteLine($"{network.Dimension, 10}{m[0], 20:F2}{m[1], 7:F2}{m[2], 6:F2}{m[3], 10:F2}{m[2] / m[1], 12:F2}{(m[2] + m[3] / Usual) / m[0], 12:F2}");
+        Console.WriteLine(
+            $"{network.Dimension, 10}{m[0], 20:F2}{m[1], 7:F2}{m[2], 6:F2}{m[3], 10:F2}{m[2] / m[1], 12:F2}{(m[2] + m[3] / Usual) / m[0], 12:F2}"
+        );
 
         double Take(int count)
         {

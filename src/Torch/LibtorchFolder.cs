@@ -57,13 +57,16 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
     {
         if (Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 } given)
             return null;
-        LibtorchFolder folder =
-            At(given)
+        LibtorchFolder folder = At(given)
             ?? throw InputException.At(Variable, $"'{given}' without {FileName("torch_cpu")}", "the folder torch of an installed PyTorch");
         string found = folder.Version is null ? "libraries without version.py or build-version above them" : $"libtorch {folder.Version}";
         return folder.Fits
             ? folder
-            : throw InputException.At(Variable, $"{found} in {folder.Path}", $"version {Series}x; 'gossip install torch --cuda' installs it");
+            : throw InputException.At(
+                Variable,
+                $"{found} in {folder.Path}",
+                $"version {Series}x; 'gossip install torch --cuda' installs it"
+            );
     }
 
     /// <summary>The installation of <c>gossip install torch --cuda</c>, then the PyTorch of the user's Python, whatever their versions.</summary>

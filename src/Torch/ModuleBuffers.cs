@@ -12,7 +12,9 @@ internal static class ModuleBuffers
     public static (string Name, torch.Tensor Tensor)[] Of(ThreadModule replica)
     {
         torch.nn.Module module = replica.Parts.Module;
-        IEnumerable<(string, torch.Tensor Tensor)> all = module is torch.jit.ScriptModule script ? OfScript(script) : module.named_buffers();
+        IEnumerable<(string, torch.Tensor Tensor)> all = module is torch.jit.ScriptModule script
+            ? OfScript(script)
+            : module.named_buffers();
         return [.. all.Where(buffer => buffer.Tensor.is_floating_point())];
     }
 

@@ -19,7 +19,10 @@ internal static class ModuleModes
         bool hasModes = HasModes(network, replica, options.ReturnsLoss);
         string name = Path.GetFileName(options.Script)!;
         if (hasModes && !options.Trains)
-            return [$"BatchNorm and dropout of {name} are in evaluation mode, which can cost much accuracy; method: peers trains with them"];
+            return
+            [
+                $"BatchNorm and dropout of {name} are in evaluation mode, which can cost much accuracy; method: peers trains with them",
+            ];
         if (hasStatistics && !hasModes)
             return [$"BatchNorm of {name} is fixed in one mode, as torch.jit.trace leaves it; torch.jit.script lets it train"];
         return [];

@@ -23,7 +23,10 @@ internal static class DoctorCommand
         HelpName = "DEVICE",
     };
 
-    private static readonly Option<bool> s_json = new("--json") { Description = "Print all findings as one JSON document, to send with a report." };
+    private static readonly Option<bool> s_json = new("--json")
+    {
+        Description = "Print all findings as one JSON document, to send with a report.",
+    };
 
     private static readonly JsonSerializerOptions s_format = new()
     {
@@ -34,7 +37,10 @@ internal static class DoctorCommand
 
     public static Command Create()
     {
-        Command command = new("doctor", "Check that GPUs load, compute as the CPU does, and stay busy. They take networks and linear losses of rows.")
+        Command command = new(
+            "doctor",
+            "Check that GPUs load, compute as the CPU does, and stay busy. They take networks and linear losses of rows."
+        )
         {
             s_file,
             s_device,

@@ -33,7 +33,9 @@ internal static class PyTorchInstaller
                     $"pip ended with code {code}; mend what it says above, or install PyTorch {LibtorchFolder.Series}x otherwise and set {LibtorchFolder.Variable}"
                 );
             if (LibtorchFolder.At(Path.Combine(unfinished, "torch")) is not { Fits: true, HasCuda: true })
-                throw new RunFailedException("pip brought a PyTorch without CUDA; set PIP_INDEX_URL to an index that has the build for CUDA");
+                throw new RunFailedException(
+                    "pip brought a PyTorch without CUDA; set PIP_INDEX_URL to an index that has the build for CUDA"
+                );
             Remove(LibtorchFolder.Installation);
             Directory.Move(unfinished, LibtorchFolder.Installation);
             return $"libtorch {LibtorchPackage.Version} for CUDA is installed in {LibtorchFolder.Installation}; check it with 'gossip doctor'";
@@ -46,8 +48,21 @@ internal static class PyTorchInstaller
 
     private static int Pip(string folder)
     {
-        string[] index = OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("PIP_INDEX_URL") is null ? ["--index-url", IndexForWindows] : [];
-        string[] arguments = ["-m", "pip", "install", "--only-binary=:all:", "--target", folder, .. index, $"torch=={LibtorchPackage.Version}"];
+        string[] index =
+            OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("PIP_INDEX_URL") is null
+                ? ["--index-url", IndexForWindows]
+                : [];
+        string[] arguments =
+        [
+            "-m",
+            "pip",
+            "install",
+            "--only-binary=:all:",
+            "--target",
+            folder,
+            .. index,
+            $"torch=={LibtorchPackage.Version}",
+        ];
         // Python would prefer a pip.py of the working folder.
         string parent = Directory.CreateDirectory(Path.GetDirectoryName(folder)!).FullName;
         try
@@ -58,7 +73,11 @@ internal static class PyTorchInstaller
         }
         catch (Win32Exception)
         {
-            throw InputException.At(Place, $"--cuda without {LibtorchFolder.Python}", "Python 3.10 or later with pip, which fetches PyTorch");
+            throw InputException.At(
+                Place,
+                $"--cuda without {LibtorchFolder.Python}",
+                "Python 3.10 or later with pip, which fetches PyTorch"
+            );
         }
     }
 

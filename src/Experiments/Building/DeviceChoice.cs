@@ -23,7 +23,11 @@ internal static class DeviceChoice
             return table;
         return table.Loss is Earlier.HalvedLoss
             ? throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved")
-            : table with { Devices = devices, Notes = [.. table.Notes, .. devices.Notes] };
+            : table with
+            {
+                Devices = devices,
+                Notes = [.. table.Notes, .. devices.Notes],
+            };
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

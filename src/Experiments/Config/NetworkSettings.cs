@@ -9,7 +9,7 @@ public sealed record NetworkSettings(
     [Key("scores | loss: the module takes a batch and its targets, and returns their loss: a number for each row, or one for the batch", Words = "scores | loss", Beside = "module")] string Returns = "scores",
     [Key("the sizes of the hidden layers; default [128]", Least = 1, Beside = "model: mlp")] IReadOnlyList<int>? Hidden = null,
     [Key("the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a vector for others", Least = 1)] IReadOnlyList<int>? Shape = null,
-    [Key("cpu | auto | cuda:0 | ... | round-robin | mps, as for linear losses")] string Device = "cpu",
+    [Key("where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices) | mps")] string Device = "cpu",
     [Key("the precision of computations; tf32 and bfloat16 keep parameters in float32, and multiply with fewer bits", Name = "dtype", Words = "float32 | float64 | tf32 | bfloat16")] string Type = "float32") : IChecked
 {
     /// <summary>The task before this one; null for none.</summary>

@@ -88,7 +88,7 @@ public sealed record ProblemSettings(
     public IReadOnlyList<string>? NotMissing { get; init; }
 
     /// <summary>Where the gradients of a linear loss are taken; null for the CPU. A network has its own key.</summary>
-    [Key("where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices) | mps; default cpu (docs/how-to/use-gpus.md)", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
+    [Key("every built-in linear loss takes these words too (docs/how-to/use-gpus.md)", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
     public string? Device { get; init; }
 
     /// <summary>Whether GPUs take kernels whose bits repeat; null for yes.</summary>

@@ -29,9 +29,16 @@ internal sealed partial class LinearRows : IRowsOnDevice
     private torch.ScalarType Type => _device.type == DeviceType.MPS ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
 
     /// <summary>About the numbers that a pass needs for each row, beside the rows themselves.</summary>
-    private long NumbersEach => _data.Table.Sparse is { } sparse ? (1L + sparse.Values.Length / Rows) * _data.Outputs : Width + _data.Outputs;
+    private long NumbersEach =>
+        _data.Table.Sparse is { } sparse ? (1L + sparse.Values.Length / Rows) * _data.Outputs : Width + _data.Outputs;
 
-    public double AddGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> sum, RowSumOptions options = default)
+    public double AddGradients(
+        ReadOnlySpan<double> x,
+        ReadOnlySpan<int> rows,
+        double scale,
+        Span<double> sum,
+        RowSumOptions options = default
+    )
     {
         try
         {

@@ -14,7 +14,11 @@ internal sealed record LossFormulas(Formula Value, Formula Slope, Formula Curvat
     public static LossFormulas? Of(RowsLoss loss) =>
         loss switch
         {
-            SquareLoss or MultiOutputLoss => new((t, b) => (t - b).square(), (t, b) => (t - b).Times(2), (t, _) => torch.ones_like(t).Times(2)),
+            SquareLoss or MultiOutputLoss => new(
+                (t, b) => (t - b).square(),
+                (t, b) => (t - b).Times(2),
+                (t, _) => torch.ones_like(t).Times(2)
+            ),
             LogisticLoss => new(
                 (t, b) => -torch.nn.functional.logsigmoid(b * t),
                 (t, b) => -b * (-b * t).sigmoid(),

@@ -27,7 +27,9 @@ public sealed partial class Each_process_owns_one_device : IDisposable
     [FullTheory]
     [InlineData($"{Linear}\ngraph: ring:4\nstop: {{ time: 20 }}")]
     [InlineData($"{Linear}\ngraph: ring:4\nmethod: newton")]
-    [InlineData($"{Network}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 3, step-size: 0.1 }} }}\nstop: {{ time: 5 }}")]
+    [InlineData(
+        $"{Network}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 3, step-size: 0.1 }} }}\nstop: {{ time: 5 }}"
+    )]
     public void In_a_cluster_whose_launcher_has_none(string yaml)
     {
         string told = Run(yaml, "cluster", "--processes", "2");
@@ -41,10 +43,17 @@ public sealed partial class Each_process_owns_one_device : IDisposable
     public void And_copies_a_network_for_exchanges_and_not_for_steps()
     {
         _processes.Variables["STANDIN_LARGE"] = $"{sizeof(float) * (65 * 32 + 33 * 3)}";
-        Run($"{Network}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nedge-rates: {{ local-steps: 8 }}\nstop: {{ time: 300 }}", "cluster", "--processes", "2");
+        Run(
+            $"{Network}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1 }}\nedge-rates: {{ local-steps: 8 }}\nstop: {{ time: 300 }}",
+            "cluster",
+            "--processes",
+            "2"
+        );
         using System.Text.Json.JsonDocument summary = System.Text.Json.JsonDocument.Parse(File.ReadAllText(_lab["out/summary.json"]));
         _processes.Counted.Values.Select(process => process.Touched).Order().ShouldBe(["", "0", "1"]);
-        (3 * _processes.Counted.Values.Sum(process => process.Downloads)).ShouldBeLessThan(summary.RootElement.GetProperty("gradients").GetInt64());
+        (3 * _processes.Counted.Values.Sum(process => process.Downloads)).ShouldBeLessThan(
+            summary.RootElement.GetProperty("gradients").GetInt64()
+        );
         summary.RootElement.GetProperty("loss").GetDouble().ShouldBeLessThan(0.3);
     }
 

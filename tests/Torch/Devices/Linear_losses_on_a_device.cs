@@ -14,7 +14,8 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
     private const int Outputs = 3;
     private const string Problem = "problem: { data: rows.csv, loss: softmax, l2: 0.5 }";
 
-    public static MatrixTheoryData<string, bool> Losses => new([.. Catalogue.Of<RowsLoss>().Select(choice => choice.Name).Where(IsLinear)], [false, true]);
+    public static MatrixTheoryData<string, bool> Losses =>
+        new([.. Catalogue.Of<RowsLoss>().Select(choice => choice.Name).Where(IsLinear)], [false, true]);
 
     [Theory]
     [MemberData(nameof(Losses))]
@@ -56,8 +57,22 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
         Table table = TableOf(loss, isSparse);
         int[] columns = [.. Enumerable.Range(0, Width).Where(k => k != 4)];
         double[] weights = [.. Enumerable.Range(0, Rows).Select(r => r % 4 * 0.5)];
-        LinearData data = new(table, loss, Outputs) { Columns = columns, Weights = weights, Offsets = Made.Point(Rows, 0.1, 5)[..Rows] };
-        ModelShape shape = new(columns.Length, data.Outputs, loss.Labels switch { Labels.Classes => Outputs, Labels.Signs => 2, _ => 0 });
+        LinearData data = new(table, loss, Outputs)
+        {
+            Columns = columns,
+            Weights = weights,
+            Offsets = Made.Point(Rows, 0.1, 5)[..Rows],
+        };
+        ModelShape shape = new(
+            columns.Length,
+            data.Outputs,
+            loss.Labels switch
+            {
+                Labels.Classes => Outputs,
+                Labels.Signs => 2,
+                _ => 0,
+            }
+        );
         FitRows rows = new(Design.Of(table, columns), table.Targets) { Weights = weights, Offsets = data.Offsets };
         Likelihood host = new(Family.Of(loss)!, shape, rows, null);
         Likelihood device = new(Family.Of(loss)!, shape, rows with { Device = OnSecond(data) }, null);
@@ -164,12 +179,18 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
     /// <summary>Row r has r mod 6 entries, so some rows are empty.</summary>
     private static Table TableOf(RowsLoss loss, bool isSparse)
     {
-        int[][] entries = [.. Enumerable.Range(0, Rows).Select(r => Enumerable.Range(0, r % 6).Select(k => (r + 3 * k) % Width).Order().ToArray())];
+        int[][] entries =
+        [
+            .. Enumerable.Range(0, Rows).Select(r => Enumerable.Range(0, r % 6).Select(k => (r + 3 * k) % Width).Order().ToArray()),
+        ];
         int[] columns = [.. entries.SelectMany(row => row)];
         int[] starts = [.. Enumerable.Range(0, Rows + 1).Select(r => entries.Take(r).Sum(row => row.Length))];
         SparseRows rows = new(Width, starts, columns, Made.Point(columns.Length, 2, 2)[..columns.Length]);
         int outputs = loss.Labels == Labels.Vectors ? Outputs : 1;
-        double[] targets = [.. Enumerable.Range(0, Rows * outputs).Select(k => loss.Labels == Labels.Signs ? k % 5 % 2 * 2 - 1.0 : k % 5 % Outputs)];
+        double[] targets =
+        [
+            .. Enumerable.Range(0, Rows * outputs).Select(k => loss.Labels == Labels.Signs ? k % 5 % 2 * 2 - 1.0 : k % 5 % Outputs),
+        ];
         return new("made up", new NumberedNames(Width), isSparse ? rows : new Numbers<double>(rows.Wide()), targets, outputs: outputs);
     }
 }

@@ -15,8 +15,10 @@ public sealed class Networks_on_a_device : OnTheStandIn
     private const int LocalRounds = 4 * 4;
 
     private const string Mlp = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, dtype: float64 }";
-    private const string OnGraph = $"{Mlp}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1, decay: 0.5 }}\nedge-rates: {{ local-steps: 5 }}\nstop: {{ time: 40 }}";
-    private const string WithServer = $"{Mlp}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 5, step-size: 0.01 }} }}\nstop: {{ time: 3 }}";
+    private const string OnGraph =
+        $"{Mlp}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1, decay: 0.5 }}\nedge-rates: {{ local-steps: 5 }}\nstop: {{ time: 40 }}";
+    private const string WithServer =
+        $"{Mlp}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 5, step-size: 0.01 }} }}\nstop: {{ time: 3 }}";
 
     [Theory]
     [InlineData("softmax", null)]
@@ -26,7 +28,12 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [InlineData(null, "recurrent.pt")]
     public void Have_the_gradients_of_the_CPU(string? model, string? script)
     {
-        NetworkOptions options = new() { Model = model, Script = script is null ? null : Script(script), IsSingle = false };
+        NetworkOptions options = new()
+        {
+            Model = model,
+            Script = script is null ? null : Script(script),
+            IsSingle = false,
+        };
         (Network host, Table table) = (new(options, 64, 3), Made.Table(20, 64, 3));
         double[] found = [];
         Counters counted = StandIn.Count(1, () =>
@@ -122,13 +129,17 @@ public sealed class Networks_on_a_device : OnTheStandIn
         using Setup setup = Setup.Of(Experiment.Parse(yaml, Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"]));
         using Runnable run = setup.Begin();
         StandIn.Counters.Capacity = 0;
-        Should.Throw<RunFailedException>(() => run.Advance(run.End)).Message.ShouldStartWith("cuda:0 is out of memory; lower problem.batch");
+        Should
+            .Throw<RunFailedException>(() => run.Advance(run.End))
+            .Message.ShouldStartWith("cuda:0 is out of memory; lower problem.batch");
     }
 
     [Fact]
     public void Blame_tracing_for_a_module_that_names_the_CPU()
     {
-        string line = Should.Throw<InputException>(() => new Network(new() { Script = Script("fixed-device.pt"), Device = "cuda:0" }, 64, 3)).Message;
+        string line = Should
+            .Throw<InputException>(() => new Network(new() { Script = Script("fixed-device.pt"), Device = "cuda:0" }, 64, 3))
+            .Message;
         line.ShouldContain("a module that fails on cuda:0 (Expected all tensors to be on the same device");
         line.ShouldContain("torch.jit.script");
     }

@@ -20,8 +20,12 @@ public sealed class The_doctor : IDisposable
         File.WriteAllText(_lab["own.yaml"], "problem: { data: rows.csv, loss: torch, model: cnn }");
         (int code, string output, string error) = _processes.Gossip("doctor", "own.yaml", "--json");
         code.ShouldBe(0, output + error);
-        ILookup<string, JsonNode> findings = JsonNode.Parse(output)!["findings"]!.AsArray().ToLookup(each => (string)each!["check"]!, each => each!);
-        findings.Select(check => check.Key).ShouldBe(["libraries", "devices", "dadao", "busy share", "memory", "gradients", "repeatability"]);
+        ILookup<string, JsonNode> findings = JsonNode.Parse(output)!["findings"]!
+            .AsArray()
+            .ToLookup(each => (string)each!["check"]!, each => each!);
+        findings
+            .Select(check => check.Key)
+            .ShouldBe(["libraries", "devices", "dadao", "busy share", "memory", "gradients", "repeatability"]);
         findings["gradients"].Count().ShouldBe(1 + 2 * 7);
         ((double)findings["busy share"].Single()["value"]!).ShouldBeInRange(0.01, 1);
         // 240 rows of 64 floats with a label, and two vectors of the cnn's parameters
@@ -70,13 +74,18 @@ public sealed class The_doctor : IDisposable
         StandIn.SkipIfMissing();
         Python.With("sys");
         (_processes.Variables[StandIn.Variable], _processes.Variables["PYTHONPATH"]) = (null, PyTorch("2.10.0+cu128"));
-        File.WriteAllText(_lab["own.yaml"], "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 2 }");
+        File.WriteAllText(
+            _lab["own.yaml"],
+            "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 2 }"
+        );
         _processes.Gossip("run", "own.yaml").Error.ShouldContain("problem.device: auto computes on cuda:0, cuda:1");
         _processes.Counted.Values.Single().Touched.ShouldBe("0 1");
         _processes.Gossip("install", "torch", "--cuda").Error.ShouldStartWith("libtorch 2.10.0 for CUDA was installed already");
 
         _processes.Variables["PYTHONPATH"] = null;
-        _processes.Gossip("run", "own.yaml", "--out", "plain").Error.ShouldContain("auto computes on the CPU, since libtorch sees no CUDA device");
+        _processes
+            .Gossip("run", "own.yaml", "--out", "plain")
+            .Error.ShouldContain("auto computes on the CPU, since libtorch sees no CUDA device");
     }
 
     /// <summary>The real pip takes a wheel from a folder. The wheel's libraries are empty, so the loader's words show which were chosen.</summary>

@@ -23,7 +23,11 @@ public abstract class OnTheStandIn : IDisposable
     /// <summary>The model and the summary of an experiment on a device.</summary>
     private protected (double[] Model, Experiments.Running.Setup Setup) Train(string yaml, string device, params string[] changes)
     {
-        Experiments.Experiment experiment = Experiments.Experiment.Parse(yaml, Lab["experiment.yaml"], [$"problem.device={device}", .. changes]);
+        Experiments.Experiment experiment = Experiments.Experiment.Parse(
+            yaml,
+            Lab["experiment.yaml"],
+            [$"problem.device={device}", .. changes]
+        );
         using Experiments.Running.Setup setup = Experiments.Running.Setup.Of(experiment, new() { Predicts = false });
         using Experiments.Running.Runnable run = setup.Begin();
         run.Advance(run.End);

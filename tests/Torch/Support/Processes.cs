@@ -13,7 +13,9 @@ internal sealed class Processes(Lab lab)
 
     /// <summary>The counters of each process that has loaded the stand-in, by its id.</summary>
     public Dictionary<int, Counters> Counted =>
-        Directory.GetFiles(_counters).ToDictionary(file => int.Parse(Path.GetFileName(file), null), file => MemoryMarshal.Read<Counters>(File.ReadAllBytes(file)));
+        Directory
+            .GetFiles(_counters)
+            .ToDictionary(file => int.Parse(Path.GetFileName(file), null), file => MemoryMarshal.Read<Counters>(File.ReadAllBytes(file)));
 
     public (int Code, string Output, string Error) Gossip(params string[] arguments)
     {

@@ -45,7 +45,12 @@ internal sealed class FitParts
         {
             Table all = tables.Nodes[hasAll ? node : k];
             FitRows kept = Columns.RowsOf(all);
-            LinearData data = new(all, Loss, outputs) { Columns = Columns.Kept, Offsets = kept.Offsets, Weights = kept.Weights };
+            LinearData data = new(all, Loss, outputs)
+            {
+                Columns = Columns.Kept,
+                Offsets = kept.Offsets,
+                Weights = kept.Weights,
+            };
             return kept with { Device = devices?.Hold(data, node) };
         }
     }

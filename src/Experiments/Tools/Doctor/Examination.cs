@@ -16,7 +16,8 @@ internal static class Examination
     /// <param name="stop">Ends it.</param>
     public static IEnumerable<Finding> Of(string? device, Experiment? experiment, CancellationToken stop)
     {
-        device ??= (experiment?.Problem.Network?.Device ?? experiment?.Problem.Device) is { } own and not "cpu" ? own
+        device ??=
+            (experiment?.Problem.Network?.Device ?? experiment?.Problem.Device) is { } own and not "cpu" ? own
             : OperatingSystem.IsMacOS() ? "mps"
             : "round-robin";
         Libtorch.WantsGpu = device != "cpu";
@@ -77,8 +78,16 @@ internal static class Examination
         {
             string line = WithoutPointer(error.Message);
             // The advice after a list of devices is the cure, and the list is not.
-            string mark = line.Contains("; libtorch sees ", StringComparison.Ordinal) || !line.Contains(", expected ", StringComparison.Ordinal) ? "; " : ", expected ";
-            return [line.Split(mark, 2) is [var found, var cure] ? new(name, found, mark == "; " ? cure : $"provide {cure}") : new(name, line, SendUs)];
+            string mark =
+                line.Contains("; libtorch sees ", StringComparison.Ordinal) || !line.Contains(", expected ", StringComparison.Ordinal)
+                    ? "; "
+                    : ", expected ";
+            return
+            [
+                line.Split(mark, 2) is [var found, var cure]
+                    ? new(name, found, mark == "; " ? cure : $"provide {cure}")
+                    : new(name, line, SendUs),
+            ];
         }
         catch (ExternalException error)
         {

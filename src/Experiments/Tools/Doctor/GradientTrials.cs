@@ -52,7 +52,15 @@ internal static class GradientTrials
         Table table = Made(row => loss.Labels == Labels.Signs ? row % 2 * 2 - 1 : row % Classes);
         IFiniteSum host = loss.Of(table, 0, Classes);
         IFiniteSum tried = DeviceObjective.Of(host, new LinearDevices(device, "--device", true, 0).Hold(new(table, loss, Classes), 0));
-        return Compare(loss.Name, device, device == "mps" ? "float32" : "float64", tried, host, DeviceCheck.Normals(host.Dimension, 0.1), varying);
+        return Compare(
+            loss.Name,
+            device,
+            device == "mps" ? "float32" : "float64",
+            tried,
+            host,
+            DeviceCheck.Normals(host.Dimension, 0.1),
+            varying
+        );
     }
 
     private static Finding BuiltIn(string model, string device, List<string> varying)
@@ -63,7 +71,15 @@ internal static class GradientTrials
         return Compare(model, device, "float32", tried.Objective(table, 0, 0), wide.Objective(table, 0, 0), wide.Start, varying);
     }
 
-    private static Finding Compare(string name, string device, string type, IObjective tried, IObjective reference, double[] at, List<string> varying)
+    private static Finding Compare(
+        string name,
+        string device,
+        string type,
+        IObjective tried,
+        IObjective reference,
+        double[] at,
+        List<string> varying
+    )
     {
         double[] x = Padding.Copy(at);
         (double[] found, double[] expected) = (new double[x.Length], new double[x.Length]);
@@ -81,7 +97,9 @@ internal static class GradientTrials
             "tf32" => 2e-2,
             _ => 2e-1,
         };
-        string told = FormattableString.Invariant($"{name} on {device} in {type} differs from the CPU by {difference:0.0e0}, of {tolerance:0e0} allowed");
+        string told = FormattableString.Invariant(
+            $"{name} on {device} in {type} differs from the CPU by {difference:0.0e0}, of {tolerance:0e0} allowed"
+        );
         return new("gradients", told, difference <= tolerance ? null : Examination.SendUs) { Value = difference };
     }
 
@@ -95,5 +113,10 @@ internal static class GradientTrials
             );
 
     private static Table Made(Func<int, double> target) =>
-        new("gossip doctor", new NumberedNames(Features), DeviceCheck.Normals(Rows * Features), [.. Enumerable.Range(0, Rows).Select(target)]);
+        new(
+            "gossip doctor",
+            new NumberedNames(Features),
+            DeviceCheck.Normals(Rows * Features),
+            [.. Enumerable.Range(0, Rows).Select(target)]
+        );
 }

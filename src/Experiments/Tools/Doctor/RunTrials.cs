@@ -40,7 +40,9 @@ internal static class RunTrials
         double[] optimum = setup.Data!.Optimum.Point;
         double error = run.Model.Zip(optimum, (x, best) => (x - best) * (x - best)).Sum() / optimum.Sum(best => best * best);
         double goal = devices is ["mps"] ? 1e-9 : 1e-14;
-        string told = Invariant($"{nodes} nodes on {string.Join(", ", devices)} reach a relative squared distance of {error:0.0e0}, of {goal:0e0} allowed");
+        string told = Invariant(
+            $"{nodes} nodes on {string.Join(", ", devices)} reach a relative squared distance of {error:0.0e0}, of {goal:0e0} allowed"
+        );
         return new("dadao", told, error <= goal ? null : Examination.SendUs) { Value = error };
     }
 
@@ -77,7 +79,10 @@ internal static class RunTrials
         if (busy == TimeSpan.Zero)
             return new("busy share", $"not measured: {name} computes without libtorch here");
         string advice = busy / all < 0.5 ? "; larger batches and more local steps raise it" : "";
-        return new("busy share", Invariant($"{name}: the device computes {100 * busy / all:0} % of the time; the rest is the host and copies{advice}"))
+        return new(
+            "busy share",
+            Invariant($"{name}: the device computes {100 * busy / all:0} % of the time; the rest is the host and copies{advice}")
+        )
         {
             Value = busy / all,
         };
