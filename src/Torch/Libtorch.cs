@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Reflection;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using TorchSharp;
@@ -14,7 +13,7 @@ public static class Libtorch
     private static readonly Lazy<nint> Optimize = new(FindOptimize);
 
     /// <summary>Whether only libtorch itself is missing, which can be fetched: the program was published without it.</summary>
-    public static bool IsToBeFetched => LibtorchPackage.Here is { } package && IsOwn(package.Binding) && !HasOwn && Outside is null;
+    public static bool IsToBeFetched => HasBinding && !HasOwn && Outside is null;
 
     /// <summary>Why they cannot be loaded; null where they are.</summary>
     public static string? Failure => Loading.Value;
@@ -24,6 +23,12 @@ public static class Libtorch
 
     /// <summary>The installation of another package manager that is taken; null where the program's own libraries are.</summary>
     internal static LibtorchFolder? Outside => Choosing.Value;
+
+    /// <summary>Whether the program has the small library between TorchSharp and libtorch.</summary>
+    internal static bool HasBinding => LibtorchPackage.Here is { } package && IsOwn(package.Binding);
+
+    /// <summary>Whether TorchSharp leaves the program's own libtorch alone where another is loaded. Libtorch.targets explains torch_cpu.so.</summary>
+    internal static bool IsReplaceable => !IsOwn(LibtorchFolder.FileName("torch_cpu")) || IsOwn("torch_cpu.so");
 
     /// <summary>Whether the libraries were built for CUDA.</summary>
     internal static bool HasCuda => Outside?.HasCuda ?? IsOwn(LibtorchFolder.FileName("torch_cuda"));
@@ -56,9 +61,10 @@ public static class Libtorch
     {
         using Process self = Process.GetCurrentProcess();
         bool isLoaded = self.Modules.Cast<ProcessModule>().Any(module => module.ModuleName == LibtorchFolder.FileName("torch_cpu"));
-        if (isLoaded || IsOwn(LibtorchFolder.FileName("torch_cuda"))) return null;
-        if (LibtorchFolder.Named() is { } named) return named;
-        return HasOwn && !WantsGpu ? null : LibtorchFolder.Found().FirstOrDefault(folder => folder.Fits && (folder.HasCuda || !HasOwn));
+        if (isLoaded) return null;
+        if (LibtorchFolder.Named() is { } named)
+            return IsReplaceable ? named : throw InputException.At(LibtorchFolder.Variable, "a folder, while this program has its own libtorch", "one of the two: unset the variable, or use a program without libtorch's package");
+        return !IsReplaceable || HasOwn && !WantsGpu ? null : LibtorchFolder.Found().FirstOrDefault(folder => folder.Fits && (folder.HasCuda || !HasOwn));
     }
 
     private static string? Load()
@@ -74,13 +80,11 @@ public static class Libtorch
                 SilenceWarnings();
                 EndWithoutIt();
             }
-            // TorchSharp would load the program's own libtorch as well
-            if (Outside is not null) typeof(torch).GetField("nativeBackendLoaded", BindingFlags.NonPublic | BindingFlags.Static)!.SetValue(null, true);
             torch.InitializeDeviceType(DeviceType.CPU);
             torch.set_num_threads(1);
             return null;
         }
-        catch (Exception cause) when (cause is DllNotFoundException or BadImageFormatException or TypeInitializationException or TargetInvocationException or NotSupportedException or EntryPointNotFoundException)
+        catch (Exception cause) when (cause is DllNotFoundException or BadImageFormatException or TypeInitializationException or NotSupportedException or EntryPointNotFoundException)
         {
             return LoadersWords(cause.GetBaseException());
         }
@@ -137,7 +141,8 @@ public static class Libtorch
     }
 
     private static string Cure(string failure) =>
-        Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
+        Outside is not null && failure.Contains("libstdc++", StringComparison.Ordinal) ? "the newer libstdc++ that this PyTorch came with: put its folder, such as $CONDA_PREFIX/lib, into LD_LIBRARY_PATH"
+        : Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
         : failure.Contains("GLIBC", StringComparison.Ordinal) ? "a build with this project's own files (for older versions of libstdc++), or a newer libstdc++ or glibc"
         : HasCuda ? "NVIDIA's libraries in LD_LIBRARY_PATH, or a build without -p:TorchBackend=cuda and 'gossip install torch --cuda'"
         : RuntimeInformation.OSArchitecture == Architecture.X64 ? "a build for this system with -p:TorchBackend=cpu, the default"

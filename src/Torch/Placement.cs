@@ -37,7 +37,7 @@ internal sealed class Placement
     {
         if (text == "cpu") return new();
         Libtorch.WantsGpu = true;
-        if (text == Auto && (Libtorch.IsToBeFetched || LibtorchPackage.Here is null)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
+        if (text == Auto && (Libtorch.IsToBeFetched || !Libtorch.HasBinding)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
         Libtorch.Require(place, text);
         return AmongLoaded(text, place, needsFloat64);
     }
@@ -66,6 +66,7 @@ internal sealed class Placement
     internal static string Seen(int count) => "libtorch sees " + count switch
     {
         0 when Libtorch.HasCuda => "no CUDA device, although it is built for CUDA: check the driver with nvidia-smi, and CUDA_VISIBLE_DEVICES",
+        0 when !Libtorch.IsReplaceable => "no CUDA device, as this program is built with libtorch for the CPU: build it with -p:TorchBackend=cuda, or use an installed gossip",
         0 => "no CUDA device, as it is built for the CPU: run 'gossip install torch --cuda', or set GOSSIP_LIBTORCH",
         1 => "only cuda:0 here",
         _ => $"cuda:0 to cuda:{count - 1} here",

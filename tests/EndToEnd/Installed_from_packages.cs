@@ -22,6 +22,7 @@ public sealed class Installed_from_packages : IDisposable
         """;
 
     private readonly Shell _shell = new();
+    private string? _libtorch;
 
     public void Dispose() => _shell.Dispose();
 
@@ -46,8 +47,16 @@ public sealed class Installed_from_packages : IDisposable
         Finished refused = Try("tools/gossip", network);
         refused.Error.ShouldContain("problem.loss: 'torch' needs libtorch, which is not installed; run 'gossip install torch'");
         refused.Code.ShouldBe(2);
+        string[] onGpus = ["run", "examples/quickstart.yaml", "--set", "problem.device=auto", "--set", "stop.time=20", "--out", "gpus"];
+        Try("tools/gossip", onGpus).Error.ShouldContain("auto computes on the CPU");
         Do("tools/gossip", "install", "torch");
         Do("tools/gossip", network);
+
+        // GPUs, where the stand-in for CUDA has been built
+        _libtorch = Repository.PathOf("tests/Torch/obj/standin/torch");
+        if (!Directory.Exists(_libtorch)) return;
+        Try("tools/gossip", onGpus).Error.ShouldContain("auto computes on cuda:0, cuda:1");
+        Do("tools/gossip", "doctor", "--device", "cuda:1").ShouldContain("4 nodes on cuda:1 reach");
     }
 
     private static string Digest(string summary) => summary.Split("\"digest\": ")[1].Split('\n')[0];
@@ -72,6 +81,7 @@ public sealed class Installed_from_packages : IDisposable
             RedirectStandardError = true,
             Environment =
             {
+                ["GOSSIP_LIBTORCH"] = _libtorch,
                 ["NUGET_PACKAGES"] = isStranger ? _shell["packages"] : packages, ["NUGET_FALLBACK_PACKAGES"] = isStranger ? packages : "",
                 ["XDG_DATA_HOME"] = _shell["data"], ["MSBUILDDISABLENODEREUSE"] = "1", ["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1",
             },

@@ -68,6 +68,29 @@ public sealed class The_doctor : IDisposable
         failure[1].ShouldContain("LD_LIBRARY_PATH");
     }
 
+    /// <summary>The stand-in links to the program's own libraries, but conda's are other files.</summary>
+    [FullFact]
+    public void Lets_another_build_of_libtorch_replace_the_programs_own()
+    {
+        StandIn.SkipIfMissing();
+        string conda = Repository.PathOf("tests/Torch/obj/standin/conda");
+        File.WriteAllText(
+            _lab["own.yaml"],
+            "problem: { data: rows.csv, loss: torch, model: mlp }\ngraph: ring:4\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 3 }"
+        );
+        double own = Loss("own");
+        (_processes.Variables[StandIn.Variable], _processes.Variables["LD_LIBRARY_PATH"]) = (conda, Path.Combine(conda, "lib"));
+        Loss("conda").ShouldBe(own, 1e-5);
+        FirstFailure()[0].ShouldBe("FAILED  devices        no GPU");
+
+        double Loss(string folder)
+        {
+            (int code, string output, string error) = _processes.Gossip("run", "own.yaml", "--json", "--out", folder);
+            code.ShouldBe(0, error);
+            return (double)JsonNode.Parse(output)!["loss"]!;
+        }
+    }
+
     [FullFact]
     public void Finds_the_PyTorch_of_the_users_Python()
     {

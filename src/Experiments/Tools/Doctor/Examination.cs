@@ -16,19 +16,21 @@ internal static class Examination
     /// <param name="stop">Ends it.</param>
     public static IEnumerable<Finding> Of(string? device, Experiment? experiment, CancellationToken stop)
     {
-        device ??=
-            (experiment?.Problem.Network?.Device ?? experiment?.Problem.Device) is { } own and not "cpu" ? own
-            : OperatingSystem.IsMacOS() ? "mps"
-            : "round-robin";
+        device ??= (experiment?.Problem.Network?.Device ?? experiment?.Problem.Device) is { } own and not "cpu" ? own : null;
+        bool takesAll = device is null;
+        device ??= OperatingSystem.IsMacOS() ? "mps" : "round-robin";
         Libtorch.WantsGpu = device != "cpu";
         IReadOnlyList<string> devices = [];
-        Func<IEnumerable<Finding>>[] first = [() => [Libraries(device)], () => [Devices(device, out devices)]];
-        foreach (Finding finding in first.SelectMany((check, k) => Guarded(k == 0 ? "libraries" : "devices", check)))
-        {
-            yield return finding;
-            if (!finding.Passed)
-                yield break;
-        }
+        Finding libraries = Guarded("libraries", () => [Libraries(device)])[0];
+        yield return libraries;
+        if (!libraries.Passed)
+            yield break;
+        Finding seen = takesAll && Placement.Parse(Placement.Auto, "--device").IsCpu
+            ? new("devices", "no GPU", $"{Placement.Seen(0)}. 'gossip doctor --device cpu' checks the CPU")
+            : Guarded("devices", () => [Devices(device, out devices)])[0];
+        yield return seen;
+        if (!seen.Passed)
+            yield break;
 
         // The memory is measured before the large built-in models take some.
         List<(string Name, Func<IEnumerable<Finding>> Check)> checks =
