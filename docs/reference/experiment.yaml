@@ -280,9 +280,9 @@ problem:                    # the objective and its data
   hidden: null              # (model: mlp) the sizes of the hidden layers; default [128]
   shape: null               # (loss: torch) the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a
                             #   vector for others
-  device: null              # (loss: torch) cpu | auto | cuda:0 | ... | round-robin | mps, as for linear losses; default cpu | where rows live and
-                            #   gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... | round-robin (nodes take turns on all CUDA
-                            #   devices) | mps; default cpu (docs/how-to/use-gpus.md)
+  device: null              # (loss: torch) where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... |
+                            #   round-robin (nodes take turns on all CUDA devices) | mps; default cpu | every built-in linear loss takes these words
+                            #   too (docs/how-to/use-gpus.md)
   dtype: null               # (loss: torch) the precision of computations; tf32 and bfloat16 keep parameters in float32, and multiply with fewer bits:
                             #   float32 | float64 | tf32 | bfloat16; default float32
   after: null               # (loss: torch) the task that this network has learned before: the folder of a finished run, or an experiment file, which
