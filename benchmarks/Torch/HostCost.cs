@@ -93,7 +93,7 @@ internal static unsafe class HostCost
     }
 
     /// <summary>The host's time in forward and backward, its time for all else, and the same with the kernels of all else.</summary>
-    private static (double Passes, double Rest, double WithKernels) Plain(int[] hidden)
+    private static (double Passes, double Others, double WithKernels) Plain(int[] hidden)
     {
         using DisposeScope all = torch.NewDisposeScope();
         torch.Device device = new(DeviceType.CUDA, 0);
