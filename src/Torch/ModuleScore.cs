@@ -18,11 +18,11 @@ internal sealed record ModuleScore(double Loss, double Accuracy, double[] Confus
         using IDisposable noGradients = torch.no_grad();
         double[] confusion = NoConfusion(rows);
         (double loss, double right) = (0, rows is TorchObjective ? 0 : double.NaN);
-        for (long first = 0; first < rows.Rows; first += rows.RowsAtOnce)
+        for (long first = 0; first < rows.Rows; first += rows.RowsOfPass)
         {
             stop.ThrowIfCancellationRequested();
             using DisposeScope scope = torch.NewDisposeScope();
-            long count = Math.Min(rows.RowsAtOnce, rows.Rows - first);
+            long count = Math.Min(rows.RowsOfPass, rows.Rows - first);
             torch.Tensor inputs = rows.Data.Rows.narrow(0, first, count).to(replica.Device);
             torch.Tensor targets = rows.Data.Targets.narrow(0, first, count).to(replica.Device);
             if (rows is not TorchObjective)

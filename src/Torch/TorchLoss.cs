@@ -7,7 +7,7 @@ namespace Gossip.Torch;
 internal sealed class TorchLoss(Network network, Table data, double l2, torch.Device device) : TorchRows(network, data, network.Targets(data), l2, device)
 {
     /// <summary>A loss of all rows together, such as a partial likelihood, is not the mean of those of its parts.</summary>
-    private protected override int RowsOfPass => Network.LosesByRow ? base.RowsOfPass : int.MaxValue;
+    internal override int RowsOfPass => Network.LosesByRow ? base.RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
     private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets)

@@ -69,7 +69,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     public string ContentHash { get; private protected set; }
 
     /// <summary>Rows of one pass over all of them; more would only take memory.</summary>
-    private protected virtual int RowsOfPass => 512;
+    internal virtual int RowsOfPass => 512;
 
     private torch.Tensor Features => _held.Value.Rows;
 

@@ -45,11 +45,24 @@ internal sealed class TrainingModule : IDisposable
     /// <exception cref="RunFailedException">The module fails in training mode.</exception>
     public double Step(TorchRows rows, long[] batch, double rate, double weightDecay, long? seed)
     {
+        try
+        {
+            using BusyClock.Stretch busy = BusyClock.Measure(_replica.Device);
+            return Descend(rows, batch, rate, weightDecay, seed);
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(_replica.Device);
+        }
+    }
+
+    private double Descend(TorchRows rows, long[] batch, double rate, double weightDecay, long? seed)
+    {
         Libtorch.StayOnThisThread();
         _replica.Parts.Module.train();
         _replica.ClearGradient();
         double loss = 0;
-        int parts = 1 + (batch.Length - 1) / rows.RowsAtOnce;
+        int parts = 1 + (batch.Length - 1) / rows.RowsOfPass;
         // Parts are equally long, since BatchNorm cannot train on a single row.
         for (long part = 0; part < parts; part++)
         {
@@ -106,7 +119,7 @@ internal sealed class TrainingModule : IDisposable
             loss.backward();
             return loss.item<float>();
         }
-        catch (ExternalException error)
+        catch (ExternalException error) when (!DeviceMemory.IsFull(error))
         {
             throw new RunFailedException($"the module fails in training mode on {some.Length} rows: {Network.Words(error)}");
         }

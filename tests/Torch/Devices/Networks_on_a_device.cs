@@ -17,6 +17,8 @@ public sealed class Networks_on_a_device : OnTheStandIn
     private const string Mlp = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, dtype: float64 }";
     private const string OnGraph =
         $"{Mlp}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1, decay: 0.5 }}\nedge-rates: {{ local-steps: 5 }}\nstop: {{ time: 40 }}";
+    private const string AsPeers =
+        "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8 }\ngraph: ring:4\nmethod: { name: peers, step-size: 0.01 }\nstop: { time: 200 }";
     private const string WithServer =
         $"{Mlp}\nclients: {{ count: 4 }}\nmethod: {{ name: fedavg, local: {{ steps: 5, step-size: 0.01 }} }}\nstop: {{ time: 3 }}";
 
@@ -92,6 +94,20 @@ public sealed class Networks_on_a_device : OnTheStandIn
     }
 
     [Fact]
+    public void Train_as_peers_like_the_CPU_and_copy_only_what_they_exchange()
+    {
+        Difference(Train(AsPeers, "round-robin").Model, Train(AsPeers, "cpu").Model).ShouldBeLessThan(1e-5);
+        Summary run = Lab.Run(AsPeers);
+        Counters counted = CountRun(AsPeers);
+        long exchanges = run.Events - run.Gradients;
+        // A step uploads the numbers of its rows and downloads its loss. Each end of an exchange moves at most one model each way.
+        long ofModels = sizeof(float) * Dimension * (2 * exchanges + 4);
+        counted.Uploaded.ShouldBeInRange(1, ofModels + 8 * sizeof(long) * run.Gradients);
+        counted.Downloaded.ShouldBeInRange(1, ofModels + sizeof(float) * run.Gradients);
+        (4 * exchanges).ShouldBeLessThan(run.Gradients);
+    }
+
+    [Fact]
     public void Mix_precision_on_the_device()
     {
         Counters counted = CountRun(WithServer, "problem.dtype=bfloat16");
@@ -124,6 +140,7 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [InlineData(OnGraph, "sequential")]
     [InlineData(OnGraph, "actors")]
     [InlineData(WithServer, "actors")]
+    [InlineData(AsPeers, "actors")]
     public void Tell_of_a_full_device_in_one_line(string yaml, string runtime)
     {
         using Setup setup = Setup.Of(Experiment.Parse(yaml, Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"]));

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
 using Gossip.Objectives;
-using Gossip.Objectives.Privacy;
 using Gossip.Torch;
 
 namespace Gossip.Experiments.Doctor;
@@ -28,23 +28,22 @@ internal static class GradientTrials
         yield return () => [Repeatability(device, varying)];
     }
 
-    /// <summary>The trial of node 0 of an experiment; nothing where it has no objectives of rows.</summary>
+    /// <summary>The trial of node 0 of an experiment; nothing for streams, programs and objectives without rows.</summary>
     public static IEnumerable<Finding> Of(Experiment experiment, string device, CancellationToken stop)
     {
-        if (!RunTrials.HasRows(experiment))
+        if (!RunTrials.HasRows(experiment) || experiment.Problem.Stream is not null)
             return [];
-        using Setup tried = RunTrials.Prepare(experiment, device, stop);
-        if (tried.Data is not { } problem)
-            return [];
-        string type = experiment.Problem.Network?.Type ?? (device == "mps" ? "float32" : "float64");
-        Experiment wide = experiment.Problem.Network is null ? experiment : experiment.With("problem.dtype", "float64");
-        using Setup reference = RunTrials.Prepare(wide, DeviceChoice.Cpu, stop);
-        double[] x = problem.Start?[0] ?? DeviceCheck.Normals(problem.Dimension, 0.01);
-        List<string> varying = [];
-        Finding finding = Compare(experiment.Name, device, type, Plain(problem), Plain(reference.Data!), x, varying);
-        return experiment.Problem.Deterministic == false ? [finding] : [finding, Repeatability(experiment.Name, varying)];
+        using Setup setup = RunTrials.Prepare(experiment, device, stop);
+        (Experiment ready, NetworkSettings? network) = (setup.Experiment, experiment.Problem.Network);
+        Experiment onCpu = ready with { OnlyMeasures = true, Problem = ready.Problem with { Network = network is null ? null : network with { Type = "float64" } } };
+        Problem tried = Problems.Build(ready, setup.Nodes, new() { Stop = stop });
+        Problem reference = Problems.Build(onCpu, setup.Nodes, new() { Stop = stop });
 
-        static IObjective Plain(Problem problem) => problem.Objectives[0] is PrivateGradient noisy ? noisy.Plain : problem.Objectives[0];
+        string type = network?.Type ?? (device == "mps" ? "float32" : "float64");
+        double[] x = tried.Start?[0] ?? DeviceCheck.Normals(tried.Dimension, 0.01);
+        List<string> varying = [];
+        Finding finding = Compare(experiment.Name, device, type, tried.Objectives[0], reference.Objectives[0], x, varying);
+        return experiment.Problem.Deterministic == false ? [finding] : [finding, Repeatability(experiment.Name, varying)];
     }
 
     private static Finding Linear(RowsLoss loss, string device, List<string> varying)

@@ -94,11 +94,12 @@ internal static class RunTrials
         long host = self.PeakWorkingSet64;
         int each = setup.Experiment.Problem.Network is { Type: not "float64" } ? sizeof(float) : sizeof(double);
         // the parameters, their gradients, and the optimizer's state
-        long model = (2L + (setup.Experiment.Profile.Local?.Optimizer.Rows ?? 0)) * setup.Dimension * each;
+        bool arePeers = setup.Experiment.Profile.IsOfPeers;
+        long model = (2L + (arePeers ? 2 : setup.Experiment.Profile.Local?.Optimizer.Rows ?? 0)) * setup.Dimension * each;
         return new(
             "memory",
             Invariant(
-                $"{name}: on devices, {rows / 1e6:0.0} MB for the rows of {setup.Nodes} nodes, and {model / 1e6:0.0} MB and a batch's activations for each thread; this process took {host / 1e6:0} MB of the host"
+                $"{name}: on devices, {rows / 1e6:0.0} MB for the rows of {setup.Nodes} nodes, and {model / 1e6:0.0} MB and a batch's activations for each {(arePeers ? "node" : "thread")}; this process took {host / 1e6:0} MB of the host"
             )
         )
         {
