@@ -129,10 +129,17 @@ public sealed class Network : IModel
     /// <summary>A new module. Its layers draw their first weights from the generator that dropout uses too.</summary>
     internal ThreadModule MakeOn(torch.Device device)
     {
-        ThreadModule made;
-        lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
-        if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
-        return made;
+        try
+        {
+            ThreadModule made;
+            lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
+            if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
+            return made;
+        }
+        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        {
+            throw DeviceMemory.Full(device);
+        }
     }
 
     /// <summary>Sets how GPUs compute, and tries the module on one of them: forward, backward, and whether the bits repeat.</summary>
