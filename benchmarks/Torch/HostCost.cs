@@ -24,6 +24,10 @@ internal static unsafe class HostCost
     /// <summary>The usual steps of a network between two exchanges.</summary>
     private const int Usual = 5;
 
+    /// <summary>The hidden layers of networks with 1 and 11 million parameters.</summary>
+    private static readonly int[] s_small = [1024, 256];
+    private static readonly int[] s_large = [4096, 1920];
+
     private static Counters* s_counters;
 
     /// <summary>Milliseconds of the process so far, without the device's kernels and copies.</summary>
@@ -45,25 +49,45 @@ internal static unsafe class HostCost
         Console.WriteLine(
             $"steps     parameters  plain with kernels  plain  here  exchange  here/plain  (here + exchange/{Usual})/plain with kernels"
         );
-        foreach (
-            int[] hidden in (int[][])
-                [
-                    [1024, 256],
-                    [4096, 1920],
-                ]
-        )
+        foreach (int[] hidden in (int[][])[s_small, s_large])
         {
-            Network network = new(new() { Model = "mlp", Hidden = hidden, Device = "cuda:0" }, Features, Classes);
-            Table table = new("ones", [.. Enumerable.Repeat("x", Features)], [.. Enumerable.Repeat(1.0, Rows * Features)], new double[Rows]);
+            Network network = new(
+                new()
+                {
+                    Model = "mlp",
+                    Hidden = hidden,
+                    Device = "cuda:0",
+                },
+                Features,
+                Classes
+            );
+            Table table = new(
+                "ones",
+                [.. Enumerable.Repeat("x", Features)],
+                [.. Enumerable.Repeat(1.0, Rows * Features)],
+                new double[Rows]
+            );
             IFiniteSum rows = network.Objective(table, 0, 0);
 
             DeviceSteps steps = DeviceSteps.Of(new Minibatch(rows, 1, new(1, RandomStreamId.Minibatch)), new Sgd())!;
             DeviceSteps copies = DeviceSteps.Of(rows, new Sgd())!;
             double[] x = Core.Padding.Copy(network.Start);
-            Compare("sgd", network.Dimension, turns, () => Plain(hidden, false), count => (count == 0 ? copies : steps).Take(new(new Sgd(), 0, [.. Enumerable.Repeat(Rate, count)]), x));
+            Compare(
+                "sgd",
+                network.Dimension,
+                turns,
+                () => Plain(hidden, false),
+                count => (count == 0 ? copies : steps).Take(new(new Sgd(), 0, [.. Enumerable.Repeat(Rate, count)]), x)
+            );
 
             using TrainingModule peer = new(network, new(DeviceType.CUDA, 0), [.. network.Start.Select(number => (float)number)], null);
-            Compare("peers", network.Dimension, turns, () => Plain(hidden, true), count => Repeat(count, () => peer.Step((TorchRows)rows, [0], Rate, 0.01, null)));
+            Compare(
+                "peers",
+                network.Dimension,
+                turns,
+                () => Plain(hidden, true),
+                count => Repeat(count, () => peer.Step((TorchRows)rows, [0], Rate, 0.01, null))
+            );
         }
     }
 
@@ -85,7 +109,9 @@ internal static unsafe class HostCost
         }
         // The first turn compiles the code and uploads the rows.
         double[] m = [.. Enumerable.Range(0, 4).Select(column => Step.Median([.. measured.Skip(1).Select(each => each[column])]))];
-        Console.WriteLine($"{name, -10}{dimension, 10}{m[0], 20:F2}{m[1], 7:F2}{m[2], 6:F2}{m[3], 10:F2}{m[2] / m[1], 12:F2}{(m[2] + m[3] / Usual) / m[0], 12:F2}");
+        Console.WriteLine(
+            $"{name, -10}{dimension, 10}{m[0], 20:F2}{m[1], 7:F2}{m[2], 6:F2}{m[3], 10:F2}{m[2] / m[1], 12:F2}{(m[2] + m[3] / Usual) / m[0], 12:F2}"
+        );
 
         double Cost(int count)
         {
@@ -112,7 +138,9 @@ internal static unsafe class HostCost
             .to(device);
         torch.Tensor rows = torch.ones([Rows, Features], device: device);
         torch.Tensor labels = torch.zeros([Rows], torch.ScalarType.Int64, device);
-        using torch.optim.Optimizer optimizer = isAdam ? torch.optim.AdamW(module.parameters(), Rate) : torch.optim.SGD(module.parameters(), Rate);
+        using torch.optim.Optimizer optimizer = isAdam
+            ? torch.optim.AdamW(module.parameters(), Rate)
+            : torch.optim.SGD(module.parameters(), Rate);
         (double passes, double kernels, double began) = (0, 0, Host);
         for (long k = 0; k < Steps; k++)
         {

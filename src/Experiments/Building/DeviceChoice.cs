@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Streams;
@@ -31,6 +32,12 @@ internal static class DeviceChoice
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
-    private static LinearDevices Open(Experiment experiment, int firstNode) =>
-        new(experiment.Problem.Device!, experiment.Place("problem", "device"), experiment.Problem.Deterministic ?? true, firstNode);
+    [SuppressMessage("Performance", "CA1859", Justification = "A type of the project Torch in the signature would load it in every run.")]
+    private static ILinearDevices Open(Experiment experiment, int firstNode) =>
+        new LinearDevices(
+            experiment.Problem.Device!,
+            experiment.Place("problem", "device"),
+            experiment.Problem.Deterministic ?? true,
+            firstNode
+        );
 }

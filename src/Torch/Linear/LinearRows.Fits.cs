@@ -74,7 +74,9 @@ internal sealed partial class LinearRows
         if (request.Wants(Wanted.Kronecker | Wanted.OutputFactor))
             yield return Triangle(shares is null ? curvatures.sum(dim: 0).diag() : (w * shares).sum(dim: 0).diag() - Gram(shares, w));
         if (request.Wants(Wanted.Hessian))
-            yield return Blocks(dense!, (o, e) => o == e ? Of(curvatures, o) : shares is null ? null : -w * Of(shares, o) * Of(shares, e));
+            yield return Blocks(dense!, (o, e) => o == e ? Of(curvatures, o)
+                : shares is null ? null
+                : -w * Of(shares, o) * Of(shares, e));
         if (request.Wants(Wanted.Meat))
             yield return Blocks(dense!, (o, e) => Of(slopes, o) * Of(slopes, e));
 
@@ -111,5 +113,6 @@ internal sealed partial class LinearRows
         return Triangle(all);
     }
 
-    private static torch.Tensor Triangle(torch.Tensor matrix) => matrix.masked_select(torch.ones_like(matrix, torch.ScalarType.Bool).tril());
+    private static torch.Tensor Triangle(torch.Tensor matrix) =>
+        matrix.masked_select(torch.ones_like(matrix, torch.ScalarType.Bool).tril());
 }

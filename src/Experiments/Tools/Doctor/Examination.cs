@@ -25,9 +25,10 @@ internal static class Examination
         yield return libraries;
         if (!libraries.Passed)
             yield break;
-        Finding seen = takesAll && Placement.Parse(Placement.Auto, "--device").IsCpu
-            ? new("devices", "no GPU", $"{Placement.Seen(0)}. 'gossip doctor --device cpu' checks the CPU")
-            : Guarded("devices", () => [Devices(device, out devices)])[0];
+        Finding seen =
+            takesAll && Placement.Parse(Placement.Auto, "--device").IsCpu
+                ? new("devices", "no GPU", $"{Placement.Seen(0)}. 'gossip doctor --device cpu' checks the CPU")
+                : Guarded("devices", () => [Devices(device, out devices)])[0];
         yield return seen;
         if (!seen.Passed)
             yield break;

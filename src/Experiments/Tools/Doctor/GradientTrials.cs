@@ -35,7 +35,11 @@ internal static class GradientTrials
             return [];
         using Setup setup = RunTrials.Prepare(experiment, device, stop);
         (Experiment ready, NetworkSettings? network) = (setup.Experiment, experiment.Problem.Network);
-        Experiment onCpu = ready with { OnlyMeasures = true, Problem = ready.Problem with { Network = network is null ? null : network with { Type = "float64" } } };
+        Experiment onCpu = ready with
+        {
+            OnlyMeasures = true,
+            Problem = ready.Problem with { Network = network is null ? null : network with { Type = "float64" } },
+        };
         Problem tried = Problems.Build(ready, setup.Nodes, new() { Stop = stop });
         Problem reference = Problems.Build(onCpu, setup.Nodes, new() { Stop = stop });
 
