@@ -26,7 +26,7 @@ public sealed class Network : IModel
     {
         (_options, Classes, _placement) = (options, classes, Placement.Parse(options.Device, options.Place("device"), needsFloat64: !options.IsSingle));
         Libtorch.Require(options.Place("loss"));
-        if (options.MixesPrecision && !(options.IsSingle && Switches.CanMixPrecision)) throw InputException.At(options.Place("dtype"), "'bfloat16'", "float32: mixed precision needs 32-bit parameters, and Linux or macOS");
+        if (options.MixesPrecision && !(options.IsSingle && Switches.CanMixPrecision)) throw InputException.At(options.Place("mixed-precision"), "'bfloat16'", "null: it needs 32-bit parameters, and Linux or macOS");
         Shape = [.. Shapes.Of(options, features).Select(size => (long)size)];
         (_make, string content) = Maker(options, Shape, classes);
         Description = string.Create(CultureInfo.InvariantCulture,

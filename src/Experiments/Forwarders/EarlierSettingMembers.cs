@@ -37,7 +37,7 @@ public static class EarlierSettingMembers
 
     extension(NetworkSettings network)
     {
-        public bool IsSingle => network.Type != "float64";
+        public bool IsSingle => network.Type == "float32";
     }
 
     extension(RecordSettings record)

@@ -110,18 +110,18 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [Fact]
     public void Mix_precision_on_the_device()
     {
-        Counters counted = CountRun(WithServer, "problem.dtype=bfloat16");
+        Counters counted = CountRun(WithServer, "problem.dtype=float32", "problem.mixed-precision=bfloat16");
         counted.Halves.ShouldBeGreaterThan(0);
         (counted.Uploads, counted.Downloads).ShouldBe((LocalRounds, LocalRounds));
         double[] single = Train(WithServer, "cpu", "problem.dtype=float32").Model;
-        Difference(Train(WithServer, "cuda:0", "problem.dtype=bfloat16").Model, single).ShouldBeInRange(1e-6, 1e-2);
+        Difference(Train(WithServer, "cuda:0", "problem.dtype=float32", "problem.mixed-precision=bfloat16").Model, single).ShouldBeInRange(1e-6, 1e-2);
         CountRun(WithServer, "problem.dtype=float32").Halves.ShouldBe(0);
     }
 
     [Fact]
     public void Take_TF32_and_varying_kernels_when_asked()
     {
-        Counters counted = CountRun(WithServer, "problem.dtype=tf32", "problem.deterministic=false");
+        Counters counted = CountRun(WithServer, "problem.dtype=float32", "problem.mixed-precision=tf32", "problem.deterministic=false");
         (counted.Tf32, counted.Deterministic).ShouldBe((2, 0));
     }
 
