@@ -193,8 +193,7 @@ method:                     # the method: on a graph (docs/methods), with a serv
   length: null              # fzoos: ℓ: the length of the kernel; default 1
   nugget: null              # fzoos: λ: the noise of values, on the diagonal of the kernel matrix; default 1E-06
   features: null            # fzoos: M: random features of the correction against drift; 0 for no correction; default 200
-  tolerance: null           # lbfgs: the estimated distance to the optimum at which the fit ends, in standard errors; default 0.1 | newton: the
-                            #   distance to the optimum at which the fit ends, in standard errors; default 0.0001
+  tolerance: null           # lbfgs, newton: the distance to the optimum at which the fit ends, in standard errors
   penalty: null             # lv-hba: c in the penalty c(k + 1)^p of round k; more is slower and more exact; default 1
   penalty-growth: null      # lv-hba: p in that penalty; default 0.3
   standard-errors: null     # newton: classical | sandwich: robust to a wrong variance (HC0) | none; default: classical for likelihoods, else sandwich
@@ -283,10 +282,10 @@ problem:                    # the objective and its data
   device: null              # (loss: torch) where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... |
                             #   round-robin (nodes take turns on all CUDA devices) | mps; default cpu | every built-in linear loss takes these words
                             #   too (docs/how-to/use-gpus.md)
-  dtype: null               # (loss: torch) the precision of computations; tf32 and bfloat16 keep parameters in float32, and multiply with fewer bits:
-                            #   float32 | float64 | tf32 | bfloat16; default float32
+  dtype: null               # (loss: torch) the precision of computations: float32 | float64; default float32
   after: null               # (loss: torch) the task that this network has learned before: the folder of a finished run, or an experiment file, which
                             #   then runs first. Training starts from its model
+  mixed-precision: null     # (loss: torch) products and convolutions take fewer bits, and parameters keep float32; tf32 needs CUDA: tf32 | bfloat16
   command: null             # (loss: process) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs
                             #   in the folder of this file, with your permissions (required)
   devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices) | auto (these, or else the CPU):
@@ -520,8 +519,8 @@ record:                     # the output in addition to the summary
   predictions: null         # for rows: write predictions.csv; default true for live streams
   comparators: null         # the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on
-  one-process: null         # for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true, except on
-                            #   clusters and with privacy. Sweeps never do
+  one-process: null         # for networks: afterwards, train in one process with all rows and as many gradients, to compare; default true for runs of
+                            #   a few seconds, except on clusters and with privacy. Sweeps never do
   curvature:                # for networks: how 'gossip worth' inverts the curvature afterwards; default: the first that a plug-in adds
                             #   (docs/how-to/worth.md)
     name: null              # ek-fac | identity
