@@ -90,6 +90,7 @@ public partial class Folders_in_layers
             "Tools/Listing",
             "Tools/Figures",
             "Tools/Worth",
+            "Tools/Doctor",
             "Tools/Designs",
             "Tools/Inspection",
         ],
