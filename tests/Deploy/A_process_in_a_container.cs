@@ -19,12 +19,16 @@ public sealed class A_process_in_a_container : IDisposable
     [FullFact]
     public void Says_how_much_memory_it_needs_instead_of_being_killed()
     {
-        // Each of 8 nodes has 7 links and 6 rows of a million numbers: more than 800 MB.
-        _lab.Write("wide.yaml", "problem: { loss: quadratic, dimension: 1000000 }\ngraph: complete:8\nmethod: dadao\n");
-        Running node = _lab.Start(Variables(("GOSSIP_MEMORY_LIMIT", $"{1 << 30}")), "node", "wide.yaml", "--nodes", "0-7");
+        // Each of 8 nodes has 7 links and 6 rows of 300,000 numbers: 250 MB for these alone.
+        _lab.Write("wide.svm", string.Concat(Enumerable.Range(1, 16).Select(target => $"{target} 1:1 300000:1\n")));
+        _lab.Write(
+            "wide.yaml",
+            "problem: { loss: least-squares, data: wide.svm, l2: 4, mu: 4, l: 10 }\ngraph: complete:8\nmethod: dadao\n"
+        );
+        Running node = _lab.Start(Variables(("GOSSIP_MEMORY_LIMIT", $"{256 << 20}")), "node", "wide.yaml", "--nodes", "0-7");
         node.Code().ShouldBe(2, node.Said);
         node.Error.Last()
-            .ShouldMatch(@"^error: memory: found a limit of 1024Mi, but this process needs more than \d+Mi; raise the memory limit");
+            .ShouldMatch(@"^error: memory: found a limit of 256Mi, but this process needs more than \d+Mi; raise the memory limit");
     }
 
     [FullFact]

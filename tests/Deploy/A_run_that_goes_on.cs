@@ -25,7 +25,8 @@ public sealed class A_run_that_goes_on(TestCluster cluster)
         string old = user.Run(Secret);
         user.Follow("Rotate the secret");
         user.Run(Secret).Split(' ').ShouldHaveSingleItem().ShouldNotBe(old);
-        user.Logs("live-gossip").ShouldAllBe(log => !log.Contains("error:") && !log.Contains("another secret") && !log.Contains("secret differs"));
+        user.Logs("live-gossip")
+            .ShouldAllBe(log => !log.Contains("error:") && !log.Contains("another secret") && !log.Contains("secret differs"));
 
         // Now the controller stops all pods at once.
         before = Saved(user, pods: 2);
@@ -49,14 +50,18 @@ public sealed class A_run_that_goes_on(TestCluster cluster)
             """
         );
         const string Spent = "budget is spent";
-        user.Run("helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=1 --set-file experiment=my.yaml");
+        user.Run(
+            "helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=1 --set-file experiment=my.yaml"
+        );
         user.Until(() => user.Logs("live-gossip-0").Any(log => log.Contains(Spent)));
         // The first node to reach its limit holds the process, so the largest count is the limit.
         long limit = Enumerable.Range(0, Lab.Nodes).Max(node => Releases(0, node));
 
         user.Follow("Scale a StatefulSet");
         user.Until(() => user.Logs("live-gossip-1")[^1].Contains(Spent));
-        user.Run("helm upgrade live deploy/helm/gossip --reuse-values --set suspend=true; kubectl wait pod --all --for=delete --timeout=1h");
+        user.Run(
+            "helm upgrade live deploy/helm/gossip --reuse-values --set suspend=true; kubectl wait pod --all --for=delete --timeout=1h"
+        );
         // Gradients continue from the checkpoints, so they count the releases of both pods.
         Saved(user, pods: 2).ShouldAllBe(gradients => gradients <= limit);
         user.Logs("live-gossip-1")[^1].ShouldContain("node 7 resumes from its checkpoint");
