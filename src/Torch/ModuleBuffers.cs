@@ -33,7 +33,7 @@ internal static class ModuleBuffers
         {
             torch.Tensor read = torch.empty(buffer.shape, torch.ScalarType.Float64);
             MemoryMarshal.AsBytes(values.AsSpan(at, (int)buffer.numel())).CopyTo(read.bytes);
-            buffer.copy_(read);
+            buffer.copy_(read.to(buffer.dtype));
             at += (int)buffer.numel();
         }
     }

@@ -214,7 +214,8 @@ public sealed class Network : IModel
     internal static string Words(Exception error)
     {
         string[] lines = [.. error.Message.Split('\n').Select(line => line.Trim()).Where(line => line.Length > 0)];
-        string line = lines.FirstOrDefault(text => text.StartsWith("RuntimeError:", StringComparison.Ordinal)) ?? lines.FirstOrDefault() ?? error.GetType().Name;
+        string line = lines.FirstOrDefault(text => text.StartsWith("RuntimeError:", StringComparison.Ordinal))
+            ?? lines.LastOrDefault(text => text.StartsWith("builtins.", StringComparison.Ordinal))?["builtins.".Length..] ?? lines.FirstOrDefault() ?? error.GetType().Name;
         line = line.Replace("RuntimeError: ", "", StringComparison.Ordinal).TrimEnd('.');
         return line.Length > 120 ? line[..120] + "…" : line;
     }

@@ -91,10 +91,7 @@ internal sealed class TrainingModule : IDisposable
     public IReadOnlyList<NamedValues> Constants()
     {
         using DisposeScope scope = torch.NewDisposeScope();
-        Dictionary<string, double[]> now = Statistics.ToDictionary(
-            buffer => buffer.Name,
-            buffer => MemoryMarshal.Cast<byte, double>(buffer.Tensor.cpu().to(torch.ScalarType.Float64).contiguous().bytes).ToArray()
-        );
+        Dictionary<string, double[]> now = Statistics.ToDictionary(buffer => buffer.Name, buffer => buffer.Tensor.Download().ToArray());
         return [.. _network.Constants.Select(each => each with { Values = now.GetValueOrDefault(each.Array.Name, each.Values) })];
     }
 
@@ -121,7 +118,7 @@ internal sealed class TrainingModule : IDisposable
         }
         catch (ExternalException error) when (!DeviceMemory.IsFull(error))
         {
-            throw new RunFailedException($"the module fails in training mode on {some.Length} rows: {Network.Words(error)}");
+            throw new RunFailedException($"the module fails in training mode on a batch of {some.Length}: {Network.Words(error)}");
         }
     }
 

@@ -14,7 +14,10 @@ public sealed class Peers_on_a_cluster
         """;
 
     public Peers_on_a_cluster() =>
-        Assert.SkipWhen(!(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64), "no libtorch for this machine");
+        Assert.SkipWhen(
+            !(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64),
+            "no libtorch for this machine"
+        );
 
     [FullFact]
     public void Learn_with_several_nodes_in_a_process_and_save_their_mean()
@@ -37,8 +40,11 @@ public sealed class Peers_on_a_cluster
     public void End_with_one_model_at_all_sites_although_one_is_killed_and_returns()
     {
         using ThreeSites sites = new(apart: false);
-        sites.Invite(Peers.Replace("{ time: 300 }", "{ time: 1.0e+9 }\nrecord: { every: 100 }", StringComparison.Ordinal)
-            .Replace("method: peers", "method: { name: peers, decay: 0, warm-up: 0 }", StringComparison.Ordinal));
+        sites.Invite(
+            Peers
+                .Replace("{ time: 300 }", "{ time: 1.0e+9 }\nrecord: { every: 100 }", StringComparison.Ordinal)
+                .Replace("method: peers", "method: { name: peers, decay: 0, warm-up: 0 }", StringComparison.Ordinal)
+        );
         (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
         graz.Tells("step [1-9][0-9]{2,} of");
@@ -50,7 +56,10 @@ public sealed class Peers_on_a_cluster
 
         foreach (Running site in (Running[])[bern, graz, oslo])
             site.Code().ShouldBe(0, site.Said);
-        ThreeSites.Names.Select(name => Convert.ToHexString(File.ReadAllBytes(sites[$"{name}/out/model.safetensors"]))).Distinct().ShouldHaveSingleItem();
+        ThreeSites
+            .Names.Select(name => Convert.ToHexString(File.ReadAllBytes(sites[$"{name}/out/model.safetensors"])))
+            .Distinct()
+            .ShouldHaveSingleItem();
         JsonNode summary = sites.Json("graz/out/summary.json");
         ((string)summary["stop_reason"]!).ShouldBe("stopped_by_operator");
         ((double)summary["test_accuracy"]!).ShouldBeGreaterThan(0.9);

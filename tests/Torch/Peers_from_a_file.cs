@@ -9,7 +9,9 @@ namespace Gossip.Torch.Tests;
 public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
 {
     private static readonly string s_normed = $$"""
-        problem: { loss: torch, module: "{{Repository.PathOf("tests/Torch/data/normed.pt")}}", data: rows.csv, split: { kind: dirichlet, alpha: 0.5 } }
+        problem: { loss: torch, module: "{{Repository.PathOf(
+            "tests/Torch/data/normed.pt"
+        )}}", data: rows.csv, split: { kind: dirichlet, alpha: 0.5 } }
         graph: complete:4
         method: { name: peers, step-size: 0.01 }
         stop: { time: 60 }
@@ -48,11 +50,13 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
         Read("norm.running_var", 40).ShouldAllBe(variance => variance > 0 && variance < 0.9);
         double[][] rows = [.. File.ReadLines(_lab["rows.csv"]).Select(line => line.Split(',').Select(Number).ToArray())];
         rows.Average(row => CrossEntropy(Scores(row), (int)row[^1])).ShouldBe(summary.Loss!.Value, 1e-5);
-        double[][] predicted = TrainedModels.Read(_lab["out"]).Predict(new("a row", [.. Enumerable.Range(1, 64).Select(k => $"x{k}")], rows[0][..64], [0]));
+        double[][] predicted = TrainedModels
+            .Read(_lab["out"])
+            .Predict(new("a row", [.. Enumerable.Range(1, 64).Select(k => $"x{k}")], rows[0][..64], [0]));
         predicted[0].ShouldBe(Scores(rows[0]), 1e-4);
     }
 
-    [Fact]
+    [FullFact]
     public void Go_on_from_a_saved_model_with_its_statistics()
     {
         double loss = _lab.Run(s_normed).Loss!.Value;
@@ -68,7 +72,7 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
         _lab.Run(s_normed, "other", "seed=2").Digest.ShouldNotBe(digest);
     }
 
-    [Fact]
+    [FullFact]
     public void Stay_closer_together_on_a_complete_graph_than_on_a_path_at_equal_bytes()
     {
         string[] constant = ["method.decay=0", "problem.split={ kind: dirichlet, alpha: 0.1 }", "edge-rates.local-steps=8", "stop.time=80"];
@@ -78,7 +82,7 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
         path.ConsensusDistance.ShouldBeGreaterThan(1.5 * complete.ConsensusDistance);
     }
 
-    [Fact]
+    [FullFact]
     public void End_as_diverged_where_the_step_is_far_too_long() =>
         _lab.Run(s_normed, "out", "method.step-size=1e30").StopReason.ShouldBe(StopReason.Diverged);
 
@@ -92,7 +96,11 @@ public sealed class Peers_from_a_file : NeedsLibtorch, IDisposable
         double[] first = Linear("first", row[..64], 40);
         (double[] mean, double[] variance) = (Read("norm.running_mean", 40), Read("norm.running_var", 40));
         (double[] scale, double[] shift) = (Read("norm.weight", 40), Read("norm.bias", 40));
-        return Linear("second", [.. first.Select((z, i) => Math.Max(0, (z - mean[i]) / Math.Sqrt(variance[i] + 1e-5) * scale[i] + shift[i]))], 3);
+        return Linear(
+            "second",
+            [.. first.Select((z, i) => Math.Max(0, (z - mean[i]) / Math.Sqrt(variance[i] + 1e-5) * scale[i] + shift[i]))],
+            3
+        );
     }
 
     private double[] Linear(string layer, double[] inputs, int outputs)

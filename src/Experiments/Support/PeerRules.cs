@@ -23,8 +23,12 @@ internal static class PeerRules
             Keys("peers-in-float64", Reason.NotBuilt, "problem.dtype=float64", "float32, in which peers train and average", e =>
                 [("problem.dtype", e.Problem.Network?.Type == "float64")]
             ),
-            Keys("private-peers", Reason.Unsound, "privacy.noise=1", "none, or ad-psgd: peers take plain gradients, and BatchNorm mixes rows", e =>
-                [("privacy", e.Privacy is not null), ("exchange.secure", e.Exchange.Secure == true)]
+            Keys(
+                "private-peers",
+                Reason.Unsound,
+                "privacy.noise=1",
+                "none, or ad-psgd: peers take plain gradients, and BatchNorm mixes rows",
+                e => [("privacy", e.Privacy is not null), ("exchange.secure", e.Exchange.Secure == true)]
             ),
             Keys("peers-among-liars", Reason.NotBuilt, "exchange.clip=1", "none, or ad-psgd: peers trust each other", e =>
                 [
@@ -33,14 +37,19 @@ internal static class PeerRules
                     ("cluster.screening", e.Cluster.Screening is not null),
                 ]
             ),
-            Keys("peers-with-other-objective", Reason.NotBuilt, "problem.regulariser={ l1: 0.1 }", "none, or ad-psgd: peers minimise the plain loss", e =>
-                [
-                    ("problem.regulariser", e.Problem.Regulariser is not null),
-                    ("problem.domain", e.Problem.Domain is not null),
-                    ("local.domain", e.Local.Domain is not null),
-                    ("problem.perturbation", e.Problem.Perturbation is not null),
-                    ("problem.after", e.Problem.Network?.After is not null),
-                ]
+            Keys(
+                "peers-with-other-objective",
+                Reason.NotBuilt,
+                "problem.regulariser={ l1: 0.1 }",
+                "none, or ad-psgd: peers minimise the plain loss",
+                e =>
+                    [
+                        ("problem.regulariser", e.Problem.Regulariser is not null),
+                        ("problem.domain", e.Problem.Domain is not null),
+                        ("local.domain", e.Local.Domain is not null),
+                        ("problem.perturbation", e.Problem.Perturbation is not null),
+                        ("problem.after", e.Problem.Network?.After is not null),
+                    ]
             ),
             Keys("peers-with-weights", Reason.NoEffect, "clients.weights=samples", "none: AdamW ignores a factor on a node's loss", e =>
                 [("clients.weights", e.Clients.Given is not null || e.Clients.CountsRows)]
@@ -48,8 +57,12 @@ internal static class PeerRules
             Keys("peers-with-curvature", Reason.NoEffect, "problem.l=2", "none: the steps of peers follow method.step-size", e =>
                 [("problem.l", e.Problem.L is not null), ("problem.mu", e.Problem.Mu is not null)]
             ),
-            Keys("peers-from-several-starts", Reason.NoEffect, "start.from=start.csv", "a safetensors file: all peers start from one model", e =>
-                [("start.from", !HasOneStart(e))]
+            Keys(
+                "peers-from-several-starts",
+                Reason.NoEffect,
+                "start.from=start.csv",
+                "a safetensors file: all peers start from one model",
+                e => [("start.from", !HasOneStart(e))]
             ),
         ];
 
@@ -78,13 +91,21 @@ internal static class PeerRules
                     ("checkpoint.every", e.Checkpoint.Every is not null),
                 ]
             ),
-            Keys("measures-of-peers", Reason.NotBuilt, "record.measures=[gradient-norm]", "loss or accuracy: peers take no other measure", e =>
-                [
-                    .. from measure in Measure.All
-                    where measure.Name is not ("loss" or "accuracy")
-                    select (e.Record.Measures.Contains(measure.Name) ? "record.measures" : $"stop.{measure.Name}", e.Records(measure.Name)),
-                    ("stop.error", e.Source.IsGiven("stop.error") && e.Stop.Error is not null),
-                ]
+            Keys(
+                "measures-of-peers",
+                Reason.NotBuilt,
+                "record.measures=[gradient-norm]",
+                "loss or accuracy: peers take no other measure",
+                e =>
+                    [
+                        .. from measure in Measure.All
+                        where measure.Name is not ("loss" or "accuracy")
+                        select (
+                            e.Record.Measures.Contains(measure.Name) ? "record.measures" : $"stop.{measure.Name}",
+                            e.Records(measure.Name)
+                        ),
+                        ("stop.error", e.Source.IsGiven("stop.error") && e.Stop.Error is not null),
+                    ]
             ),
         ];
 
@@ -96,19 +117,28 @@ internal static class PeerRules
                 Example = Example.Network("method=peers"),
                 Check = (_, _) => new("runtime.time", "real, or 'gossip run', which simulates peers in one process"),
             },
-            Keys("goals-of-real-peers", Reason.NotBuilt, "stop.accuracy=0.9", "only stop.time: in real time, peers score their mean at the end", e =>
-                [.. (e.Stop.Goals ?? []).Keys.Select(goal => ($"stop.{Measures.Column.Of(goal).Key}", true))]
+            Keys(
+                "goals-of-real-peers",
+                Reason.NotBuilt,
+                "stop.accuracy=0.9",
+                "only stop.time: in real time, peers score their mean at the end",
+                e => [.. (e.Stop.Goals ?? []).Keys.Select(goal => ($"stop.{Measures.Column.Of(goal).Key}", true))]
             ) with
             {
                 Where = RunsOn.RealTime,
             },
-            Keys("pace-of-real-peers", Reason.NoEffect, "nodes.speed={ 0: 0.5 }", "none: in real time, each peer steps as fast as it can", e =>
-                [
-                    ("nodes.speed", e.Nodes.Speed is not null),
-                    ("edge-rates.costs", e.Rates.Plan is { MeasuresCosts: true }),
-                    ("cluster.time-scale", e.Cluster.TimeScale != new ClusterSettings().TimeScale),
-                    ("cluster.min-time-scale", e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale),
-                ]
+            Keys(
+                "pace-of-real-peers",
+                Reason.NoEffect,
+                "nodes.speed={ 0: 0.5 }",
+                "none: in real time, each peer steps as fast as it can",
+                e =>
+                    [
+                        ("nodes.speed", e.Nodes.Speed is not null),
+                        ("edge-rates.costs", e.Rates.Plan is { MeasuresCosts: true }),
+                        ("cluster.time-scale", e.Cluster.TimeScale != new ClusterSettings().TimeScale),
+                        ("cluster.min-time-scale", e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale),
+                    ]
             ) with
             {
                 Where = RunsOn.RealTime,
@@ -121,7 +151,13 @@ internal static class PeerRules
         || experiment.Start.From.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>A rule that refuses the first of some keys that is given.</summary>
-    private static Rule<PeerMethod> Keys(string name, Reason why, string change, string expected, Func<Experiment, (string Key, bool IsGiven)[]> keys) =>
+    private static Rule<PeerMethod> Keys(
+        string name,
+        Reason why,
+        string change,
+        string expected,
+        Func<Experiment, (string Key, bool IsGiven)[]> keys
+    ) =>
         new(name, why)
         {
             Example = Example.Network("method=peers", change),

@@ -28,6 +28,19 @@ internal static class DeviceMemory
                 + "'gossip doctor FILE' shows the memory needed"
         );
 
+    /// <summary>Does work on a device, and words its failure if the device is full.</summary>
+    public static T Guarded<T>(torch.Device device, Func<T> work)
+    {
+        try
+        {
+            return work();
+        }
+        catch (ExternalException error) when (IsFull(error))
+        {
+            throw Full(device);
+        }
+    }
+
     /// <summary>A vector on a device.</summary>
     public static torch.Tensor Upload(ReadOnlySpan<double> numbers, torch.ScalarType type, torch.Device device)
     {

@@ -11,7 +11,12 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
 {
     private const int Nodes = 5;
 
-    private readonly ViewPlanner _planner = new(GraphSpec.Parse($"path:{Nodes}", 1), (graph, _, _) => UniformRates.Smallest(graph), Method, 1);
+    private readonly ViewPlanner _planner = new(
+        GraphSpec.Parse($"path:{Nodes}", 1),
+        (graph, _, _) => UniformRates.Smallest(graph),
+        Method,
+        1
+    );
     private readonly Dictionary<int, LiveNode> _nodes = [];
     private readonly Queue<(EdgeHeader Header, double[] Vector)> _messages = [];
     private readonly uint[] _incarnations = new uint[Nodes];

@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Tests;
 public class Peers_on_a_graph
 {
     private const int Weights = 2048;
-    private const int Time = 6000;
+    private const int Time = 3000;
 
     [Fact]
     public void Exchange_at_the_rates_of_their_edges()
@@ -35,6 +35,14 @@ public class Peers_on_a_graph
     }
 
     [Fact]
+    public void Keep_exchanging_where_a_reply_takes_several_steps()
+    {
+        // An exchange holds its fragment for four latencies and two steps, so H cannot fall below 10.
+        Run(Ring, out PeerCounts counts, latency: 2);
+        (counts.Steps / (2 * counts.Exchanges)).ShouldBeInRange(10, 20);
+    }
+
+    [Fact]
     public void Step_at_their_own_speeds() =>
         Run(Ring, out _, speeds: [1, 1, 0.5, 0.25]).Select(model => model.Steps).ShouldBe([Time, Time, Time / 2, Time / 4]);
 
@@ -48,10 +56,10 @@ public class Peers_on_a_graph
 
     private static RatedGraph Ring => RatedGraph.Uniform(GraphSpec.Parse("ring:4", 1), 4 / 12.0);
 
-    private static Model[] Run(RatedGraph rated, out PeerCounts counts, double timeOfByte = 0, double[]? speeds = null)
+    private static Model[] Run(RatedGraph rated, out PeerCounts counts, double timeOfByte = 0, double latency = 0, double[]? speeds = null)
     {
         Model[] models = [.. Enumerable.Range(0, rated.Graph.Nodes).Select(_ => new Model())];
-        PeerSimulation peers = new(models, rated, speeds ?? [.. models.Select(_ => 1.0)], 1) { TimeOfByte = timeOfByte };
+        PeerSimulation peers = new(models, rated, speeds ?? [.. models.Select(_ => 1.0)], 1) { TimeOfByte = timeOfByte, Latencies = [.. rated.Rates.Select(_ => latency)] };
         peers.Advance(Time);
         counts = peers.Counts;
         return models;

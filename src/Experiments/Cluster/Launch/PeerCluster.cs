@@ -18,11 +18,18 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
         ClusterLaunch launch = options.Cluster
             ?? throw new ArgumentException("an experiment on a cluster needs to know how processes are started");
         if ((launch.Checkpoint ?? experiment.Cluster.Checkpoint) is { } kept)
-            throw InputException.At("--checkpoint", $"'{kept}'", "none: a peer that returns takes a neighbour's model; start.from continues a run");
+            throw InputException.At(
+                "--checkpoint",
+                $"'{kept}'",
+                "none: a peer that returns takes a neighbour's model; start.from continues a run"
+            );
         if (options.Resume)
             throw InputException.At(options.Folder, "a run of peers in real time", $"a new run, with start.from: {RunFolder.Parameters}");
         ClusterSecurity security = ClusterSecurity.OrRandom(experiment, launch.Security);
-        using PeerSetup setup = Interruptible.Run(() => PeerSetup.Tuned(experiment, new() { Told = options.Planning, Stop = options.Stop }), options.Stop);
+        using PeerSetup setup = Interruptible.Run(
+            () => PeerSetup.Tuned(experiment, new() { Told = options.Planning, Stop = options.Stop }),
+            options.Stop
+        );
         return new PeerCluster(setup, launch, options).Run(security).GetAwaiter().GetResult();
     }
 
@@ -41,7 +48,14 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
             PeerResult result;
             ClusterFacts facts;
             await using (
-                ProcessSupervisor supervisor = new(launch, folder[RunFolder.Experiment], shared, null, ClusterRunner.Variables(security, launch), shares)
+                ProcessSupervisor supervisor = new(
+                    launch,
+                    folder[RunFolder.Experiment],
+                    shared,
+                    null,
+                    ClusterRunner.Variables(security, launch),
+                    shares
+                )
             )
             {
                 options.Planning?.Invoke($"starting {processes} processes");
@@ -66,7 +80,12 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
     private async Task<PeerResult> Follow(ProcessSupervisor supervisor, string shared, ClusterSecurity security)
     {
         await using ClusterClient client = new(
-            new() { Identity = $"gossip cluster {Environment.ProcessId}", Secret = security.Secret, Certificate = security.Certificate }
+            new()
+            {
+                Identity = $"gossip cluster {Environment.ProcessId}",
+                Secret = security.Secret,
+                Certificate = security.Certificate,
+            }
         );
         await using ClusterPoller poller = new(client) { Every = s_glance };
         string? file;
@@ -74,7 +93,9 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
         {
             supervisor.Look();
             if (2 * supervisor.Expected.Count() <= setup.Nodes)
-                throw new RunFailedException($"{supervisor.FirstEnd}; a result needs more than half of the nodes; --restart brings them back");
+                throw new RunFailedException(
+                    $"{supervisor.FirstEnd}; a result needs more than half of the nodes; --restart brings them back"
+                );
             foreach (PeerAddress lane in supervisor.Lanes)
                 poller.Follow(lane);
             IReadOnlyList<ProcessReport> reports = poller.Latest(s_fresh);

@@ -44,7 +44,10 @@ public sealed record PeerOptions
             Every = Number(Every, "every", 1, 1e9, isWhole: false),
             Invitation = Invitation ?? ProcessSettings.ValueOf("invitation"),
             Secret = Secret ?? ProcessSettings.ValueOf("secret"),
-            Name = ProcessSettings.Name(Name ?? ProcessSettings.ValueOf("name") ?? $"{Environment.MachineName}-{Environment.ProcessId}", "name"),
+            Name = ProcessSettings.Name(
+                Name ?? ProcessSettings.ValueOf("name") ?? $"{Environment.MachineName}-{Environment.ProcessId}",
+                "name"
+            ),
         };
 
     private static double? Number(double? given, string name, double least, double most, bool isWhole)

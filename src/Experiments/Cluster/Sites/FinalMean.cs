@@ -13,7 +13,10 @@ internal sealed record FinalMean(int[] Nodes, float[] Model)
         if (bytes.Length == 0)
             return null;
         int end = sizeof(int) * (1 + CountOf(bytes));
-        return new([.. MemoryMarshal.Cast<byte, int>(bytes.AsSpan(sizeof(int)..end))], [.. MemoryMarshal.Cast<byte, float>(bytes.AsSpan(end))]);
+        return new(
+            [.. MemoryMarshal.Cast<byte, int>(bytes.AsSpan(sizeof(int)..end))],
+            [.. MemoryMarshal.Cast<byte, float>(bytes.AsSpan(end))]
+        );
     }
 
     /// <summary>Of two means as bytes, the one that has more nodes.</summary>

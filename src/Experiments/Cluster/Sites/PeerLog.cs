@@ -22,7 +22,9 @@ internal sealed class PeerLog(PeerSetup setup)
 
     /// <summary>All members take the log that has come furthest.</summary>
     public async Task Recall(SumRound round) =>
-        _kept = Parse(await round.Fold(JsonSerializer.SerializeToUtf8Bytes(_kept, Folds.Json), (a, b) => Parse(b).IsAfter(Parse(a)) ? b : a));
+        _kept = Parse(
+            await round.Fold(JsonSerializer.SerializeToUtf8Bytes(_kept, Folds.Json), (a, b) => Parse(b).IsAfter(Parse(a)) ? b : a)
+        );
 
     /// <summary>Records the score of the start.</summary>
     public void Begin(PeerScore score) => _kept = _kept with { Rows = [Now(score.Measures)] };
@@ -32,7 +34,10 @@ internal sealed class PeerLog(PeerSetup setup)
     {
         PeerCounts own = PeerCounts.Sum(loops.Select(loop => loop.Counts));
         PeerCounts more = own.Since(_told);
-        double[] clocks = [.. loops.Select(loop => loop.Progress).Where(peer => peer.Phase >= PeerPhase.Training).Select(peer => peer.Steps)];
+        double[] clocks =
+        [
+            .. loops.Select(loop => loop.Progress).Where(peer => peer.Phase >= PeerPhase.Training).Select(peer => peer.Steps),
+        ];
         Tally total = await round.Sum(
             new()
             {
@@ -42,7 +47,11 @@ internal sealed class PeerLog(PeerSetup setup)
         );
         (double[] sums, _told) = (total.Sums, own);
         double clock = sums[5] > 0 ? Math.Round(sums[4] / sums[5]) : 0;
-        _kept = _kept with { Time = Math.Clamp(clock, _kept.Time, End), Counts = _kept.Counts.Plus(new(sums[0], sums[1], sums[2], sums[3])) };
+        _kept = _kept with
+        {
+            Time = Math.Clamp(clock, _kept.Time, End),
+            Counts = _kept.Counts.Plus(new(sums[0], sums[1], sums[2], sums[3])),
+        };
         if (_kept.Time >= _grid.After(Last.Time))
             _kept = _kept with { Rows = [.. _kept.Rows, Now([])], AtLastRow = _kept.Counts, AtRowBefore = _kept.AtLastRow };
         return new(total.Maxima[0] > 0, total.Maxima[1] > 0, total.Maxima[2] > 0);
@@ -68,7 +77,8 @@ internal sealed class PeerLog(PeerSetup setup)
 
     private static Kept Parse(byte[] bytes) => JsonSerializer.Deserialize<Kept>(bytes, Folds.Json)!;
 
-    private double[] Now(IEnumerable<(string, double)> measures) => [.. setup.RowOf(_kept.Time, _kept.Counts, _kept.AtLastRow, measures).Values];
+    private double[] Now(IEnumerable<(string, double)> measures) =>
+        [.. setup.RowOf(_kept.Time, _kept.Counts, _kept.AtLastRow, measures).Values];
 
     private sealed record Kept(IReadOnlyList<double[]> Rows, double Time, PeerCounts Counts, PeerCounts AtLastRow)
     {

@@ -24,18 +24,12 @@ internal sealed class ModuleMirror : IDisposable
     public Span<float> this[long offset] => MemoryMarshal.Cast<byte, float>(_parts[offset].bytes);
 
     /// <summary>Does the work on the fragment that begins at an offset.</summary>
-    public void CarryOut(DriverOrder order, long offset) =>
-        _tensors.ForEachPart(
-            offset,
-            _parts[offset],
-            (model, mirror) =>
-                _ = order switch
-                {
-                    DriverOrder.Copy => mirror.copy_(model),
-                    DriverOrder.Add => model.add_(mirror.to(model.device), Sums.One),
-                    _ => model.copy_(mirror),
-                }
-        );
+    public void CarryOut(DriverOrder order, long offset) => _tensors.ForEachPart(offset, _parts[offset], (model, mirror) => _ = order switch
+            {
+                DriverOrder.Copy => mirror.copy_(model),
+                DriverOrder.Add => model.add_(mirror.to(model.device), Sums.One),
+                _ => model.copy_(mirror),
+            });
 
     public void Dispose()
     {

@@ -11,7 +11,11 @@ internal sealed class ModuleTensors
     private readonly Tensor[] _tensors;
     private readonly long[] _offsets;
 
-    public ModuleTensors((string Name, Tensor Tensor)[] weights, (string Name, Tensor Tensor)[] statistics, (string Name, Tensor Tensor)[] frozen)
+    public ModuleTensors(
+        (string Name, Tensor Tensor)[] weights,
+        (string Name, Tensor Tensor)[] statistics,
+        (string Name, Tensor Tensor)[] frozen
+    )
     {
         (string Name, Tensor Tensor)[] all = [.. weights, .. statistics];
         _tensors = [.. all.Select(each => each.Tensor)];

@@ -21,10 +21,12 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
         };
 
     public override string Ending(Outcome run, Summary summary) =>
-        Endings.Of(run, setup.Experiment.Stop, " (a smaller method.step-size may help)")
+        Endings
+            .Of(run, setup.Experiment.Stop, " (a smaller method.step-size may help)")
             .Replace("the state is saved", "resuming repeats its steps", StringComparison.Ordinal);
 
-    public override string Subtitle(Summary summary) => $"a network on {summary.Nodes} nodes, {setup.Rated.Graph.Name}, by {summary.Method}";
+    public override string Subtitle(Summary summary) =>
+        $"a network on {summary.Nodes} nodes, {setup.Rated.Graph.Name}, by {summary.Method}";
 
     public override IEnumerable<ReportEntry> Facts(Outcome run, Summary summary) =>
         [
@@ -37,7 +39,11 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
                 Display.Number(summary.Gradients / (2.0 * summary.Communications)),
                 $"steps for each exchange of the model; planned: {Display.Number(setup.Nodes / (2 * setup.Rated.TotalRate))}"
             ),
-            new("bytes sent", Display.Count(summary.BytesSent), $"the payload, {(IsReal ? "with" : "without")} the start and the final mean"),
+            new(
+                "bytes sent",
+                Display.Count(summary.BytesSent),
+                $"the payload, {(IsReal ? "with" : "without")} the start and the final mean"
+            ),
             .. setup.Plans.Select(Summaries.OfPlan),
             new("nodes, edges, dimension", $"{summary.Nodes}, {Display.Count(summary.Edges)}, {Display.Count(summary.Dimension)}"),
         ];
@@ -49,7 +55,13 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
     {
         RunFigures usual = LossPlot.Figures(run.Shown, Summaries.Quality(summary));
         Curve batches = new("training loss", "error", run.Shown.Of(PeerSetup.TrainingLoss));
-        PlotPanel training = new("Loss of the batches", "time, in steps", run.Shown.Of("time"), [batches], IAxis.Covering(batches.Values, []));
+        PlotPanel training = new(
+            "Loss of the batches",
+            "time, in steps",
+            run.Shown.Of("time"),
+            [batches],
+            IAxis.Covering(batches.Values, [])
+        );
         return usual with
         {
             Explanation = IsReal

@@ -42,7 +42,8 @@ internal sealed class PeerModel : IPeerModel, IDisposable
             ? [.. Enumerable.Range(0, some.Batch).Select(k => (long)some.Row(draw, k))]
             : [.. Enumerable.Range(0, rows.Rows).Select(row => (long)row)];
         double rate = _method.Rate * (_schedule?.Over(time, duration) ?? 1);
-        return Module.Step(rows, batch, rate, _method.WeightDecay, (long?)(_dropout?.Bits(draw) >> 2));
+        long? seed = (long?)(_dropout?.Bits(draw) >> 2);
+        return DeviceMemory.Guarded(rows.Device, () => Module.Step(rows, batch, rate, _method.WeightDecay, seed));
     }
 
     /// <summary>The weights, then the statistics. No node may use the mirror meanwhile.</summary>

@@ -10,7 +10,12 @@ internal sealed record PeerScore(double[] Sums)
 
     /// <summary>The measures, by the names of their columns.</summary>
     public IEnumerable<(string Column, double Value)> Measures =>
-        [("loss", Sums[1] / Sums[0]), ("accuracy", Sums[2] / Sums[0]), ("test_loss", Sums[4] / Sums[3]), ("test_accuracy", Sums[5] / Sums[3])];
+        [
+            ("loss", Sums[1] / Sums[0]),
+            ("accuracy", Sums[2] / Sums[0]),
+            ("test_loss", Sums[4] / Sums[3]),
+            ("test_accuracy", Sums[5] / Sums[3]),
+        ];
 
     /// <summary>The rows by known and predicted class; null without classes.</summary>
     public long[][]? Confusion =>
@@ -23,7 +28,13 @@ internal sealed record PeerScore(double[] Sums)
     /// <param name="test">The test rows that count here; null for none.</param>
     /// <param name="isTested">Whether any process has test rows. The confusion matrix then counts only those.</param>
     /// <param name="stop">Ends the scoring.</param>
-    public static PeerScore Of(TrainingModule module, IReadOnlyList<TorchRows> nodes, TorchRows? test, bool isTested, CancellationToken stop)
+    public static PeerScore Of(
+        TrainingModule module,
+        IReadOnlyList<TorchRows> nodes,
+        TorchRows? test,
+        bool isTested,
+        CancellationToken stop
+    )
     {
         double[] sums = [.. new double[Heads], .. ModuleScore.NoConfusion(nodes[0])];
         foreach (TorchRows rows in nodes)
@@ -34,7 +45,7 @@ internal sealed record PeerScore(double[] Sums)
 
         void Add(TorchRows rows, int at, double weight, bool isCounted)
         {
-            ModuleScore score = ModuleScore.Of(module, rows, stop);
+            ModuleScore score = DeviceMemory.Guarded(rows.Device, () => ModuleScore.Of(module, rows, stop));
             sums[at] += weight;
             sums[at + 1] += weight * score.Loss;
             sums[at + 2] += weight * score.Accuracy;

@@ -95,7 +95,9 @@ internal sealed class PeerSetup : Setup
         string? statistics = Experiment.Start.From.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase)
             ? Experiment.Locate(Experiment.Start.From)
             : null;
-        return new(Experiment, Own[k], _objectives[k], new(_rows[k].Network, _rows[k].Device, _start, statistics));
+        TorchRows rows = _rows[k];
+        TrainingModule module = DeviceMemory.Guarded(rows.Device, () => new TrainingModule(rows.Network, rows.Device, _start, statistics));
+        return new(Experiment, Own[k], _objectives[k], module);
     }
 
     /// <summary>Scores a model on the rows of the built nodes.</summary>

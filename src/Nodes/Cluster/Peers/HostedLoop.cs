@@ -4,7 +4,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Peers;
 
 /// <summary>The driver of one node of a <see cref="PeerGroup"/>: a thread that trains until the common clock has reached the run's end.</summary>
-internal sealed class HostedLoop : IPeerDriver, IPeerLinks
+internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
 {
     private readonly PeerGroup _group;
     private readonly IPeerModel _model;
@@ -65,6 +65,8 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks
         while (!_hasEnded)
             _orders.Take(stop)();
     }
+
+    public void Dispose() => _orders.Dispose();
 
     Span<float> IPeerDriver.Mirror(long offset, int count) => _model.Mirror(offset, count);
 

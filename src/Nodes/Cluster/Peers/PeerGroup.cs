@@ -29,7 +29,12 @@ internal sealed class PeerGroup : IDisposable
     /// <param name="own">The nodes of the process.</param>
     /// <param name="end">The common count of steps at which the loops end.</param>
     /// <param name="notice">Told what a person should know.</param>
-    public PeerGroup(ITransport lane, IEnumerable<(int Node, PeerSettings Settings, IPeerModel Model)> own, double end, Action<string> notice)
+    public PeerGroup(
+        ITransport lane,
+        IEnumerable<(int Node, PeerSettings Settings, IPeerModel Model)> own,
+        double end,
+        Action<string> notice
+    )
     {
         (_lane, Notice) = (lane, notice);
         _loops = own.ToDictionary(each => each.Node, each => new HostedLoop(this, each.Node, each.Settings, each.Model));
@@ -87,7 +92,16 @@ internal sealed class PeerGroup : IDisposable
             Deliver(from, own, message, bytes);
             return true;
         }
-        EdgeHeader header = new(EdgeMessageKind.Message, from, to, (ulong)message.Fragment, (ulong)message.Kind, message.Id, message.Clock, 0);
+        EdgeHeader header = new(
+            EdgeMessageKind.Message,
+            from,
+            to,
+            (ulong)message.Fragment,
+            (ulong)message.Kind,
+            message.Id,
+            message.Clock,
+            0
+        );
         return _lanes.TryGetValue(to, out PeerAddress lane) && _lane.TrySend(lane, header, MemoryMarshal.Cast<byte, double>(bytes));
     }
 
@@ -97,6 +111,8 @@ internal sealed class PeerGroup : IDisposable
         _beats.Dispose();
         _stop.Cancel();
         Task.WhenAll([.. _running, _calling]).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing).GetAwaiter().GetResult();
+        foreach (HostedLoop loop in Loops)
+            loop.Dispose();
     }
 
     /// <summary>The scheduler of the caller may run one task at a time.</summary>
@@ -123,7 +139,12 @@ internal sealed class PeerGroup : IDisposable
         if (header.Kind != EdgeMessageKind.Message || !_loops.TryGetValue(header.To, out HostedLoop? loop))
             return;
         _lanes[header.From] = from;
-        Deliver(header.From, loop, new((PeerMessageKind)header.Era, (int)header.Epoch, header.Sequence, header.Time), MemoryMarshal.AsBytes(vector));
+        Deliver(
+            header.From,
+            loop,
+            new((PeerMessageKind)header.Era, (int)header.Epoch, header.Sequence, header.Time),
+            MemoryMarshal.AsBytes(vector)
+        );
     }
 
     private void Deliver(int from, HostedLoop to, PeerMessage message, ReadOnlySpan<byte> bytes)

@@ -29,12 +29,22 @@ internal sealed record PeerProgress(PeerPhase Phase, double Steps, IReadOnlyList
             AllNodes = 0,
             Members = own.Max(peer => peer.Members.Count),
             Time = own.Average(peer => peer.Steps),
-            Standing = string.Join("; ", own.Select(peer => $"{(own.Count > 1 ? $"{peer.Members[0]} " : "")}{peer.ReportOf(peers).Describe()}")),
+            Standing = string.Join(
+                "; ",
+                own.Select(peer => $"{(own.Count > 1 ? $"{peer.Members[0]} " : "")}{peer.ReportOf(peers).Describe()}")
+            ),
             Trouble = own.Any(peer => peer.IsBroken) ? "its weights are not finite" : "",
         };
 
     private PeerReport ReportOf(int peers) =>
-        new(Members[0], IsBroken ? "has weights that are not finite" : State(peers), Steps, Members.Count, BytesSent, double.IsFinite(Every) ? Every : null);
+        new(
+            Members[0],
+            IsBroken ? "has weights that are not finite" : State(peers),
+            Steps,
+            Members.Count,
+            BytesSent,
+            double.IsFinite(Every) ? Every : null
+        );
 
     private string State(int peers) =>
         Phase switch

@@ -45,6 +45,9 @@ internal sealed class ExchangeClock(PairExchanges exchanges, Mirror mirror, doub
     /// <summary>Proposes the free fragment that was mixed longest ago. Two peers may choose the same at once, so a retry draws one.</summary>
     private bool TryPropose(IReadOnlyList<(string Address, double Rate)> partners, bool isRetry)
     {
+        // Peers whose own proposals held all fragments would decline each other for ever, once a reply takes longer than a step.
+        if (exchanges.Unanswered >= Math.Max(1, _fragments / 2))
+            return false;
         // One partner that is slow must not hold all fragments.
         int most = Math.Min(MostWithOne, _fragments / Math.Max(1, partners.Count) + 1);
         (string, double)[] able = [.. partners.Where(partner => exchanges.OpenWith(partner.Address) < most)];

@@ -34,6 +34,9 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     /// <summary>The fragment's turn: the larger, the more recently it was mixed.</summary>
     public long[] Turns { get; } = new long[mirror.Fragments.Mixed];
 
+    /// <summary>The own proposals that have no reply yet.</summary>
+    public int Unanswered => _open.Values.Count(exchange => !exchange.IsAccepted);
+
     public int OpenWith(string partner) => _open.Values.Count(exchange => exchange.Partner == partner);
 
     /// <summary>Proposes the exchange of a free fragment.</summary>

@@ -250,7 +250,8 @@ internal sealed class PeerNode
                 _hasStarted = true;
                 _driver.Start();
                 return PeerPhase.Training;
-            case PeerPhase.Waiting or PeerPhase.Ready when IsAdmitted && _roster.HasHeardAll && _waitsWith != others.Count && others.Count + 1 < Expected:
+            case PeerPhase.Waiting
+            or PeerPhase.Ready when IsAdmitted && _roster.HasHeardAll && _waitsWith != others.Count && others.Count + 1 < Expected:
                 _waitsWith = others.Count;
                 _driver.Notice($"{others.Count + 1} of {Expected} peers are there; waiting for the others");
                 return Phase;

@@ -154,7 +154,9 @@ internal sealed class PeerSimulation
             (Loop receiver, PeerMessage sent, byte[] copy) = (_world._loops[PeerSettings.NodeOf(to)], message, bytes.ToArray());
             int payload = message.Kind is PeerMessageKind.Offer or PeerMessageKind.Answer ? bytes.Length : 0;
             _bytes += payload;
-            _world.Post(_world.Arrival(Number, receiver.Number, payload), () => receiver.Node.Receive(PeerSettings.AddressOf(Number), sent, copy));
+            _world.Post(_world.Arrival(Number, receiver.Number, payload), () =>
+                receiver.Node.Receive(PeerSettings.AddressOf(Number), sent, copy)
+            );
             return true;
         }
 
