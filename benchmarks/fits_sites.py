@@ -38,7 +38,9 @@ def main() -> None:
         os.chdir(cleanup.enter_context(tempfile.TemporaryDirectory()))
         Path("run.yaml").write_text(EXPERIMENT)
         changes = [f"--set={change}" for change in sys.argv[3:]]
-        subprocess.run([gossip, "invite", "run.yaml", "--seeds", f"{slow_links.address(0)}:4053", *changes], check=True, stdout=subprocess.DEVNULL)
+        subprocess.run(
+            [gossip, "invite", "run.yaml", "--seeds", f"{slow_links.address(0)}:4053", *changes], check=True, stdout=subprocess.DEVNULL
+        )
         cleanup.enter_context(slow_links.machines(SITES, delay=0.05))
         sites = [join(gossip, site, lines, cleanup) for site in range(SITES - 1)]
         while "7 of 8 sites" not in Path("site0.log").read_text() and all(site.poll() is None for site in sites):

@@ -1,4 +1,4 @@
-"""Network namespaces whose links take their time, for root on Linux. A thread carries their packets, so no kernel module for delays is needed.
+"""Network namespaces whose links take their time, for root on Linux. A thread carries and delays their packets.
 
 Start the program that uses it with `unshare --net`. No route leads out of the namespaces.
 """

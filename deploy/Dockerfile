@@ -43,7 +43,7 @@ ENV PYTHONUNBUFFERED=1 \
     NVIDIA_DRIVER_CAPABILITIES=compute,utility
 # No USER, so that a Dockerfile on top can install packages; the chart runs it as 1654.
 WORKDIR /var/lib/gossip
-EXPOSE 4053 4054 8080
+EXPOSE 4053 8080
 CMD ["gossip", "--help"]
 
 FROM ${RUNTIME} AS torch-none
@@ -56,7 +56,7 @@ ENV PATH=/opt/gossip:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bi
 VOLUME ["/tmp", "/var/lib/gossip"]
 WORKDIR /var/lib/gossip
 USER 1654:1654
-EXPOSE 4053 4054 8080
+EXPOSE 4053 8080
 STOPSIGNAL SIGTERM
 ENTRYPOINT ["gossip"]
 CMD ["--help"]

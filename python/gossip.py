@@ -716,7 +716,7 @@ class Table(dict):
 
 
 def join(model: Any, optimizer: Any = None, *, seeds: Any = None, port: Any = None, peers: Any = None, every: Any = None,
-         invitation: Any = None, secret: Any = None, name: Any = None) -> Any:
+         invitation: Any = None, secret: Any = None, name: Any = None, outbound_only: Any = None) -> Any:
     """Lets a PyTorch training loop train one model with its peers (docs/how-to/join-with-your-loop.md):
 
         with gossip.join(model, optimizer, seeds="10.0.0.1:4053", port=4053, peers=4) as peer:
@@ -724,7 +724,7 @@ def join(model: Any, optimizer: Any = None, *, seeds: Any = None, port: Any = No
 
     `seeds` are the peers to contact first, and `port` is for a peer that they name. Training begins when `peers` are there; more may come later.
     A peer exchanges its whole model once in `every` steps. An `invitation` stands for `seeds` and `secret`. Without `optimizer`, the first
-    that steps the model counts. An argument that is None comes from its variable, such as GOSSIP_SEEDS.
+    that steps the model counts. With `outbound_only`, this peer listens on nothing. An argument that is None comes from its variable, such as GOSSIP_SEEDS.
     """
     try:
         import gossip_join
@@ -733,7 +733,8 @@ def join(model: Any, optimizer: Any = None, *, seeds: Any = None, port: Any = No
             raise
         raise Error("gossip.join needs gossip_join.py beside gossip.py; copy it too, or install the package gossip-optimizer") from None
     seeds = ",".join(seeds) if isinstance(seeds, (list, tuple)) else seeds
-    return gossip_join.Peer(model, optimizer, dict(seeds=seeds, port=port, peers=peers, every=every, invitation=invitation, secret=secret, name=name))
+    return gossip_join.Peer(model, optimizer, dict(seeds=seeds, port=port, peers=peers, every=every, invitation=invitation, secret=secret, name=name,
+                                                      outboundOnly=None if outbound_only is None else bool(outbound_only)))
 
 
 def run(experiment=None, set={}, out=None, resume=None, processes=None):

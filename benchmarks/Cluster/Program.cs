@@ -1,6 +1,6 @@
 using Gossip.Benchmarks.Cluster;
 
-// Usage: Cluster [rounds] [part ...]     parts: wire heartbeats
+// Usage: Cluster [rounds] [part ...]     parts: wire tls heartbeats
 if (args is ["answer", var seal])
 {
     WireAnswer.Run(seal);
@@ -14,4 +14,5 @@ if (args is ["beat", var seconds])
 int rounds = args.Length > 0 && int.TryParse(args[0], out int given) ? given : 7;
 string[] parts = [.. args.Where(a => !int.TryParse(a, out _))];
 if (parts.Length == 0 || parts.Contains("wire")) WirePart.Print(rounds);
+if (parts.Length == 0 || parts.Contains("tls")) TlsPart.Print(rounds);
 if (parts.Length == 0 || parts.Contains("heartbeats")) HeartbeatPart.Print(120);

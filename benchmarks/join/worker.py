@@ -1,4 +1,4 @@
-"""One rank of a training run: alone, with DDP, local SGD or DiLoCo on gloo, or with gossip.join. It prints its figures as one line of JSON."""
+"""One rank of a run: alone, with DDP, local SGD or DiLoCo on gloo, or with gossip.join. It prints its figures as one line of JSON."""
 
 import argparse
 import contextlib

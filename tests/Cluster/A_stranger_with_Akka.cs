@@ -3,7 +3,7 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote;
-using Gossip.Nodes.Live;
+using Akka.Remote.Transport.DotNetty;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cluster.Tests;
@@ -36,6 +36,8 @@ public sealed class A_stranger_with_Akka : IDisposable
         using (ActorSystem member = Start(Secret))
         {
             await ShouldAnswer(member);
+            // an earlier release reports an answer whose first word it does not know as another version
+            (await At(member, "user/member").Ask<string>("gossip-1 who is there", Effort.Patience(30))).ShouldStartWith("gossip-2 ");
             IActorRef named = ((ExtendedActorSystem)member).Provider.ResolveActorRef($"{Victim(member)}/user/member");
             object[] messages = [new Trap(), PoisonPill.Instance, Kill.Instance, Order("Leave", member), Order("Down", member)];
             foreach (object message in messages)
@@ -82,7 +84,7 @@ public sealed class A_stranger_with_Akka : IDisposable
               remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0, enable-ssl = {{(secret is null ? "off" : "on")}} } }
             """));
         ActorSystemSetup setup = ActorSystemSetup.Create(settings);
-        return ActorSystem.Create("stranger", ControlChannelTls.Of(new() { Name = "stranger", Nodes = [], Secret = secret }) is { } seal ? setup.And(seal) : setup);
+        return ActorSystem.Create("stranger", secret is null ? setup : setup.And(new DotNettySslSetup(SecretCertificate.Of(secret), false, true, (_, _, _, _, _) => true)));
     }
 
     private sealed class Watcher : UntypedActor

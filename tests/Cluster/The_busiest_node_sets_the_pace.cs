@@ -75,9 +75,9 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
         // whichever process dials, the connection passes one cable
         Running Node(string nodes, string inside, string outside, params string[] more)
         {
-            cables.AddRange(new(outside, inside, TimeSpan.Zero), new(outside, inside, TimeSpan.FromSeconds(RoundTrip / 2)));
+            cables.Add(new(outside, inside, TimeSpan.FromSeconds(RoundTrip / 2)));
             return _lab.Start(new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret },
-                ["node", "slow.yaml", "--nodes", nodes, "--host", inside, "--public-host", outside, "--port", $"{cables[^2].Port}", "--data-port", $"{cables[^1].Port}", .. more]);
+                ["node", "slow.yaml", "--nodes", nodes, "--host", inside, "--public-host", outside, "--port", $"{cables[^1].Port}", .. more]);
         }
     }
 }

@@ -64,12 +64,12 @@ public sealed partial class Watched_from_outside : IDisposable
         _lab.Write("own.key", key.ExportPkcs8PrivateKeyPem());
     }
 
-    [GeneratedRegex(@"^\| `(gossip_[a-z_]+)`", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^\| `(gossip_[a-z0-9_]+)`", RegexOptions.Multiline)]
     private static partial Regex Row();
 
-    [GeneratedRegex(@"^(gossip_[a-z_]+)\{", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^(gossip_[a-z0-9_]+)\{", RegexOptions.Multiline)]
     private static partial Regex Name();
 
-    [GeneratedRegex(@"\bgossip_[a-z_]+")]
+    [GeneratedRegex(@"\bgossip_[a-z0-9_]+")]
     private static partial Regex Used();
 }

@@ -58,7 +58,7 @@ public sealed class Values_are_checked
     [InlineData("site.invitation=study", "site.invitation: a site ends with the model; mode=job")]
     [InlineData("mode=job,site.invitation=study", "site.publicHost: nothing; the address at which the other sites reach this one")]
     [InlineData("tls.existingSecret=x", "tls: a certificate, but enabled is false; tls.enabled=true")]
-    [InlineData("ports.lane=4053", "ports: 4053, 4053, 8080; three different ones")]
+    [InlineData("ports.http=4053", "ports: 4053, 4053; two different ones")]
     [InlineData("experiment=my.yaml", "experiment: not an experiment file but 'my.yaml'; --set-file experiment=my.yaml reads the file")]
     [InlineData("experiment=graph: ring:8", "experiment: no problem, which every experiment has")]
     public void By_the_chart_in_one_line(string value, string told)

@@ -44,6 +44,7 @@ public partial class Folders_in_layers
             "Engines/Online",
             "Engines/Peers",
             "Cluster/Wire",
+            "Cluster/Switchboard",
             "Cluster/Sums",
             "Cluster/Studies",
             "Cluster/Reports",

@@ -66,7 +66,7 @@ public sealed class Wire_certificates : IDisposable
     public async Task Who_shows_no_certificate_is_told_so_and_is_not_heard()
     {
         await using Inbox b = Tcp("b", _ours.Member("b"));
-        HandshakePayload hello = new(new PeerAddress("127.0.0.1", 1), "spy", 1, new byte[32], [], false, []);
+        HandshakePayload hello = new(new PeerAddress("127.0.0.1", 1), "spy", 1, new byte[32], []);
         WireException? refusal = null;
         while (refusal is null)
         {
@@ -77,7 +77,7 @@ public sealed class Wire_certificates : IDisposable
 #pragma warning disable CA5359 // an enemy trusts everybody
                 await ssl.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "b", RemoteCertificateValidationCallback = (_, _, _, _) => true }, TestContext.Current.CancellationToken);
 #pragma warning restore CA5359
-                await new Handshake(hello, null).DialAsync(ssl, b.Address, CancellationToken.None);
+                await Wire_refusals.Greet(ssl, b, hello);
                 break;
             }
             catch (WireException told)

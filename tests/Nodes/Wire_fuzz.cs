@@ -122,17 +122,17 @@ public class Wire_fuzz
     [Fact]
     public async Task A_damaged_greeting_is_refused_and_never_crashes()
     {
-        byte[] hello = new HandshakePayload(new PeerAddress("127.0.0.1", 9), "a", 1, new byte[32], [1, 2, 3], false, new byte[32]).ToBytes();
+        byte[] hello = new HandshakePayload(new PeerAddress("127.0.0.1", 9), "a", 1, new byte[32], [1, 2, 3]).ToBytes();
         using MemoryStream whole = new();
         await HandshakeFrame.WriteAsync(whole, GreetingType.Hello, hello, HandshakeFrame.ThisVersion, CancellationToken.None);
         byte[] good = whole.ToArray(), damaged = new byte[4096];
         Draws draws = new CounterStream(3, RandomStreamId.Start).From();
-        Handshake handshake = new(new HandshakePayload(new PeerAddress("127.0.0.1", 8), "b", 1, new byte[32], [], false, []), "secret");
+        Handshake handshake = new(new HandshakePayload(new PeerAddress("127.0.0.1", 8), "b", 1, new byte[32], []));
         for (int k = 0; k < 5_000; k++)
         {
             int length = Damage(good, damaged, ref draws);
             using TwoWay stream = new(damaged.AsMemory(0, length));
-            Exception refusal = await Should.ThrowAsync<Exception>(() => handshake.AnswerAsync(stream, _ => throw new InvalidOperationException("nobody proved the secret"), CancellationToken.None));
+            Exception refusal = await Should.ThrowAsync<Exception>(() => handshake.AnswerAsync(stream, _ => throw new WireException(RefusalCause.Experiment, "nobody is wanted"), CancellationToken.None));
             (refusal is WireException or IOException).ShouldBeTrue(refusal.ToString());
         }
     }

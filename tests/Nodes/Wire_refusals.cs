@@ -26,7 +26,7 @@ public class Wire_refusals
     public async Task Another_version_of_the_protocol_is_told_at_both_ends()
     {
         await using Inbox a = new(TcpTransport.Start(Inbox.Options("a"), version: 1)), b = Inbox.Tcp("b");
-        await BothTell(a, b, RefusalCause.Version, "protocol versions 1 and 4 differ");
+        await BothTell(a, b, RefusalCause.Version, "protocol versions 1 and 5 differ");
     }
 
     [Fact]
@@ -88,8 +88,9 @@ public class Wire_refusals
     {
         await using Inbox b = Inbox.Tcp("b");
         await Should.ThrowAsync<WireException>(async () => (await Greet(b, "a\u001b[2J\nroot", new PeerAddress("h\r\n", 1), 1, digest: 9)).Dispose());
-        await Inbox.Until(() => !b.Refusals.IsEmpty, "the refusal");
-        foreach (string letter in NoBadLetters) b.Refusals.Single().Line.ShouldNotContain(letter);
+        await Should.ThrowAsync<WireException>(async () => (await Greet(b, "a\u001b[2J\nroot", b.Address, 1)).Dispose());
+        await Inbox.Until(() => b.Refusals.Count == 2, "the refusals");
+        foreach (string letter in NoBadLetters) b.Refusals.ShouldAllBe(refusal => !refusal.Line.Contains(letter));
     }
 
     [Fact]
@@ -114,10 +115,10 @@ public class Wire_refusals
         await socket.ConnectAsync(to.Address.Host, to.Address.Port);
         byte[] experiment = new byte[32];
         experiment[0] = digest;
-        HandshakePayload hello = new(self, identity, incarnation, experiment, [], false, []);
+        HandshakePayload hello = new(self, identity, incarnation, experiment, []);
         try
         {
-            await new Handshake(hello, null).DialAsync(new NetworkStream(socket), to.Address, CancellationToken.None);
+            await Greet(new NetworkStream(socket), to, hello);
         }
         catch
         {
@@ -125,6 +126,15 @@ public class Wire_refusals
             throw;
         }
         return socket;
+    }
+
+    /// <summary>Asks for the lane, and says hello.</summary>
+    internal static async Task Greet(Stream stream, Inbox to, HandshakePayload hello)
+    {
+        byte[] request = Encoding.UTF8.GetBytes($"{Service.Lane} {hello.Address} ");
+        await HandshakeFrame.WriteAsync(stream, GreetingType.Request, request, HandshakeFrame.ThisVersion, CancellationToken.None);
+        await Handshake.Expect(stream, GreetingType.Welcome, HandshakeFrame.ThisVersion, CancellationToken.None);
+        await new Handshake(hello).DialAsync(stream, to.Address, CancellationToken.None);
     }
 
     private static async Task BothTell(Inbox dialler, Inbox answerer, RefusalCause cause, string line)

@@ -31,13 +31,16 @@ public class Wire_with_somebody_on_the_path
         await there.ConnectAsync(Behind, b.Address.Port, stop);
         (NetworkStream from, NetworkStream to) = (here.GetStream(), there.GetStream());
         _ = to.CopyToAsync(from, stop);
-        for (int step = 0; step < 2; step++) await to.WriteAsync(await Piece(from, Wire.HandshakeFrame.PrefixSize, 8), stop);
+        // records pass untouched until the first message has arrived
+        Task<byte[]> record = Record(from);
+        for (Task arrived = Inbox.Until(() => !b.Messages.IsEmpty, "the first message"); await Task.WhenAny(record, arrived) == record; record = Record(from))
+            await to.WriteAsync(await record, stop);
 
-        byte[][] records = [await Piece(from, 20, 0), [], []];
+        byte[][] records = [[], [], []];
         for (int k = 1; k < 3; k++)
         {
             a.Transport.TrySend(b.Address, Inbox.Header(sequence: k), [k]).ShouldBeTrue();
-            records[k] = await Piece(from, 20, 0);
+            records[k] = await (k == 1 ? record : Record(from));
         }
         byte[] order = new ReportWire { Ask = "leave" }.ToBytes(), frame = new byte[Encoder.WholeSize(ReportWire.Header.Size(order.Length), order.Length)];
         Encoder.Control(frame, ReportWire.Header, order);
@@ -45,11 +48,15 @@ public class Wire_with_somebody_on_the_path
         Frame.Stamp(frame, ref next);
         byte[] changed = [.. records[1]];
         changed[^20] ^= 1;
-        await to.WriteAsync(records[0], stop);
+        if (trick == "repeats")
+        {
+            await to.WriteAsync(records[1], stop);
+            await Inbox.Until(() => b.Messages.Count == 2, "the second message");
+        }
         await to.WriteAsync((byte[])(trick switch
         {
             "changes a byte" => [.. changed, .. records[2]],
-            "repeats" => [.. records[1], .. records[1]],
+            "repeats" => records[1],
             "swaps" => [.. records[2], .. records[1]],
             "leaves out" => records[2],
             _ => frame,
@@ -59,12 +66,12 @@ public class Wire_with_somebody_on_the_path
         b.Messages.Select(m => m.Header.Sequence).ShouldBe([0, .. arrive]);
         b.Controls.ShouldBeEmpty();
 
-        // a header that says at a place how long the rest is, and the rest
-        async Task<byte[]> Piece(NetworkStream stream, int header, int at)
+        // a record of TLS: five bytes that end with the length of the rest, and the rest
+        async Task<byte[]> Record(NetworkStream stream)
         {
-            byte[] head = new byte[header];
+            byte[] head = new byte[5];
             await stream.ReadExactlyAsync(head, stop);
-            byte[] rest = new byte[BinaryPrimitives.ReadInt32LittleEndian(head.AsSpan(at))];
+            byte[] rest = new byte[BinaryPrimitives.ReadUInt16BigEndian(head.AsSpan(3))];
             await stream.ReadExactlyAsync(rest, stop);
             return [.. head, .. rest];
         }

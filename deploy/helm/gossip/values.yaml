@@ -59,7 +59,7 @@ site:
   publicHost: ""
   # Whether programs and plug-ins of the invitation may run.
   allowPrograms: false
-  # LoadBalancer, ClusterIP, or NodePort with ports.control and ports.lane in the cluster's range of node ports.
+  # LoadBalancer, ClusterIP, or NodePort with ports.control in the cluster's range of node ports.
   service: { type: LoadBalancer, loadBalancerIP: "", annotations: {} }
   # The other sites, as peers of a NetworkPolicy. Empty: any address.
   peers: []
@@ -111,7 +111,9 @@ tls:
     renewBefore: 720h
 
 ports:
+  # The one port between the pods.
   control: 4053
+  # Accepted, and not used.
   lane: 4054
   http: 8080
 

@@ -12,7 +12,6 @@ spec:
             matchLabels: {}
       ports:
         - { port: control, protocol: TCP }
-        - { port: lane, protocol: TCP }
     - from:
         - podSelector: {}
       ports:
@@ -23,7 +22,6 @@ spec:
             matchLabels: {}
       ports:
         - { port: control, protocol: TCP }
-        - { port: lane, protocol: TCP }
     - to:
         - namespaceSelector:
             matchLabels: { kubernetes.io/metadata.name: kube-system }

@@ -11,7 +11,6 @@ spec:
   publishNotReadyAddresses: true
   ports:
     - { name: control, port: 4053, targetPort: control, protocol: TCP }
-    - { name: lane, port: 4054, targetPort: lane, protocol: TCP }
     - { name: http, port: 8080, targetPort: http, protocol: TCP }
 ---
 # the page, of whichever pod is ready

@@ -54,7 +54,6 @@ spec:
             - { name: GOSSIP_HOST, value: "0.0.0.0" }
             - { name: GOSSIP_PUBLIC_HOST, value: "$(GOSSIP_NAME).gossip" }
             - { name: GOSSIP_PORT, value: "4053" }
-            - { name: GOSSIP_DATA_PORT, value: "4054" }
             - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
             - name: GOSSIP_MEMORY_LIMIT
               valueFrom: { resourceFieldRef: { resource: limits.memory } }
@@ -66,7 +65,6 @@ spec:
             - { name: GOSSIP_HTTP_TOKEN_FILE, value: /var/run/secrets/gossip/http-token }
           ports:
             - { name: control, containerPort: 4053, protocol: TCP }
-            - { name: lane, containerPort: 4054, protocol: TCP }
             - { name: http, containerPort: 8080, protocol: TCP }
           livenessProbe:
             httpGet: { path: /health/live, port: http }

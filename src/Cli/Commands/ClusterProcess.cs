@@ -187,6 +187,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             Host = Address.Host,
             PublicHost = Address.PublicHost,
             Port = Address.Port,
+            OutboundOnly = Address.IsOutboundOnly,
             LanePort = NodeOptions.DataPort.Port(parsed),
             Secret = Security.Secret,
             SecondSecret = Security.SecondSecret,
@@ -217,7 +218,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     {
         download.Prepare = async (scratch, stop) =>
         {
-            ClusterClient client = PageClient.Of($"download {Guid.NewGuid():N}", options.Secret, options.Certificate);
+            ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
             await using ClusterInspector visit = ClusterInspector.Through(client, lane, options);
             return await ExportRoom.OfCluster(visit, scratch, stop);
         };
@@ -225,7 +226,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
         };
-        return new(PageClient.Of($"page of {options.Name}", options.Secret, options.Certificate), [lane], feed, setup.Live?.Graph, meter);
+        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [lane], feed, setup.Live?.Graph, meter);
 
         // The process has its own metrics of time and counts. With a meter, the counts of the cluster stand beside them.
         bool IsNew(string column) => column != "time" && (meter is not null || !Column.Of(column).IsCount);

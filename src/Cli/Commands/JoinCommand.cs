@@ -5,6 +5,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Studies;
 using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Cli.Commands;
 
@@ -21,7 +22,7 @@ internal static class JoinCommand
     private static readonly NodeOption s_name = new(
         "name",
         "NAME",
-        "This site's name, the same at every start. Default: the machine's name."
+        "This site's name, the same at every start. Default: the name in the certificate, or the machine's name."
     );
 
     private static readonly NodeOption s_host = new(
@@ -33,7 +34,7 @@ internal static class JoinCommand
     private static readonly NodeOption s_port = new(
         "port",
         "PORT",
-        "The port for control messages; at a seed, the seed's port. Default: any free port."
+        "The one port of this site; at a seed, the seed's port. Default: any free port."
     );
 
     private static readonly Option<string> s_out = new("--out")
@@ -52,6 +53,11 @@ internal static class JoinCommand
         Description = "Run the programs and plug-ins that the invitation names, with your rights.",
     };
 
+    private static readonly Option<bool> s_relay = new("--relay")
+    {
+        Description = "Take part without data, as the meeting point of sites that cannot open a port. It runs until Ctrl-C.",
+    };
+
     public static Command Create()
     {
         Command command = new("join", "Train with the other sites of an invitation on this site's own data, and write the common model.")
@@ -64,6 +70,8 @@ internal static class JoinCommand
             s_allowPrograms,
             s_host.Option,
             s_port.Option,
+            NodeOptions.OutboundOnly,
+            s_relay,
         };
         foreach (NodeOption option in NodeOptions.OfSites)
             command.Add(option.Option);
@@ -79,29 +87,61 @@ internal static class JoinCommand
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         Invitation invitation = Invitation.Read(file);
         RequireConsent(invitation, file, parsed.GetValue(s_allowPrograms));
-        string name = ProcessSettings.Name(s_name.Of(parsed) ?? Environment.MachineName, s_name.Place(parsed));
         string? data = s_data.Of(parsed) is { } given ? Path.GetFullPath(UserPath.Combine("", given)) : null;
         if (parsed.GetValue(s_dryRun))
-            return DryRun(parsed, invitation, name, data);
+            return DryRun(parsed, invitation, NameOf(parsed, certificate: null), data);
+        ClusterSecurity security = InvitedSecurity.Of(invitation, NodeOptions.Security(parsed));
+        string name = NameOf(parsed, security.Certificate);
+        if (parsed.GetValue(s_relay))
+            return Relay(parsed, invitation, name, security);
         string folder = parsed.GetValue(s_out) ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
         using FolderLock held = FolderLock.Take(folder);
         Experiment experiment = Open(parsed, invitation, Path.Combine(folder, Unpacked), data);
         return new ClusterProcess(parsed, experiment, name)
         {
-            Address = SiteAddress.Of(invitation.Seeds, s_host.Host(parsed), NodeOptions.PublicHost.Host(parsed), s_port.Port(parsed)),
-            Security = InvitedSecurity.Of(invitation, NodeOptions.Security(parsed)),
+            Address = AddressOf(parsed, invitation),
+            Security = security,
             Out = folder,
             Invitation = invitation.Id,
             Data = data,
         }.Run();
     }
 
-    private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data)
+    private static SiteAddress AddressOf(ParseResult parsed, Invitation invitation) =>
+        NodeOptions.WithoutPort(parsed, invitation.Seeds, s_host, NodeOptions.PublicHost, s_port)
+        ?? SiteAddress.Of(invitation.Seeds, s_host.Host(parsed), NodeOptions.PublicHost.Host(parsed), s_port.Port(parsed));
+
+    /// <summary>A site with its own certificate goes by a name that the certificate bears, so that no other site can pose as it.</summary>
+    private static string NameOf(ParseResult parsed, ClusterCertificate? certificate)
     {
-        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-join-");
-        try
+        string[]? names = certificate is { IsShared: false } ? ClusterCertificate.NamesOf(certificate.Own) : null;
+        string usual = names?[0] ?? (parsed.GetValue(s_relay) ? "relay-" : "") + Environment.MachineName;
+        string name = ProcessSettings.Name(s_name.Of(parsed) ?? usual, s_name.Place(parsed));
+        return names is null || certificate!.Bears(name)
+            ? name
+            : throw InputException.At(s_name.Place(parsed), $"'{name}'", $"a name that the certificate bears: {string.Join(", ", names)}");
+    }
+
+    private static int Relay(ParseResult parsed, Invitation invitation, string name, ClusterSecurity security)
+    {
+        SiteAddress address = AddressOf(parsed, invitation);
+        if (address.IsOutboundOnly || s_data.Of(parsed) is not null)
+            throw InputException.At(s_relay.Name, address.IsOutboundOnly ? "--outbound-only too" : "--data too", "one of the two");
+        if (address.Port == 0)
+            throw InputException.At(
+                s_port.Option.Name,
+                "nothing",
+                $"the port at which the sites call this relay, such as {invitation.Seeds[0].Port}"
+            );
+        // The digest of a study leaves out the name of the table.
+        byte[] digest = InScratch(folder => StudyDigest.Of(Open(parsed, invitation, folder, data: "none.csv")));
+        return RelayProcess.Run(name, address, security, digest).GetAwaiter().GetResult();
+    }
+
+    private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data) =>
+        InScratch(folder =>
         {
-            Experiment experiment = Open(parsed, invitation, scratch.FullName, data);
+            Experiment experiment = Open(parsed, invitation, folder, data);
             var table = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
                 SiteTable.Describe(experiment, data, new(told, stop))
             );
@@ -111,6 +151,14 @@ internal static class JoinCommand
             foreach (string warning in table?.Rows is { } rows ? SiteTable.Warnings(rows) : [])
                 Console.Error.WriteLine($"warning: {warning}");
             return ExitCode.Done;
+        });
+
+    private static T InScratch<T>(Func<string, T> work)
+    {
+        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-join-");
+        try
+        {
+            return work(scratch.FullName);
         }
         finally
         {

@@ -24,6 +24,7 @@ internal static class NodeCommand
     {
         Command command = new("node", "Run one process of a cluster; it hosts one or more nodes of the experiment.") { File, Out };
         foreach (NodeOption option in NodeOptions.All) command.Add(option.Option);
+        command.Add(NodeOptions.OutboundOnly);
         command.Add(NodeOptions.Insecure);
         command.Add(Measure);
         command.Add(WithParent);
@@ -53,7 +54,8 @@ internal static class NodeCommand
         using FolderLock? held = folder is null ? null : FolderLock.Take(folder);
         return new ClusterProcess(parsed, experiment, NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout))
         {
-            Address = new(NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host.Host(parsed) ?? "127.0.0.1", NodeOptions.PublicHost.Host(parsed), NodeOptions.Port.Port(parsed)),
+            Address = NodeOptions.WithoutPort(parsed, NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host, NodeOptions.PublicHost, NodeOptions.Port)
+                ?? new(NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host.Host(parsed) ?? "127.0.0.1", NodeOptions.PublicHost.Host(parsed), NodeOptions.Port.Port(parsed)),
             Security = security,
             Layout = layout,
             Nodes = of => of is null ? NodeSetup.NodesOf(NodeOptions.Nodes.Of(parsed)!, NodeOptions.Nodes.Place(parsed)) : NodeSetup.NodesOf(of, NodeOptions.Replicas.Place(parsed)),

@@ -117,7 +117,7 @@ internal sealed class NodeHostLoop
             if (study.IsFaulted) await study.ConfigureAwait(false);
             if (code == ExitCode.Done && end?.Next is { } next && !Signals.Token.IsCancellationRequested)
             {
-                options = options with { Layout = next, Known = host.Known, Port = host.Address.Port, LanePort = host.Lane.Port };
+                options = options with { Layout = next, Known = host.Known, Port = host.Address.Port };
                 continue;
             }
             if (code is ExitCode.Done or ExitCode.Interrupted && Request?.Out is null) Tell("left");
@@ -166,8 +166,12 @@ internal sealed class NodeHostLoop
         _isAnnounced = true;
         bool isLoopback = System.Net.IPAddress.TryParse(host.Address.Host, out System.Net.IPAddress? address) && System.Net.IPAddress.IsLoopback(address);
         if (Request?.Invitation is null) Console.Out.WriteLine(new NodeReady(Options.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
-        else Tell($"{Options.Name} listens at {host.Address}, with data port {host.Lane.Port}{(isLoopback ? "; only sites on this machine can reach that address" : "")}");
+        else if (Options.OutboundOnly) Tell($"{Options.Name} listens on nothing, and is called through the members that do");
+        else Tell($"{Options.Name} listens at {host.Address}{(isLoopback ? "; only sites on this machine can reach that address" : "")}");
         Console.Out.Flush();
+        if (Options is { Port: > 0, LanePort: > 0 }) Tell($"note: the data port {Options.LanePort} is not used; port {Options.Port} carries all traffic");
+        if (Options.Certificate is { IsShared: false } certificate && !certificate.Bears(Options.Name))
+            Tell($"note: the certificate does not bear the name '{Options.Name}', so this process does not check the names of listening members");
     }
 
     /// <summary>The exit code of a host that has ended, whose failure is told.</summary>

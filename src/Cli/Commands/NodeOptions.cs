@@ -3,6 +3,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Studies;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -18,8 +19,8 @@ internal static class NodeOptions
     public static readonly NodeOption Name = new("name", "NAME", "A name that is unique in the cluster. Default: n and the nodes.");
     public static readonly NodeOption Host = new("host", "ADDRESS", "The address to listen on. Default: 127.0.0.1.");
     public static readonly NodeOption PublicHost = new("public-host", "NAME", "The name or address at which others reach this process. Default: --host.");
-    public static readonly NodeOption Port = new("port", "PORT", "The port for control messages. Default: any free port.");
-    public static readonly NodeOption DataPort = new("data-port", "PORT", "The port for vectors. Default: any free port.", also: "lane-port");
+    public static readonly NodeOption Port = new("port", "PORT", "The one port of this process. Default: any free port.");
+    public static readonly NodeOption DataPort = new("data-port", "PORT", "Stands for --port where that is not given, and is not used otherwise.", also: "lane-port");
     public static readonly NodeOption Device = new("device", "DEVICE", "The device for gradients: cpu, auto, cuda:0, cuda:1, …, round-robin or mps.");
     public static readonly NodeOption Checkpoint = new("checkpoint", "DIR", "A folder for checkpoints, from which the next start continues.");
     public static readonly NodeOption Events = new("events", "FILE", "Record all gradients and exchanges with their times in this file.");
@@ -31,6 +32,7 @@ internal static class NodeOptions
     public static readonly NodeOption CertificatePassword = new("certificate-password", "TEXT", "The password of the .pfx file; prefer GOSSIP_CERTIFICATE_PASSWORD.");
     public static readonly NodeOption Authority = new("authority", "FILE", "The authority's certificate, if the other files do not contain it.");
 
+    public static readonly Option<bool> OutboundOnly = new("--outbound-only") { Description = "Listen on nothing; members that have a port relay. HTTPS_PROXY is honoured. Or GOSSIP_OUTBOUND_ONLY=true." };
     public static readonly Option<bool> Insecure = new("--insecure") { Description = "Listen beyond loopback without a secret or a certificate." };
 
     /// <summary>All that have a variable.</summary>
@@ -41,6 +43,12 @@ internal static class NodeOptions
     public static IReadOnlyList<NodeOption> OfSites { get; } = [PublicHost, DataPort, Device, Checkpoint, Certificate, CertificateKey, CertificatePassword, .. SiteSettings.All];
 
     public static SecuritySources Security(ParseResult parsed) => ProcessSettings.Security(name => All.Single(option => option.Option.Name == $"--{name}").Of(parsed));
+
+    /// <summary>The address of a process that is to listen on nothing; null for other processes.</summary>
+    public static SiteAddress? WithoutPort(ParseResult parsed, IReadOnlyList<PeerAddress> seeds, params NodeOption[] listening) =>
+        parsed.GetValue(OutboundOnly) || ProcessSettings.IsOn("outbound-only")
+            ? SiteAddress.OutboundOnly(seeds, listening.FirstOrDefault(option => parsed.GetValue(option.Option) is not null)?.Option.Name)
+            : null;
 
     /// <summary>The process's place among equal ones; null where its nodes were given instead.</summary>
     public static NodeAssignment? LayoutOf(ParseResult parsed)

@@ -66,7 +66,7 @@ internal static class OutsideOptions
         Invitation? invitation = takesFile && parsed.GetValue(File) is { } file && Invitation.IsAt(file) ? Invitation.Read(file)
             : !HasSeeds(parsed) && InvitationOfEnvironment is { } named ? Invitation.Read(named) : null;
         IReadOnlyList<PeerAddress> seeds = Seeds.Of(parsed) is { } text ? PeerAddress.ParseAll(text, Seeds.Place(parsed))
-            : invitation is not null ? SiteAddress.Of(invitation.Seeds, null, null, 0).Seeds
+            : invitation is not null ? invitation.Seeds
             : throw InputException.At("--seeds", "nothing", "host:port of a process of the cluster (or GOSSIP_SEEDS)");
         SecuritySources given = NodeOptions.Security(parsed);
         ClusterSecurity security = invitation is not null ? InvitedSecurity.Of(invitation, given) : experiment is null ? ClusterSecurity.Of(given) : ClusterSecurity.Of(experiment, given);

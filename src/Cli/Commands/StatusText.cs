@@ -41,6 +41,7 @@ internal static class StatusText
 
     private static string WithVerdict(StringBuilder text, ClusterStatus status)
     {
+        Table(text, ["relayed link", "through"], status.Relayed.Take(MostRows).Select(link => (string[])[$"{link.From} - {link.To}", link.Through]), status.Relayed.Length);
         text.Append('\n');
         foreach (string note in status.Notes) Line(text, $"note: {note}");
         foreach (string problem in status.Problems) Line(text, $"problem: {problem}");

@@ -47,7 +47,8 @@ internal static class SideWork
         WorkCount.Of(setup.Experiment, setup.Data!) is not { } work || gradients * work.Gradients / setup.Data!.Nodes <= Allowance;
 
     private static bool IsEveryOpen(Experiment experiment) =>
-        experiment.Defaults.Any(usual => usual.Path == "record.every") || experiment.Record.Every == 1 && !experiment.Source.Has("record.every");
+        experiment.Defaults.Any(usual => usual.Path == "record.every")
+        || experiment.Record.Every == 1 && !experiment.Source.Has("record.every");
 
     private static bool IsOptimumOptional(Experiment experiment, Problem problem) =>
         Problems.KnowsOptimum(experiment, problem)

@@ -115,7 +115,9 @@ internal sealed class LbfgsFit(FitProblem problem, double tolerance) : Fit(probl
 
     /// <summary>The further sums with which the next point could be certified.</summary>
     private Wanted ForCertificate() =>
-        _bound is { Needs: not Wanted.None } && InStandardErrors(_bound.Least(_slopes)) <= LastStep * tolerance ? _bound.Needs : Wanted.None;
+        _bound is { Needs: not Wanted.None } && InStandardErrors(_bound.Least(_slopes)) <= LastStep * tolerance
+            ? _bound.Needs
+            : Wanted.None;
 
     private double InStandardErrors(double squaredDecrement) => Math.Sqrt(squaredDecrement / Scale(0));
 

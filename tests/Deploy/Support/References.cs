@@ -73,7 +73,6 @@ internal sealed partial class References(Manifests all, params string[] elsewher
             probe.HttpGet.Port.Value.ShouldBe("http");
         }
         all.Variable("GOSSIP_PORT").ShouldBe($"{all.Port("control")}");
-        all.Variable("GOSSIP_DATA_PORT").ShouldBe($"{all.Port("lane")}");
         all.Variable("GOSSIP_HTTP").ShouldBe($"0.0.0.0:{all.Port("http")}");
         string peers = all.Set.Spec.ServiceName;
         all.Variable("GOSSIP_PUBLIC_HOST").ShouldBe($"$(GOSSIP_NAME).{peers}");

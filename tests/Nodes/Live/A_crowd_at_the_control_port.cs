@@ -6,6 +6,9 @@ namespace Gossip.Nodes.Tests;
 [Collection("cluster")]
 public class A_crowd_at_the_control_port
 {
+    /// <summary>How many strangers may wait.</summary>
+    private const int Most = 128;
+
     [Fact]
     public async Task Is_kept_small_and_a_member_gets_through_it()
     {
@@ -13,7 +16,7 @@ public class A_crowd_at_the_control_port
         await using Hosts hosts = new("path:2");
         LiveHost host = await hosts.Start("one", [0]);
         List<Socket> crowd = [];
-        for (int k = 0; k < 3 * ControlPortGate.Most; k++)
+        for (int k = 0; k < 3 * Most; k++)
         {
             crowd.Add(new(SocketType.Stream, ProtocolType.Tcp));
             await crowd[k].ConnectAsync(host.Address.Host, host.Address.Port, stop);
@@ -21,7 +24,7 @@ public class A_crowd_at_the_control_port
         await hosts.Start("two", [1]);
         await hosts.Tell("2 of 2 nodes");
         // nothing is ever sent to them: one that can be read has been closed
-        crowd.Count(socket => !socket.Poll(0, SelectMode.SelectRead)).ShouldBeLessThan(2 * ControlPortGate.Most);
+        crowd.Count(socket => !socket.Poll(0, SelectMode.SelectRead)).ShouldBeLessThan(2 * Most);
         crowd.ForEach(socket => socket.Dispose());
     }
 }

@@ -18,7 +18,7 @@ public class The_wait_before_an_expulsion
             Nodes = [],
             StableAfter = given,
         };
-        Akka.Configuration.Config config = ClusterConfig.Of(options.For(allNodes, ownNodes, 0), new([], 1, 1));
+        Akka.Configuration.Config config = ClusterConfig.Of(options.For(allNodes, ownNodes, 0), new([], 1));
         config.GetTimeSpan("akka.cluster.split-brain-resolver.stable-after").TotalSeconds.ShouldBe(seconds, 0.002);
     }
 }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Tests;
 
@@ -17,12 +18,13 @@ public class Who_is_at_a_seed
         CancellationToken stop = TestContext.Current.CancellationToken;
         using TcpListener proxy = new(IPAddress.Loopback, 0);
         proxy.Start();
-        Task<PeerProbe> state = ControlChannelTls.Look(new() { Name = "a", Nodes = [0], Secret = "test" }, "127.0.0.1", ((IPEndPoint)proxy.LocalEndpoint).Port);
+        using Switchboard board = new(new() { Identity = "a", Secret = "test" });
+        Task<Probe> probe = Probe.At(new("127.0.0.1", ((IPEndPoint)proxy.LocalEndpoint).Port), board);
         using (TcpClient client = await proxy.AcceptTcpClientAsync(stop))
         {
             if (answer != "closes at once") await client.GetStream().ReadExactlyAsync(new byte[50], stop);
             if (answer == "answers something else") await client.GetStream().WriteAsync(Encoding.ASCII.GetBytes("HTTP/1.1 503 Service Unavailable\r\n\r\n"), stop);
         }
-        (await state).ShouldBe(PeerProbe.NobodyThere);
+        (await probe).State.ShouldBe(PeerProbe.NobodyThere);
     }
 }

@@ -69,6 +69,21 @@ public class One_sum_over_the_members
     }
 
     [Fact]
+    public void The_tree_relays_as_few_links_as_its_graph_allows()
+    {
+        bool[] isHidden = [true, true, false, true, true, false];
+        IReadOnlyList<int>[] nodes = [.. Enumerable.Range(0, 6).Select(node => new[] { node })];
+
+        // The ring has the relayed links 0-1 and 3-4, and a tree can leave out only one link.
+        Relayed(MemberTree.Along(nodes, GraphSpec.Parse("ring:6", 1), isHidden)).ShouldBe(1);
+        Relayed(MemberTree.Along(nodes, GraphSpec.Parse("complete:6", 1), isHidden)).ShouldBe(0);
+        Relayed(MemberTree.Among(isHidden)).ShouldBe(0);
+        Relayed(MemberTree.Binary(6)).ShouldBe(3);
+
+        int Relayed(MemberTree tree) => Enumerable.Range(1, 5).Count(member => isHidden[member] && isHidden[tree.ParentOf(member)]);
+    }
+
+    [Fact]
     public void Parts_of_a_cut_graph_hang_from_the_root()
     {
         MemberTree tree = MemberTree.Along(

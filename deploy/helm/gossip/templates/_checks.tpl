@@ -23,9 +23,9 @@
 {{- else if or .Values.tls.existingSecret .Values.tls.certManager.enabled -}}
 {{- fail "tls: a certificate, but enabled is false; tls.enabled=true" -}}
 {{- end -}}
-{{- $ports := list (int .Values.ports.control) (int .Values.ports.lane) (int .Values.ports.http) -}}
-{{- if ne (len (uniq $ports)) 3 -}}
-{{- fail (printf "ports: %s; three different ones" (join ", " $ports)) -}}
+{{- $ports := list (int .Values.ports.control) (int .Values.ports.http) -}}
+{{- if ne (len (uniq $ports)) 2 -}}
+{{- fail (printf "ports: %s; two different ones" (join ", " $ports)) -}}
 {{- end -}}
 {{- end -}}
 

@@ -68,7 +68,6 @@ spec:
       {{- include "gossip.command" . | nindent 6 }}
       ports:
         - { name: control, containerPort: {{ .Values.ports.control }}, protocol: TCP }
-        - { name: lane, containerPort: {{ .Values.ports.lane }}, protocol: TCP }
         - { name: http, containerPort: {{ .Values.ports.http }}, protocol: TCP }
       {{- if not .Values.command }}
       {{- range $probe, $settings := .Values.probes }}
@@ -170,7 +169,6 @@ volumeMounts:
 - { name: GOSSIP_HOST, value: "0.0.0.0" }
 - { name: GOSSIP_PUBLIC_HOST, value: {{ if $isSite }}{{ quote .Values.site.publicHost }}{{ else }}"$(GOSSIP_NAME).{{ $name }}"{{ end }} }
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
-- { name: GOSSIP_DATA_PORT, value: "{{ .Values.ports.lane }}" }
 - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
 {{- if (.Values.resources.limits).memory }}
 - name: GOSSIP_MEMORY_LIMIT

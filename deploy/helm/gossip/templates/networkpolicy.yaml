@@ -13,7 +13,6 @@ spec:
         - podSelector: {{- include "gossip.members" . | nindent 12 }}
       ports:
         - { port: control, protocol: TCP }
-        - { port: lane, protocol: TCP }
     - from:
         {{- if .Values.networkPolicy.httpFrom }}
         {{- toYaml .Values.networkPolicy.httpFrom | nindent 8 }}
@@ -26,14 +25,12 @@ spec:
     - from: {{- toYaml $sites | nindent 8 }}
       ports:
         - { port: control, protocol: TCP }
-        - { port: lane, protocol: TCP }
     {{- end }}
   egress:
     - to:
         - podSelector: {{- include "gossip.members" . | nindent 12 }}
       ports:
         - { port: control, protocol: TCP }
-        - { port: lane, protocol: TCP }
     - to:
         {{- if .Values.networkPolicy.dns }}
         {{- toYaml .Values.networkPolicy.dns | nindent 8 }}

@@ -13,7 +13,6 @@ spec:
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:
     - { name: control, port: {{ .Values.ports.control }}, targetPort: control, protocol: TCP }
-    - { name: lane, port: {{ .Values.ports.lane }}, targetPort: lane, protocol: TCP }
     - { name: http, port: {{ .Values.ports.http }}, targetPort: http, protocol: TCP }
 ---
 # the page, of whichever pod is ready
@@ -53,14 +52,12 @@ spec:
   publishNotReadyAddresses: true
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:
-    {{- range $port := list "control" "lane" }}
-    - name: {{ $port }}
-      port: {{ get $.Values.ports $port }}
-      targetPort: {{ $port }}
+    - name: control
+      port: {{ .Values.ports.control }}
+      targetPort: control
       protocol: TCP
       {{- if eq ($service.type | default "") "NodePort" }}
-      # a site announces the ports that it listens on
-      nodePort: {{ get $.Values.ports $port }}
+      # a site announces the port that it listens on
+      nodePort: {{ .Values.ports.control }}
       {{- end }}
-    {{- end }}
 {{- end }}

@@ -18,7 +18,7 @@ internal sealed class SupervisedProcess(string name, IReadOnlyList<int> nodes) :
     /// <summary>The present or last life.</summary>
     public NodeProcess? Process { get; set; }
 
-    /// <summary>Where it listens or last listened; the next life takes the same lane.</summary>
+    /// <summary>Where it listens or last listened.</summary>
     public NodeReady? Ready { get; set; }
 
     /// <summary>Whether its end has been told.</summary>
@@ -37,7 +37,6 @@ internal sealed class SupervisedProcess(string name, IReadOnlyList<int> nodes) :
         .. checkpoints is null ? (string[])[] : ["--checkpoint", checkpoints],
         .. events is null ? (string[])[] : ["--events", Path.Combine(events, $"{name}-{Lives}.csv")],
         "--port", Port(_port.Number),
-        .. Ready is null ? (string[])[] : ["--data-port", Port(Ready.LaneAddress.Port)],
         .. seeds.Count == 0 ? (string[])[] : ["--seeds", string.Join(',', seeds)],
     ];
 

@@ -22,7 +22,7 @@ public sealed class ClusterInspector : IAsyncDisposable
 
     private ClusterInspector(ClusterClient client, string digest, IEnumerable<PeerAddress> lanes, HostOptions options)
     {
-        _visitor = new() { Identity = $"{options.Name}, for the model", Secret = options.Secret, Certificate = options.Certificate };
+        _visitor = options.Visitor($"{options.Name}, for the model");
         (_client, Digest, _lanes) = (client, digest, [.. lanes]);
         client.Waits += process => Waits?.Invoke($"waiting for the process at {process}");
     }

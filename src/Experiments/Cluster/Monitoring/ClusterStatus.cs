@@ -103,6 +103,9 @@ public sealed record ClusterStatus
     /// <summary>The lanes of processes that did not answer: nothing is known of them.</summary>
     public required ImmutableArray<string> Silent { get; init; }
 
+    /// <summary>The links that go through a relay, each once.</summary>
+    public ImmutableArray<RelayedLink> Relayed { get; init; } = [];
+
     /// <summary>The nodes that were taken out on purpose.</summary>
     public ImmutableArray<int> Excluded { get; init; } = [];
 
@@ -127,6 +130,8 @@ public sealed record ClusterStatus
             BusiestNode = links?.Busiest.Load,
             BusiestNodeId = links?.Busiest.Node,
             Excluded = [.. second.SelectMany(r => r.Excluded).Distinct().Order()],
+            Relayed = [.. second.SelectMany(r => r.Relayed ?? []).Select(link => string.CompareOrdinal(link.From, link.To) < 0 ? link : new(link.To, link.From, link.Through))
+                .DistinctBy(link => (link.From, link.To)).OrderBy(link => link.From, StringComparer.Ordinal).ThenBy(link => link.To, StringComparer.Ordinal)],
             Epsilon = second.Max(r => r.Epsilon),
             Measured = Studies.SiteRecord.Latest(second),
             IsOfPeers = second.Any(r => r.IsPeer),

@@ -21,6 +21,15 @@ internal static class ProcessSettings
         : ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort port) ? port
         : throw InputException.At(place, $"'{text}'", "a port, 0 to 65535");
 
+    /// <summary>Whether a switch is on, by its variable.</summary>
+    public static bool IsOn(string setting) =>
+        ValueOf(setting)?.ToLowerInvariant() switch
+        {
+            null or "0" or "false" => false,
+            "1" or "true" => true,
+            var text => throw InputException.At(VariableOf(setting), $"'{text}'", "true or false"),
+        };
+
     /// <summary>The name of a site or a peer.</summary>
     public static string Name(string text, string place) =>
         SameText.Normalise(text) is { Length: > 0 and <= LongestName } name && !name.Any(char.IsControl)

@@ -14,6 +14,9 @@ public sealed record PeerOptions
     /// <summary>The port to listen on, for a peer that a seed names; <c>GOSSIP_PORT</c>. Default: any free port.</summary>
     public int? Port { get; init; }
 
+    /// <summary>Whether this peer listens on nothing, and is called through the peers that do; <c>GOSSIP_OUTBOUND_ONLY</c>. Default: false.</summary>
+    public bool? OutboundOnly { get; init; }
+
     /// <summary>How many peers, with this one, have to be there before training begins; <c>GOSSIP_PEERS</c>. Default: 1. More may come later.</summary>
     public int? Peers { get; init; }
 
@@ -40,6 +43,7 @@ public sealed record PeerOptions
         {
             Seeds = Seeds ?? ProcessSettings.ValueOf("seeds"),
             Port = (int?)Number(Port, "port", 0, 65535, isWhole: true),
+            OutboundOnly = OutboundOnly ?? ProcessSettings.IsOn("outbound-only"),
             Peers = (int?)Number(Peers, "peers", 1, 1000, isWhole: true),
             Every = Number(Every, "every", 1, 1e9, isWhole: false),
             Invitation = Invitation ?? ProcessSettings.ValueOf("invitation"),

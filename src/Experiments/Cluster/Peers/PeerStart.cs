@@ -42,7 +42,9 @@ internal static class PeerStart
         SecuritySources sources = ProcessSettings.Security(ProcessSettings.ValueOf) with { Secret = options.Secret };
         ClusterSecurity security = invitation is null ? ClusterSecurity.Of(sources) : InvitedSecurity.Of(invitation, sources);
         SiteAddress address = AddressOf(options, options.Seeds is { } text ? PeerAddress.ParseAll(text, "seeds") : invitation?.Seeds ?? []);
-        bool isLocal = IPAddress.TryParse(address.Host, out IPAddress? host) && IPAddress.IsLoopback(host);
+        bool isLocal =
+            IPAddress.TryParse(address.IsOutboundOnly ? address.Seeds[0].Host : address.Host, out IPAddress? host)
+            && IPAddress.IsLoopback(host);
         if (!isLocal && security is { Secret: null, Certificate: null })
             throw InputException.At(
                 "secret",
@@ -57,6 +59,7 @@ internal static class PeerStart
             Host = address.Host,
             PublicHost = address.PublicHost,
             Port = address.Port,
+            OutboundOnly = address.IsOutboundOnly,
             LanePort = ProcessSettings.Port(ProcessSettings.ValueOf("data-port"), ProcessSettings.VariableOf("data-port")),
             Secret = security.Secret,
             SecondSecret = security.SecondSecret,
@@ -76,6 +79,8 @@ internal static class PeerStart
             && PodIdentity.Peers(publicHost, options.Port ?? 0, seeds.Count).SequenceEqual(seeds)
         )
             return new(seeds, host, publicHost, options.Port ?? 0);
+        if (options.OutboundOnly == true)
+            return SiteAddress.OutboundOnly(seeds, options.Port > 0 ? "port" : null);
         if (seeds.Count > 0)
             return SiteAddress.Of(seeds, host, publicHost, options.Port ?? 0, "seeds");
         return options.Peers > 1

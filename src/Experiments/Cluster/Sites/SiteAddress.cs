@@ -10,9 +10,21 @@ namespace Gossip.Experiments.Studies;
 /// <param name="Seeds">The members to contact first.</param>
 /// <param name="Host">The address to listen on.</param>
 /// <param name="PublicHost">The address at which others reach the process; null for <paramref name="Host"/>.</param>
-/// <param name="Port">The port for control messages; 0 for any.</param>
+/// <param name="Port">The one port; 0 for any.</param>
 internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host, string? PublicHost, int Port)
 {
+    /// <summary>Whether the process listens on nothing.</summary>
+    public bool IsOutboundOnly { get; private init; }
+
+    /// <summary>The address of a process that listens on nothing. Its seeds keep their names, which only a proxy may be able to resolve.</summary>
+    /// <param name="seeds">The members to contact first.</param>
+    /// <param name="listening">The place of an option that only a listening process has; null if none was given.</param>
+    public static SiteAddress OutboundOnly(IReadOnlyList<PeerAddress> seeds, string? listening) =>
+        seeds.Count == 0
+            ? throw InputException.At("seeds", "nothing", "a member that listens, through which an outbound-only process joins")
+        : listening is not null ? throw InputException.At(listening, "a place to listen for an outbound-only process", "one of the two")
+        : new(seeds, "127.0.0.1", null, 0) { IsOutboundOnly = true };
+
     /// <summary>
     /// The address of a site, with defaults for all that it has not given. Akka knows a member under one address only, so all names are
     /// resolved: every site then calls each member by the same numbers.
@@ -27,7 +39,11 @@ internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host
     {
         (IPAddress Address, int Port)[] found = [.. seeds.SelectMany(seed => Resolve(seed.Host).Select(address => (address, seed.Port)))];
         if (found.Length == 0)
-            throw InputException.At(place, $"'{seeds[0].Host}', which this machine cannot resolve", "a name that it knows, or an address");
+            throw InputException.At(
+                place,
+                $"'{seeds[0].Host}', which this machine cannot resolve",
+                "a name that it knows, or an address; behind a proxy, add --outbound-only"
+            );
         IPAddress? ownSeed = found.FirstOrDefault(seed => seed.Port == port && IsOfThisMachine(seed.Address)).Address;
         IPAddress? outer = publicHost is null ? null : Resolve(publicHost).FirstOrDefault();
         if (publicHost is not null && outer is null)
@@ -77,7 +93,11 @@ internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host
         }
         catch (SocketException)
         {
-            throw InputException.At("the invitation's seeds", $"{seed}, to which this machine has no route", "a seed that it can reach");
+            throw InputException.At(
+                "the invitation's seeds",
+                $"{seed}, to which this machine has no route",
+                "a seed that it can reach; behind a proxy, add --outbound-only"
+            );
         }
     }
 }

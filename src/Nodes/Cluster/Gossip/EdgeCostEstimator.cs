@@ -25,7 +25,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Cluster cluster, ActorSys
     /// <summary>Called several times a second, with the graph in use.</summary>
     public void Beat(Graph used)
     {
-        if (Stopwatch.GetElapsedTime(_toldAt) < TellEvery || cluster.State.Leader is not { } leader) return;
+        if (Stopwatch.GetElapsedTime(_toldAt) < TellEvery || MemberRoles.Leader(cluster) is not { } leader) return;
         _toldAt = Stopwatch.GetTimestamp();
         Measure().PipeTo(self);
         if (leader == cluster.SelfAddress) Decide(used);
@@ -35,7 +35,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Cluster cluster, ActorSys
     public void Take(Measured own)
     {
         CostTable.Merge(_known, own.Levels);
-        if (cluster.State.Leader is { } leader && leader != cluster.SelfAddress) Send(leader, $"{Word} {own.Levels}");
+        if (MemberRoles.Leader(cluster) is { } leader && leader != cluster.SelfAddress) Send(leader, $"{Word} {own.Levels}");
     }
 
     /// <summary>Takes a line that is about costs; false if it is about something else.</summary>

@@ -106,7 +106,7 @@ public sealed class LiveHost : ProcessHost
             : epoch.Incarnations.Where((life, node) => life != 0 && life != before.Incarnations[node]).Any())) Units.BeginAnew();
         _epoch = epoch;
         Interlocked.Increment(ref _epochs);
-        Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.Of(owner)!.LaneOf(owner))]);
+        Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.LaneOf(owner))]);
         foreach (IActorRef actor in _actors) actor.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
         Clocks.Set(PoissonClocks(epoch), _actors);
         int nodes = epoch.Incarnations.Count(i => i != 0);

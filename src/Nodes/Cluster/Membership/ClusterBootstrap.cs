@@ -15,6 +15,9 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>What is said of a process with another digest.</summary>
     public const string OtherExperiment = "runs another experiment; start both from the same file, data and plug-ins";
 
+    /// <summary>How often a process has to hang up before it is taken for an earlier release. One that ends does so once.</summary>
+    private const int Persistent = 3;
+
     private readonly ICandidate _host;
     private readonly Cluster _cluster;
     private readonly ActorSystem _system;
@@ -22,11 +25,19 @@ internal sealed class ClusterBootstrap : IMembership
     private readonly Admission _admission;
     private readonly ConcurrentDictionary<PeerAddress, int> _suspects = [];
     private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly ConcurrentDictionary<PeerAddress, bool> _asking = [];
+    private ClusterEvent.CurrentClusterState? _met;
     private bool _hasComplained;
+
+    /// <summary>1 while no other process has tried to dial this one's port.</summary>
+    private int _isUntried;
+    private volatile bool _isHiding;
 
     public ClusterBootstrap(ICandidate host, Cluster cluster, ActorSystem system, IActorRef self)
     {
         (_host, _cluster, _system, _self) = (host, cluster, system, self);
+        // Names, such as those of pods, may be found only by and by.
+        _isUntried = host.Board.MayBeShutOff && !host.WasMember && host.Options.Layout is null && !IsNamed() && !host.Options.Seeds.Any(IsSelf) ? 1 : 0;
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
             StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
@@ -62,7 +73,9 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>Called several times a second.</summary>
     public void Beat()
     {
-        if (!_admission.Beat(Now)) return;
+        TellSwitchboard();
+        if (_host.Board.Holds.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
+        if (_isHiding || !_admission.Beat(Now)) return;
         _ = Ask();
         if (IsMember || _admission.HasHeard || Now < 15 || _hasComplained || _host.Options.Seeds.All(IsSelf)) return;
         _hasComplained = true;
@@ -72,11 +85,23 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>The cluster has given a member up for dead.</summary>
     public void Expelled(Member member) => _admission.Expelled(member.Address.ToString());
 
+    private void TellSwitchboard()
+    {
+        ClusterEvent.CurrentClusterState state = _cluster.State;
+        if (ReferenceEquals(state, _met)) return;
+        _met = state;
+        _host.Board.Meet([.. state.Members.Select(member => new Acquaintance(MemberRoles.LaneOf(member), MemberRoles.Of(member)?.Process ?? "")
+        {
+            IsReachable = !state.Unreachable.Contains(member),
+            OnlyRelays = MemberRoles.IsRelay(member),
+        })]);
+    }
+
     private async Task Complain()
     {
         foreach (PeerAddress seed in _host.Options.Seeds)
             if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) _host.Notice($"cannot resolve '{seed.Host}', the name of a seed; retrying");
-        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)} (do they {(ControlChannelTls.IsOn(_host.Options) ? "use the same" : "require a")} secret or certificate?); retrying");
+        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)} (do they {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?); retrying");
     }
 
     /// <summary>A line has come from another process.</summary>
@@ -84,12 +109,14 @@ internal sealed class ClusterBootstrap : IMembership
     {
         if (line == DiscoveryResponse.Question)
         {
-            sender.Tell(new DiscoveryResponse(_host.Digest, _host.Lane).ToString(), _self);
+            sender.Tell(new DiscoveryResponse(_host.Digest, _host.Board.Address).ToString(), _self);
             return;
         }
         if (JoinProbe.Parse(line, out string version) is not { } greeting)
         {
-            _host.Notice($"{sender.Path.Address}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
+            // It cannot read the answer, and so tells its user that the versions differ.
+            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) sender.Tell(_admission.Introduce(isQuestion: false).ToString(), _self);
+            if (_suspects.TryAdd(new(sender.Path.Address.Host ?? "", sender.Path.Address.Port ?? 0), 0)) _host.Notice($"{sender.Path.Address}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
             return;
         }
         if (greeting.IsQuestion) sender.Tell(_admission.Introduce(isQuestion: false).ToString(), _self);
@@ -112,16 +139,45 @@ internal sealed class ClusterBootstrap : IMembership
 
     private async Task Ask(PeerAddress seed, string question)
     {
-        foreach (string name in IsNamed() ? [seed.Host] : await Names(seed.Host).ConfigureAwait(false))
+        // On slow links, a look takes longer than the pause between two.
+        if (!_asking.TryAdd(seed, true)) return;
+        try
         {
-            Address address = At(name, seed.Port);
-            if (!_admission.Asks(address.ToString())) continue;
-            PeerProbe state = await ControlChannelTls.Look(_host.Options, name, seed.Port).ConfigureAwait(false);
-            if (state == PeerProbe.Other) Suspect(seed);
-            if (state != PeerProbe.Same) continue;
-            _admission.Sees(address.ToString(), Now);
-            _system.ActorSelection(new RootActorPath(address) / "user" / "member").Tell(question, _self);
+            foreach (string name in IsNamed() || !_host.Board.Address.Listens || !seed.Listens ? [seed.Host] : await Names(seed.Host).ConfigureAwait(false))
+                await Ask(seed, new(name, seed.Port), question).ConfigureAwait(false);
         }
+        finally
+        {
+            _asking.TryRemove(seed, out _);
+        }
+    }
+
+    private async Task Ask(PeerAddress seed, PeerAddress at, string question)
+    {
+        Address address = At(at.Host, at.Port);
+        if (!_admission.Asks(address.ToString())) return;
+        Probe probe = await Probe.At(at, _host.Board).ConfigureAwait(false);
+        if (probe.State == PeerProbe.Other) Suspect(seed);
+        if (probe.State == PeerProbe.Earlier && _suspects.AddOrUpdate(seed, 1, (_, times) => times + 1) == Persistent) _host.Notice($"the process at {seed} {Probe.OfEarlierRelease}");
+        if (probe.Found is not { } found || !await CanBeCalled(at, found).ConfigureAwait(false)) return;
+        // A process without a port may not know the seed's numbers, which Akka needs.
+        if (_host.Board.Address.IsHidden) address = At(found.Address.Host, found.Address.Port);
+        if (!_admission.Asks(address.ToString())) return;
+        _admission.Sees(address.ToString(), Now);
+        _system.ActorSelection(new RootActorPath(address) / "user" / "member").Tell(question, _self);
+    }
+
+    /// <summary>Whether the members could call this process. If the first one that it meets cannot dial its port, it does without one.</summary>
+    private async Task<bool> CanBeCalled(PeerAddress seed, Whereabouts found)
+    {
+        Switchboard board = _host.Board;
+        if (board.Address.IsHidden) return !_isHiding && board.Holds.Any;
+        if (Volatile.Read(ref _isUntried) == 0 || found.Instance == board.Instance || Own is not null) return !_isHiding;
+        if (await Probe.IsReachedBy(seed, board).ConfigureAwait(false) is not { } isReached) return false;
+        if (Interlocked.Exchange(ref _isUntried, 0) == 0 || isReached || Own is not null) return !_isHiding;
+        _isHiding = true;
+        _host.Hide($"{seed} cannot reach this process at {board.Address}; it goes on without a port, as with --outbound-only");
+        return false;
     }
 
     /// <summary>

@@ -49,17 +49,9 @@ internal static class ClusterConfig
             retry-gate-closed-for = 1s
             untrusted-mode = on
             trusted-selection-paths = ["/user/member", "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
-            dot-netty.tcp {
-              hostname = "{{options.Host}}"
-              public-hostname = "{{options.PublicHost ?? options.Host}}"
-              port = {{options.Port}}
-              maximum-frame-size = 128000b
-              tcp-reuse-addr = off
-              enable-ssl = {{(ControlChannelTls.IsOn(options) ? "on" : "off")}}
-              connection-timeout = 3s
-              # control messages are few, and each is waited for
-              batching.enabled = off
-            }
+            enabled-transports = ["akka.remote.switchboard"]
+            switchboard.transport-class = "Gossip.Nodes.Live.SwitchboardTransport, Gossip.Nodes"
+            handshake-timeout = {{SwitchboardTransport.Patience}}s
           }
           cluster {
             roles = [{{string.Join(", ", roles.ToRoles().Select(role => $"\"{role}\""))}}]

@@ -1,6 +1,4 @@
 using System.ComponentModel;
-using Akka.Actor;
-using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 
@@ -13,7 +11,7 @@ namespace Gossip.Nodes.Live;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDiscovery
 {
-    private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(3), Pause = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(500);
 
     /// <summary>A client of the cluster, the digest of its experiment in hexadecimal digits, and the lanes of those that answered; null where none did. A seed with another secret is an <see cref="InputException"/>, and seeds where nobody listens are a <see cref="RunFailedException"/>.</summary>
     /// <param name="options">Name, seeds, secret and certificate of whoever asks.</param>
@@ -21,59 +19,43 @@ public static class ClusterDiscovery
     /// <param name="stop">Ends it.</param>
     public static async Task<(ClusterClient Client, string Digest, IReadOnlyList<PeerAddress> Lanes)?> Find(HostOptions options, TimeSpan patience, CancellationToken stop = default)
     {
-        if ((await Task.WhenAll(options.Seeds.Select(seed => IsClosed(seed, options))).WaitAsync(stop).ConfigureAwait(false)).All(closed => closed))
-            throw new RunFailedException($"no process answers at {string.Join(", ", options.Seeds)}: connection refused");
-        ActorSystem system = await ProcessHost.StartSystem(options, new([], 0, 0)).ConfigureAwait(false);
-        try
+        using Switchboard board = new(options.Visitor(options.Name));
+        long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
+        for (bool isFirst = true; ; isFirst = false)
         {
-            long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
-            while (true)
+            Probe[] probes = await LookAtSeeds(options.Seeds, board).WaitAsync(stop).ConfigureAwait(false);
+            if (isFirst && probes.All(probe => probe.State == PeerProbe.Refused))
+                throw new RunFailedException($"no process answers at {string.Join(", ", options.Seeds)}: connection refused");
+            if (probes.Select(probe => probe.Found).OfType<Whereabouts>().Where(one => one.Entries.Count > 0).ToArray() is [var first, ..] found)
             {
-                DiscoveryResponse[] found = [.. (await Task.WhenAll(options.Seeds.Select(seed => Ask(seed, options, system))).ConfigureAwait(false)).SelectMany(d => d).Distinct()];
-                if (found.Length > 0)
-                {
-                    string digest = found[0].Digest;
-                    ClusterClient client = new(new() { Identity = options.Name, Experiment = Convert.FromHexString(digest), Secret = options.Secret, Certificate = options.Certificate });
-                    return (client, digest, [.. found.Where(d => d.Digest == digest).Select(d => d.Lane)]);
-                }
-                if (Environment.TickCount64 > deadline) return null;
-                await Task.Delay(Pause, stop).ConfigureAwait(false);
+                Whereabouts[] alike = [.. found.Where(one => one.Digest == first.Digest)];
+                PeerAddress[] relays = [.. options.Seeds.Union(alike.SelectMany(one => one.Relays))];
+                ClusterClient client = new(options.Visitor(options.Name) with { Experiment = Convert.FromHexString(first.Digest), Relays = relays });
+                return (client, first.Digest, [.. alike.SelectMany(one => one.Entries).Distinct()]);
             }
-        }
-        finally
-        {
-            await system.Terminate().ConfigureAwait(false);
+            if (Environment.TickCount64 > deadline)
+                return probes.Any(probe => probe.State == PeerProbe.Earlier) ? throw new RunFailedException($"the process at {string.Join(", ", options.Seeds)} {Probe.OfEarlierRelease}") : null;
+            await Task.Delay(Pause, stop).ConfigureAwait(false);
         }
     }
 
-    private static async Task<bool> IsClosed(PeerAddress seed, HostOptions options)
+    /// <summary>What stands at the seeds. Once one of them has answered, the others get a moment only.</summary>
+    private static async Task<Probe[]> LookAtSeeds(IReadOnlyList<PeerAddress> seeds, Switchboard board)
     {
-        foreach (string name in await ClusterBootstrap.Names(seed.Host).ConfigureAwait(false))
-            if (await ControlChannelTls.Look(options, name, seed.Port).ConfigureAwait(false) != PeerProbe.Refused) return false;
-        return true;
+        Task<Probe[]>[] looks = [.. seeds.Select(seed => LookAt(seed, board))];
+        await foreach (Task<Probe[]> look in Task.WhenEach(looks).ConfigureAwait(false))
+            if ((await look.ConfigureAwait(false)).Any(probe => probe.Found is { Entries.Count: > 0 })) break;
+        await Task.WhenAny(Task.WhenAll(looks), Task.Delay(Pause)).ConfigureAwait(false);
+        return [.. looks.Where(look => look.IsCompletedSuccessfully).SelectMany(look => look.Result)];
     }
 
-    private static async Task<DiscoveryResponse[]> Ask(PeerAddress seed, HostOptions options, ActorSystem system)
+    /// <summary>A name may stand for several processes.</summary>
+    private static async Task<Probe[]> LookAt(PeerAddress seed, Switchboard board)
     {
-        List<DiscoveryResponse> found = [];
-        foreach (string name in await ClusterBootstrap.Names(seed.Host).ConfigureAwait(false))
-        {
-            PeerProbe state = await ControlChannelTls.Look(options, name, seed.Port).ConfigureAwait(false);
-            if (state == PeerProbe.Other) throw InputException.At($"{seed}", "a process with another secret or certificate, or none", "the secret or certificate of the cluster");
-            if (state != PeerProbe.Same) continue;
-            Address address = new PeerAddress(name, seed.Port).Of(Cluster.Get(system).SelfAddress.Protocol, system.Name);
-            try
-            {
-                string answer = await system.ActorSelection(new RootActorPath(address) / "user" / "member").Ask<string>(DiscoveryResponse.Question, AnswerPatience).ConfigureAwait(false);
-                if (DiscoveryResponse.Parse(answer) is { } directions) found.Add(directions);
-                // who answers to the name itself answers to no address
-                if (name == seed.Host) break;
-            }
-            catch (AskTimeoutException)
-            {
-                // not this one
-            }
-        }
-        return [.. found];
+        IEnumerable<string> names = await ClusterBootstrap.Names(seed.Host).ConfigureAwait(false);
+        Probe[] probes = await Task.WhenAll(names.Select(name => Probe.At(new(name, seed.Port), board))).ConfigureAwait(false);
+        return probes.Any(probe => probe.State == PeerProbe.Other)
+            ? throw InputException.At($"{seed}", "a process with another secret or certificate, or none", "the secret or certificate of the cluster")
+            : probes;
     }
 }

@@ -2,7 +2,6 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Diagnostics;
 using Akka.Actor;
-using Akka.Actor.Setup;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
@@ -35,13 +34,17 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         _wasMember = options.Known.Count > 0;
         if (options.Handover is { } place)
         {
-            (Wire, Roles, _digest, _seeds) = (place.Wire, place.Roles, place.Digest, place.Known);
+            (Board, Wire, Roles, _digest, _seeds) = (place.Board, place.Wire, place.Roles, place.Digest, place.Known);
             return;
         }
-        Wire = TcpTransport.Start(new()
+        TransportOptions lane = new()
         {
             Host = options.Host,
-            Port = options.LanePort,
+            Port = options.Port > 0 ? options.Port : options.LanePort,
+            IsPortOption = options.Port > 0,
+            Reach = options.OutboundOnly ? Reach.OutboundOnly : Reach.Listens,
+            Relays = options.Seeds,
+            OnlyRelays = options.OnlyRelays,
             PublicHost = options.PublicHost,
             Identity = options.Name,
             Nodes = nodes,
@@ -54,8 +57,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Float32 = options.Float32,
             MaxVector = Math.Max(numbers, 1),
             MaxQueuedMessages = waiting,
-        }, HandshakeFrame.ThisVersion);
-        Roles = new([.. nodes], incarnation, Wire.Address.Port) { Layout = options.Layout, Name = options.Site is null ? null : options.Name };
+        };
+        Board = new(lane);
+        Wire = TcpTransport.Over(Board, lane);
+        Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Site is not null, OnlyRelays = options.OnlyRelays };
         Wire.Refused += refusal =>
         {
             if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Notice(refusal.Line);
@@ -68,10 +73,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Done when the process is to end: it was stopped, or cannot go on.</summary>
     public Task<HostExit> Ended => _ended.Task;
 
-    /// <summary>The lane's address.</summary>
+    /// <summary>Where the process takes vectors and questions: its one address.</summary>
     public PeerAddress Lane => Wire.Address;
 
-    /// <summary>The address of the cluster's control messages, which others give as a seed; known once started.</summary>
+    /// <summary>The same address as the membership spells it, which others give as a seed; known once started.</summary>
     public PeerAddress Address { get; private set; }
 
     /// <summary>The addresses of all that it has met.</summary>
@@ -83,6 +88,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     /// <summary>Nodes of the experiment.</summary>
     internal abstract int AllNodes { get; }
+
+    internal Switchboard Board { get; }
 
     internal Transport Wire { get; }
 
@@ -98,6 +105,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     string ICandidate.Digest => _digest;
 
+    Switchboard ICandidate.Board => Board;
+
     bool ICandidate.WasMember => _wasMember;
 
     IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds;
@@ -109,6 +118,12 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     void ICandidate.Remember(Address address) => Remember(address);
 
     void ICandidate.Rejoin(string why) => Rejoin(why);
+
+    void ICandidate.Hide(string why)
+    {
+        Notice(why);
+        BeginAnew(Board.Hide);
+    }
 
     /// <summary>Where this process and its nodes stand.</summary>
     public Task<ProcessReport> Report(bool withRows) => Report(withRows ? Detail.AllRows : Detail.Estimates);
@@ -168,7 +183,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             await _stopped.CancelAsync().ConfigureAwait(false);
             ActorSystem system = Interlocked.Exchange(ref _system, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
             await _member!.GracefulStop(LeavePatience).ConfigureAwait(false);
-            return new(Wire, system, Roles, _digest, _seeds);
+            return new(Board, Wire, system, Roles, _digest, _seeds);
         }
         finally
         {
@@ -208,7 +223,12 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Begins a new life in the cluster, because the rest has gone on without this process.</summary>
     internal void Rejoin(string why)
     {
-        if (_stopped.IsCancellationRequested || !ComesBack(why)) return;
+        if (!_stopped.IsCancellationRequested && ComesBack(why)) BeginAnew(() => _wasMember = true);
+    }
+
+    /// <summary>Ends the actor system, makes a change, and starts another one.</summary>
+    private void BeginAnew(Action change)
+    {
         _ = Task.Run(async () =>
         {
             await _turn.WaitAsync().ConfigureAwait(false);
@@ -216,7 +236,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             {
                 if (_stopped.IsCancellationRequested) return;
                 if (Interlocked.Exchange(ref _system, null) is { } old) await old.Terminate().ConfigureAwait(false);
-                _wasMember = true;
+                change();
                 Return();
                 await Begin().ConfigureAwait(false);
             }
@@ -233,24 +253,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         });
     }
 
-    internal static async Task<ActorSystem> StartSystem(HostOptions options, MemberRoles roles)
-    {
-        try
-        {
-            ActorSystemSetup setup = ActorSystemSetup.Create(BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)));
-            ActorSystem system = ActorSystem.Create(ClusterConfig.SystemName, ControlChannelTls.Of(options) is { } seal ? setup.And(seal) : setup);
-            ControlPortGate.Before(system);
-            return system;
-        }
-        catch (Exception cause) when (cause.ToString().Contains("already in use", StringComparison.OrdinalIgnoreCase) || cause.GetBaseException() is System.Net.Sockets.SocketException)
-        {
-            await Task.Yield();
-            throw InputException.At($"--port {options.Port}", $"a port that is not available at {options.Host} ({RootOf(cause).Message})", "a free port, or 0 for any");
-        }
-    }
-
-    /// <summary>What began it: an aggregate says the first that is none, which has causes of its own.</summary>
-    private static Exception RootOf(Exception cause) => cause.GetBaseException().GetBaseException();
+    internal static ActorSystem StartSystem(HostOptions options, MemberRoles roles, Switchboard board) =>
+        ActorSystem.Create(ClusterConfig.SystemName, BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)).And(new SwitchboardTransport.Wiring(board)));
 
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static async Task<THost> Started<THost>(THost host) where THost : ClusterHost
@@ -288,15 +292,13 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     private protected abstract void DisposeNodes();
 
-    /// <summary>The lanes of the other members; replicas in the order of their numbers.</summary>
+    /// <summary>The lanes of the other members, without mere relays; replicas in the order of their numbers.</summary>
     private protected ImmutableArray<PeerAddress> Others() => _system is not { } system ? []
-        : [.. Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Cluster.Get(system).SelfUniqueAddress).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.Of(m)?.LaneOf(m)).OfType<PeerAddress>()];
+        : [.. Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Cluster.Get(system).SelfUniqueAddress && !MemberRoles.IsRelay(m)).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.LaneOf(m))];
 
     private async Task Begin()
     {
-        // a process that comes back keeps its port
-        HostOptions options = Address.Port == 0 ? Options : Options with { Port = Address.Port };
-        ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : await StartSystem(options, Roles).ConfigureAwait(false);
+        ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : StartSystem(Options, Roles, Board);
         Cluster cluster = Cluster.Get(system);
         Address = PeerAddress.Of(cluster.SelfAddress);
         Props member = Populate(system);

@@ -1,9 +1,8 @@
-using Gossip.Core;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>What a process answers to somebody outside who asks the way, as one line of text: the digest of its experiment, and its lane.</summary>
+/// <summary>The answer to the commands of earlier releases, which ask Akka for the way. At the lane that it names, they are told that the versions differ.</summary>
 internal sealed record DiscoveryResponse(string Digest, PeerAddress Lane)
 {
     /// <summary>The question.</summary>
@@ -12,17 +11,4 @@ internal sealed record DiscoveryResponse(string Digest, PeerAddress Lane)
     private const string Mark = "gossip-1";
 
     public override string ToString() => $"{Mark} here {Digest} {Lane}";
-
-    /// <summary>Reads the answer; null where it is none.</summary>
-    public static DiscoveryResponse? Parse(string line)
-    {
-        try
-        {
-            return line.Split(' ') is [Mark, "here", { Length: 64 } digest, var lane] ? new(digest, PeerAddress.Parse(lane, "lane")) : null;
-        }
-        catch (InputException)
-        {
-            return null;
-        }
-    }
 }

@@ -38,7 +38,7 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
                 Look();
                 break;
             // Members that train already also send orders and timings, which concern nodes only.
-            case string line when line == DiscoveryResponse.Question || JoinProbe.Parse(line, out _) is not null:
+            case string line when line.StartsWith("gossip-", StringComparison.Ordinal):
                 _entrance.Heard(line, Sender);
                 break;
             case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:

@@ -5,9 +5,17 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Live;
 
 /// <summary>A place in a cluster that one host passes to the next, so that the process stays a member when its nodes begin.</summary>
+/// <param name="Board">The connections.</param>
 /// <param name="Wire">The lane.</param>
 /// <param name="System">The actor system, without an actor that watches the members.</param>
 /// <param name="Roles">What the member says of itself.</param>
 /// <param name="Digest">The digest by which the members know each other, in hexadecimal digits.</param>
 /// <param name="Known">The addresses of all processes that the member has met.</param>
-internal sealed record Handover(Transport Wire, ActorSystem System, MemberRoles Roles, string Digest, ImmutableHashSet<PeerAddress> Known);
+internal sealed record Handover(
+    Switchboard Board,
+    Transport Wire,
+    ActorSystem System,
+    MemberRoles Roles,
+    string Digest,
+    ImmutableHashSet<PeerAddress> Known
+);

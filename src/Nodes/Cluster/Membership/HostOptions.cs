@@ -15,11 +15,17 @@ public sealed record HostOptions
     /// <summary>Address to listen on.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
-    /// <summary>Port of the cluster's control messages; 0 takes a free one.</summary>
+    /// <summary>The one port of the process; 0 takes a free one.</summary>
     public int Port { get; init; }
 
-    /// <summary>Port of the lane that vectors take; 0 takes a free one.</summary>
+    /// <summary>Stands for <see cref="Port"/> where that is 0, and is not used otherwise.</summary>
     public int LanePort { get; init; }
+
+    /// <summary>Whether the process listens on nothing, and is called through the members that do.</summary>
+    internal bool OutboundOnly { get; init; }
+
+    /// <summary>Whether the process has no data, and is there only to relay.</summary>
+    internal bool OnlyRelays { get; init; }
 
     /// <summary>The name others reach this process by, where it is not <see cref="Host"/>.</summary>
     public string? PublicHost { get; init; }
@@ -51,7 +57,7 @@ public sealed record HostOptions
     /// <summary>Another secret that is accepted from other processes, while the cluster changes its secret.</summary>
     internal string? SecondSecret { get; init; }
 
-    /// <summary>The certificate for both lanes.</summary>
+    /// <summary>The certificate of this process.</summary>
     public ClusterCertificate? Certificate { get; init; }
 
     /// <summary>Lets a process without certificate and secret listen beyond loopback.</summary>
@@ -95,6 +101,10 @@ public sealed record HostOptions
 
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };
+
+    /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
+    internal TransportOptions Visitor(string identity) =>
+        new() { Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate, Reach = Reach.Visitor, Relays = Seeds };
 
     /// <summary>The same for a process with some of all nodes, whose work needs a unit of so many seconds. The others are taken to have as many nodes.</summary>
     internal HostOptions For(int allNodes, int ownNodes, double unit) =>

@@ -15,8 +15,8 @@ internal interface ICandidate
     /// <summary>The digest of its experiment.</summary>
     string Digest { get; }
 
-    /// <summary>Where it can be asked for its state.</summary>
-    PeerAddress Lane { get; }
+    /// <summary>Its connections.</summary>
+    Switchboard Board { get; }
 
     /// <summary>Whether it has been a member in an earlier life.</summary>
     bool WasMember { get; }
@@ -35,4 +35,7 @@ internal interface ICandidate
 
     /// <summary>Makes it begin a new life in the cluster, and says why.</summary>
     void Rejoin(string why);
+
+    /// <summary>Makes it close its port and try again as a member that only dials out, and says why.</summary>
+    void Hide(string why);
 }

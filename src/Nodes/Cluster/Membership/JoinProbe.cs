@@ -10,7 +10,10 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed record JoinProbe(bool IsQuestion, string Digest, string Self, string Leader, int Members, bool MayBegin)
 {
-    private const string Mark = "gossip-1";
+    private const string Mark = "gossip-2";
+
+    /// <summary>How the question of an earlier release begins.</summary>
+    public const string EarlierQuestion = "gossip-1 who ";
 
     /// <summary>Whether the speaker is in a cluster.</summary>
     public bool IsMember => Leader.Length > 0;

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Wire;
 
@@ -8,15 +9,25 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// What a member of the cluster says of itself, in the roles that Akka.Cluster spreads with the membership: the nodes it
-/// owns, their incarnation, and the port of its lane.
+/// owns, their incarnation, and its name.
 /// </summary>
-internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, int LanePort)
+internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
 {
+    private const string InSums = "sums", Relays = "relay";
+
     /// <summary>The layout that its nodes follow from; null where they were given.</summary>
     public NodeAssignment? Layout { get; init; }
 
     /// <summary>The name of a process that takes part in sums; null for other processes.</summary>
-    public string? Name { get; init; }
+    public string? Name => IsInSums ? Process : null;
+
+    public bool IsInSums { get; init; }
+
+    /// <summary>The name of the process, which its certificate may have to bear.</summary>
+    public string Process { get; init; } = "";
+
+    /// <summary>Whether it has no data, and is there only to relay.</summary>
+    public bool OnlyRelays { get; init; }
 
     /// <summary>The oldest member first.</summary>
     public static Comparer<Member> ByAge { get; } = Comparer<Member>.Create((a, b) => a.Equals(b) ? 0 : a.IsOlderThan(b) ? -1 : 1);
@@ -25,8 +36,9 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     public IEnumerable<string> ToRoles() =>
     [
         string.Create(CultureInfo.InvariantCulture, $"incarnation={Incarnation}"),
-        string.Create(CultureInfo.InvariantCulture, $"lane={LanePort}"),
-        .. Name is null ? (string[])[] : [$"name={Convert.ToHexString(Encoding.UTF8.GetBytes(Name))}"],
+        $"name={Convert.ToHexString(Encoding.UTF8.GetBytes(Process))}",
+        .. IsInSums ? (string[])[InSums] : [],
+        .. OnlyRelays ? (string[])[Relays] : [],
         .. Layout is null ? (string[])[] :
         [
             string.Create(CultureInfo.InvariantCulture, $"replica={Layout.Replica}"),
@@ -40,8 +52,8 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     public static MemberRoles? Of(Member member)
     {
         uint? incarnation = null, since = null;
-        int? lane = null, replica = null, replicas = null;
-        string? name = null;
+        int? replica = null, replicas = null;
+        string name = "";
         List<int> nodes = [];
         foreach (string role in member.Roles)
         {
@@ -49,14 +61,13 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
             if (parts is ["name", var digits] && digits.Length % 2 == 0 && digits.All(char.IsAsciiHexDigit)) name = Encoding.UTF8.GetString(Convert.FromHexString(digits));
             if (parts.Length != 2 || !uint.TryParse(parts[1], NumberStyles.None, CultureInfo.InvariantCulture, out uint value)) continue;
             if (parts[0] == "incarnation") incarnation = value;
-            else if (parts[0] == "lane") lane = (int)value;
             else if (parts[0] == "replica") replica = (int)value;
             else if (parts[0] == "replicas") replicas = (int)value;
             else if (parts[0] == "since") since = value;
             else if (parts[0] == "node") nodes.Add((int)value);
         }
         NodeAssignment? layout = replica is { } r && replicas is { } all && since is { } began ? new(r, all, began) : null;
-        return incarnation is { } i && lane is { } port ? new([.. nodes.Order()], i, port) { Layout = layout, Name = name } : null;
+        return incarnation is { } i ? new([.. nodes.Order()], i) { Layout = layout, Process = name, IsInSums = member.HasRole(InSums), OnlyRelays = IsRelay(member) } : null;
     }
 
     /// <summary>The members that are up and can be reached, the oldest first.</summary>
@@ -84,6 +95,15 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation, 
     public static string Claimed(string process, Member rival) =>
         $"{process}: a node of this process already belongs to the process at {PeerAddress.Of(rival.Address)}; give each process its own nodes";
 
-    /// <summary>Where the member's lane is.</summary>
-    public PeerAddress LaneOf(Member member) => new(member.Address.Host ?? "localhost", LanePort);
+    /// <summary>Whether a member is there only to relay.</summary>
+    public static bool IsRelay(Member member) => member.HasRole(Relays);
+
+    /// <summary>The member that speaks for all: Akka's leader, or the first other member where that one only relays.</summary>
+    public static Address? Leader(Cluster cluster) =>
+        cluster.State.Members.Any(member => member.Address == cluster.State.Leader && IsRelay(member))
+            ? Present(cluster).FirstOrDefault(member => !IsRelay(member))?.Address
+            : cluster.State.Leader;
+
+    /// <summary>Where a member is called.</summary>
+    public static PeerAddress LaneOf(Member member) => PeerAddress.Of(member.Address);
 }

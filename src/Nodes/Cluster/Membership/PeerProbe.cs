@@ -14,4 +14,7 @@ internal enum PeerProbe
 
     /// <summary>A process with another one.</summary>
     Other,
+
+    /// <summary>A process with the same one that hangs up on the request, as those of earlier releases do.</summary>
+    Earlier,
 }

@@ -20,10 +20,11 @@ internal sealed class PeerActor(PeerHost host) : EntranceActor(host)
         ];
         foreach (Member member in others)
             host.Remember(member.Address);
-        string[] lanes = [.. others.Select(member => MemberRoles.Of(member)?.LaneOf(member).ToString()).OfType<string>()];
+        string[] lanes = [.. others.Select(member => MemberRoles.LaneOf(member).ToString())];
         bool isAdmitted = Cluster.SelfMember.Status == MemberStatus.Up;
         host.Do(node =>
         {
+            node.Address = host.Lane.ToString();
             Array.ForEach(lanes, node.Meet);
             node.IsAdmitted = isAdmitted;
         });

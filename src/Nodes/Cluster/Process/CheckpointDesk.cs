@@ -23,10 +23,9 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
     /// <summary>How long another process may stay silent.</summary>
     public TimeSpan Patience { get; } = TimeSpan.FromSeconds(6) + ClusterClient.TimeFor((long)own.Count * dimension);
 
-    /// <summary>The desk of a replica with a name and a fixed data port; null for other processes, and for those that end with a result.</summary>
+    /// <summary>The desk of a replica with a name and a fixed port; null for other processes, and for those that end with a result.</summary>
     public static CheckpointDesk? Of(HostOptions options, ReadOnlyMemory<byte>? digest, IReadOnlyList<int> own, int dimension) =>
-        options
-            is { Layout: not null, PublicHost: not null, LanePort: > 0, CheckpointFolder: { } folder, Site: not { EndsWithResult: true } }
+        options is { Layout: not null, PublicHost: not null, Port: > 0, CheckpointFolder: { } folder, Site: not { EndsWithResult: true } }
         && digest is { } experiment
             ? new(options, new(folder, experiment), own, dimension)
             : null;
@@ -35,7 +34,7 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
     public async Task FetchOwn()
     {
         IEnumerable<string> hosts = options.Seeds.Concat(options.Known).Select(other => other.Host).Except([options.PublicHost!]);
-        List<int>?[] taken = await Task.WhenAll(hosts.Select(host => Fetch(new(host, options.LanePort), own)));
+        List<int>?[] taken = await Task.WhenAll(hosts.Select(host => Fetch(new(host, options.Port), own)));
         int[] nodes = [.. taken.SelectMany(some => some ?? []).Distinct().Order()];
         if (nodes.Length > 0)
             options.Notice($"took later checkpoints from other processes, for nodes {string.Join(", ", nodes)}");
@@ -109,12 +108,7 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
 
     private Task<byte[]?> Ask(PeerAddress other, byte[] request)
     {
-        TransportOptions visitor = new()
-        {
-            Identity = $"{options.Name}, for checkpoints",
-            Secret = options.Secret,
-            Certificate = options.Certificate,
-        };
+        TransportOptions visitor = options.Visitor($"{options.Name}, for checkpoints");
         return ExportDesk.Ask(visitor, other, request, Patience, default, ControlChannel.Checkpoints);
     }
 

@@ -24,14 +24,14 @@ internal sealed class ControlReplicator(ProcessHost host, Cluster cluster, Actor
         if (orders == ControlState.None) return;
         if (orders != _news) _told.Clear();
         _news = orders;
-        bool isAgain = Stopwatch.GetElapsedTime(_toldAt) > Again, isLeader = cluster.State.Leader == cluster.SelfAddress;
+        bool isAgain = Stopwatch.GetElapsedTime(_toldAt) > Again, isLeader = MemberRoles.Leader(cluster) == cluster.SelfAddress;
         if (isAgain) _toldAt = Stopwatch.GetTimestamp();
         string line = orders.ToLine();
         foreach (Member member in cluster.State.Members)
         {
             if (member.UniqueAddress == cluster.SelfUniqueAddress) continue;
             bool isNews = member.Status == MemberStatus.Up && _told.Add(member.UniqueAddress);
-            if (isNews || (isAgain && (isLeader || member.Address == cluster.State.Leader)))
+            if (isNews || (isAgain && (isLeader || member.Address == MemberRoles.Leader(cluster))))
                 system.ActorSelection(new RootActorPath(member.Address) / "user" / "member").Tell(line, self);
         }
     }

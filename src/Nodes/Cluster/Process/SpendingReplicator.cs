@@ -17,7 +17,7 @@ internal sealed class SpendingReplicator(SharedSpending spending, ProcessHost ho
         }
         Dictionary<string, IReadOnlyList<int>> others = state
             .Members.Except(state.Unreachable)
-            .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress)
+            .Where(member => member.UniqueAddress != cluster.SelfUniqueAddress && !MemberRoles.IsRelay(member))
             .Where(member => member.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up)
             .ToDictionary(member => LifeOf(member.UniqueAddress), IReadOnlyList<int> (member) => host.RolesOf(member)?.Nodes ?? []);
         spending.See(new(LifeOf(cluster.SelfUniqueAddress), others, state.Unreachable.IsEmpty, Send));

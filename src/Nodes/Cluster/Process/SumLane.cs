@@ -67,7 +67,7 @@ internal sealed class SumLane : IDisposable
         ];
         bool isAmong = present.Any(member => member.UniqueAddress == cluster.SelfUniqueAddress);
         foreach (Member member in present)
-            _lanes[MemberOf(member)!.Name] = MemberRoles.Of(member)!.LaneOf(member);
+            _lanes[MemberOf(member)!.Name] = MemberRoles.LaneOf(member);
         SumMember[] members = isAmong ? [.. present.Select(member => MemberOf(member)!)] : [self];
         _turns.StartNew(() => Sums.See(self, members));
     }
@@ -84,7 +84,7 @@ internal sealed class SumLane : IDisposable
             BytesSent += packet.Length + Overhead;
     }
 
-    /// <summary>A firewall that passes the control port alone would stall the sums without a word.</summary>
+    /// <summary>A member that cannot be called would stall the sums without a word.</summary>
     private void Beat()
     {
         Sums.Beat();
@@ -93,11 +93,11 @@ internal sealed class SumLane : IDisposable
         );
         _unconnected = cutOff is null ? 0 : _unconnected + 1;
         if (_unconnected == UnconnectedBeats)
-            _notice(
-                $"no connection to {cutOff!.Name} at its data port {_lanes[cutOff.Name]}; let the firewalls pass it (--data-port fixes its number)"
-            );
+            _notice($"no connection to {cutOff!.Name} at {_lanes[cutOff.Name]}, directly or through a relay; retrying");
     }
 
     private static SumMember? MemberOf(Member member) =>
-        MemberRoles.Of(member) is { Name: { } name } roles ? new(name, roles.Incarnation, roles.Nodes) : null;
+        MemberRoles.Of(member) is { Name: { } name } roles
+            ? new(name, roles.Incarnation, roles.Nodes) { IsHidden = MemberRoles.LaneOf(member).IsHidden }
+            : null;
 }

@@ -23,6 +23,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>A client of the clusters that run the given experiment.</summary>
     public ClusterClient(TransportOptions options)
     {
+        options = options with { Reach = Reach.Visitor };
         // the mean that it shares is as long as the model, which a client need not know in advance
         _lane = TcpTransport.Start(options.MaxVector == TransportOptions.UsualMaxVector ? options with { MaxVector = Array.MaxLength - 1 } : options);
         _lane.Refused += refusal =>

@@ -25,6 +25,7 @@ internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessRe
         try
         {
             ProcessReport whole = await Take(asker, question, held).ConfigureAwait(false);
+            whole = whole with { Relayed = (lane as Transport)?.Relayed };
             bool isInParts = question.PartLength > 0 && whole.Nodes.Sum(node => (long)node.Rows.Length) > question.PartLength;
             held.Report = isInParts ? whole : null;
             SendNodes(asker, question, whole, isInParts);

@@ -33,6 +33,9 @@ public sealed record ProcessReport(
     /// <summary>Its training loops; null where it has none.</summary>
     public IReadOnlyList<PeerReport>? Peers { get; init; }
 
+    /// <summary>Its links that go through a relay; null of processes that do not say so.</summary>
+    public IReadOnlyList<RelayedLink>? Relayed { get; init; }
+
     /// <summary>Nodes of the whole experiment.</summary>
     public int AllNodes { get; init; }
 

@@ -18,7 +18,7 @@ internal sealed class FederatedWatch(ProcessHost host, Action<MemberList, IReadO
         PeerAddress?[] lanes = new PeerAddress?[host.AllNodes];
         foreach (Member member in members)
             if (host.RolesOf(member) is { } roles)
-                foreach (int client in roles.Nodes) lanes[client] = roles.LaneOf(member);
+                foreach (int client in roles.Nodes) lanes[client] = MemberRoles.LaneOf(member);
         return [.. lanes];
     }
 

@@ -41,7 +41,10 @@ internal sealed class Presence
         : [];
 
     /// <summary>The tree of sums: along the graph where all members know their nodes in it.</summary>
-    public MemberTree Tree => AreSeated && _plan.Graph is { } graph ? MemberTree.Along(NodesOf, graph) : MemberTree.Binary(_members.Count);
+    public MemberTree Tree =>
+        AreSeated && _plan.Graph is { } graph ? MemberTree.Along(NodesOf, graph, AreHidden) : MemberTree.Among(AreHidden);
+
+    private bool[] AreHidden => [.. _members.Select(member => member.IsHidden)];
 
     private bool AreSeated => _roster is not null || _members.All(member => !member.Nodes.IsEmpty);
 

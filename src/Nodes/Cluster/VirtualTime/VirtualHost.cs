@@ -115,10 +115,10 @@ public sealed class VirtualHost : ClusterHost
         _nodes.Edges.Meet(node =>
         {
             MemberRoles roles = MemberRoles.Of(owners[node])!;
-            PeerAddress address = roles.LaneOf(owners[node]);
+            PeerAddress address = MemberRoles.LaneOf(owners[node]);
             return processes.TryGetValue(address, out RemoteProcess? known) ? known : processes[address] = new(roles.Nodes, address, roles.Incarnation);
         });
-        _others = [.. owners.Select(owner => MemberRoles.Of(owner)!.LaneOf(owner)).Distinct().Where(lane => lane != Wire.Address)];
+        _others = [.. owners.Select(owner => MemberRoles.LaneOf(owner)).Distinct().Where(lane => lane != Wire.Address)];
         (WaitingFor, IsReady) = (null, true);
         Notice($"all {owners.Length} nodes are present");
     }
@@ -127,7 +127,7 @@ public sealed class VirtualHost : ClusterHost
     internal void Lose(Member member)
     {
         MemberRoles roles = MemberRoles.Of(member)!;
-        Lose(roles.LaneOf(member), roles.Nodes);
+        Lose(MemberRoles.LaneOf(member), roles.Nodes);
     }
 
     internal Task<RunWire> Advance(double until) => InTurn(async () =>

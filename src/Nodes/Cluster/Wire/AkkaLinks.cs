@@ -11,13 +11,16 @@ internal sealed class AkkaLinks : ILinks
     public const string ActorName = "gossip-lane";
     private readonly ActorSystem _system;
     private readonly IActorRef _actor;
+
+    /// <summary>The TLS of the secret, inside whatever the actor system has.</summary>
+    private readonly MutualTls? _tls;
     private readonly Channel<IIncoming> _incoming;
     private readonly ConcurrentDictionary<(IActorRef, ulong), AkkaStream> _links = new();
     private readonly ConcurrentDictionary<ulong, TaskCompletionSource<Stream>> _dialled = new();
 
     public AkkaLinks(ActorSystem system, TransportOptions options)
     {
-        _system = system;
+        (_system, _tls) = (system, MutualTls.Layers(null, options.Secret, options.SecondSecret).SingleOrDefault());
         Address = PeerAddress.Of(((ExtendedActorSystem)system).Provider.DefaultAddress);
         _incoming = Channel.CreateBounded<IIncoming>(options.MaxGreetings);
         _actor = system.ActorOf(Props.Create(() => new Taker(this)), ActorName);
@@ -35,7 +38,7 @@ internal sealed class AkkaLinks : ILinks
         try
         {
             _system.ActorSelection($"akka.tcp://{_system.Name}@{to}/user/{ActorName}").Tell(new Packet(PacketKind.Open, link, 0, default), _actor);
-            return await made.Task.WaitAsync(stop).ConfigureAwait(false);
+            return await Secure(await made.Task.WaitAsync(stop).ConfigureAwait(false), dials: true, stop).ConfigureAwait(false);
         }
         finally
         {
@@ -55,12 +58,15 @@ internal sealed class AkkaLinks : ILinks
         return ValueTask.CompletedTask;
     }
 
+    private async Task<Stream> Secure(Stream stream, bool dials, CancellationToken stop) =>
+        _tls is null ? stream : await _tls.Over(stream, dials, stop).ConfigureAwait(false);
+
     private void Take(IActorRef self, IActorRef sender, Packet packet)
     {
         if (packet.Kind == PacketKind.Open)
         {
             AkkaStream stream = new(this, self, sender, packet.Link);
-            if (_links.TryAdd(stream.Key, stream) && _incoming.Writer.TryWrite(new Incoming(stream, sender.Path.Address)))
+            if (_links.TryAdd(stream.Key, stream) && _incoming.Writer.TryWrite(new Incoming(this, stream, sender.Path.Address)))
                 sender.Tell(new Packet(PacketKind.Accept, packet.Link, 0, default), self);
             else stream.Dispose();
         }
@@ -84,11 +90,13 @@ internal sealed class AkkaLinks : ILinks
         }
     }
 
-    private sealed class Incoming(AkkaStream stream, Address remote) : IIncoming
+    private sealed class Incoming(AkkaLinks links, AkkaStream stream, Address remote) : IIncoming
     {
-        public string Remote => PeerAddress.Of(remote).ToString();
+        public string Remote => Caller.ToString();
 
-        public Task<Stream> SecureAsync(CancellationToken stop) => Task.FromResult<Stream>(stream);
+        public PeerAddress Caller => PeerAddress.Of(remote);
+
+        public Task<Stream> SecureAsync(CancellationToken stop) => links.Secure(stream, dials: false, stop);
 
         public void Dispose() => stream.Dispose();
     }

@@ -4,8 +4,8 @@ using Akka.Actor;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// The same transport over Akka.Remote, in packets of at most 60 kB with credits, for where a second port is not to be had.
-/// The greeting with its secret and digest is the same; TLS is that of the actor system.
+/// The same transport over Akka.Remote, in packets of at most 60 kB with credits, for a program that has its own actor system.
+/// The greeting and the TLS of a secret are the same; certificates are those of the actor system.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class AkkaTransport

@@ -12,7 +12,7 @@ internal sealed class BlockingStream(Socket socket) : LaneStream
     /// <summary>Does the work of <paramref name="act"/>, and closes the socket if it is cancelled meanwhile.</summary>
     /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="OperationCanceledException">It was cancelled.</exception>
-    public static int Guard<T>(Socket socket, T state, Func<Socket, T, int> act, CancellationToken stop)
+    public static int Guard<T>(Socket socket, T state, Func<Socket, T, int> act, CancellationToken stop) where T : allows ref struct
     {
         using CancellationTokenRegistration closing = stop.UnsafeRegister(static s => ((Socket)s!).Dispose(), socket);
         try
@@ -43,6 +43,9 @@ internal sealed class BlockingStream(Socket socket) : LaneStream
     }
 
     public override int Read(byte[] buffer, int offset, int count) => Guard(socket, buffer.AsMemory(offset, count), static (s, b) => s.Receive(b.Span), default);
+
+    /// <summary>The base class would copy through an array.</summary>
+    public override int Read(Span<byte> buffer) => Guard(socket, buffer, static (s, b) => s.Receive(b), default);
 
     public override void Write(byte[] buffer, int offset, int count) => Send(buffer.AsMemory(offset, count), default);
 

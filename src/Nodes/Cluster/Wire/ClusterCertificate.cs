@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Wire;
 
 /// <summary>
 /// This process's certificate with its key, and the one authority whose certificates the cluster accepts. The system's
-/// store is never asked, names in certificates are not compared: to hold a certificate of the authority is to be a member.
+/// store is never asked. Every holder of a certificate of the authority may be a member, under a name that the certificate bears.
 /// </summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterCertificate : IDisposable
@@ -84,6 +84,18 @@ public sealed class ClusterCertificate : IDisposable
         policy.ExtraStore.AddRange(_others);
         return policy;
     }
+
+    /// <summary>The common name and the DNS names of a certificate.</summary>
+    internal static string[] NamesOf(X509Certificate2 certificate) =>
+    [
+        .. certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().SelectMany(names => names.EnumerateDnsNames())
+            .Prepend(certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false)).Distinct(),
+    ];
+
+    internal bool Bears(string name) => NamesOf(Own).Contains(name, StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether the certificate is its own authority, so that all members share it.</summary>
+    internal bool IsShared => Own.Thumbprint == Authority.Thumbprint;
 
     internal X509Certificate2Collection Others => _others;
 

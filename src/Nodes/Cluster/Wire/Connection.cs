@@ -1,3 +1,7 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Authentication;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
@@ -24,7 +28,7 @@ internal sealed class Connection : IFrameSink, IDisposable
     public Connection(Transport owner, Peer peer, Stream stream, HandshakePayload theirs, bool dialledHere)
     {
         (_owner, Peer, _stream, Theirs, DialledHere) = (owner, peer, stream, theirs, dialledHere);
-        _decoder = new FrameDecoder(this, owner.Vectors, owner.Options.MaxVector, owner.Options.MaxControlBytes, stream is SealedStream);
+        _decoder = new FrameDecoder(this, owner.Vectors, owner.Options.MaxVector, owner.Options.MaxControlBytes, stream is SslStream);
     }
 
     public Peer Peer { get; }
@@ -164,7 +168,7 @@ internal sealed class Connection : IFrameSink, IDisposable
         catch (Exception e)
         {
             _mute = true;
-            EndWith(new WireException(RefusalCause.Lost, e.Message));
+            EndWith(IsForged(e) ? WireException.Format("a record that TLS refuses") : new WireException(RefusalCause.Lost, e.Message));
         }
     }
 
@@ -192,7 +196,7 @@ internal sealed class Connection : IFrameSink, IDisposable
                 {
                     Frame.Stamp(now.Bytes.AsSpan(0, now.Length), ref _sequence);
                     await SendAsync(now.Bytes.AsMemory(0, now.Length)).ConfigureAwait(false);
-                    Peer.CountSent(now.Messages, OnWire(now.Length));
+                    Peer.CountSent(now.Messages, now.Length);
                     Peer.Queue.Sent(now);
                     now = null;
                 }
@@ -227,12 +231,14 @@ internal sealed class Connection : IFrameSink, IDisposable
         return chunk;
     }
 
-    private int OnWire(int bytes) => _stream is SealedStream ? SealedStream.HeaderSize + bytes : bytes;
+    /// <summary>Whether TLS has found that bytes are not those that the peer has sent.</summary>
+    private static bool IsForged(Exception e) => e is AuthenticationException or IOException { InnerException: not (null or SocketException or ObjectDisposedException) };
 
     private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes)
     {
         Volatile.Write(ref _writingSince, Environment.TickCount64);
         await _stream.WriteAsync(bytes).ConfigureAwait(false);
+        if (_owner.Blocking) _stream.Flush();
         Volatile.Write(ref _lastSent, Environment.TickCount64);
         Volatile.Write(ref _writingSince, long.MaxValue);
     }
@@ -243,7 +249,7 @@ internal sealed class Connection : IFrameSink, IDisposable
         Frame.WriteHeader(_notice, FrameType.Heartbeat, 0, 0);
         Frame.Stamp(_notice.AsSpan(0, Frame.HeaderSize), ref _sequence);
         await SendAsync(_notice.AsMemory(0, Frame.HeaderSize)).ConfigureAwait(false);
-        Peer.CountSent(0, OnWire(Frame.HeaderSize));
+        Peer.CountSent(0, Frame.HeaderSize);
     }
 
     private async ValueTask FarewellAsync()

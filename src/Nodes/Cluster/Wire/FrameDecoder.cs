@@ -7,8 +7,8 @@ namespace Gossip.Nodes.Wire;
 /// <summary>
 /// Turns the bytes of one connection into messages. It says where the next bytes go, and takes note of how many came:
 /// the numbers of a long vector are read straight into its buffer. Nothing is handed on before its checksum and its
-/// turn are right, and nothing is reserved beyond the limits. After an exception the connection cannot go on. What comes out of a
-/// <see cref="SealedStream"/> is as it was sent, and is not summed again.
+/// turn are right, and nothing is reserved beyond the limits. After an exception the connection cannot go on. What comes out of
+/// TLS is as it was sent, and is not summed again.
 /// </summary>
 internal sealed class FrameDecoder(IFrameSink sink, VectorPool vectors, int maxVector, int maxControl, bool isSealed = false) : IDisposable
 {

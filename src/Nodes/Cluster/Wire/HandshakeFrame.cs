@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Wire;
 /// </summary>
 internal readonly record struct HandshakeFrame(ushort Version, GreetingType Type, byte[] Body)
 {
-    public const ushort ThisVersion = 4;
+    public const ushort ThisVersion = 5;
     public const int PrefixSize = 12;
     public const byte FirstByte = (byte)'G';
     private const uint Magic = 0x50534F47;
@@ -27,13 +27,14 @@ internal readonly record struct HandshakeFrame(ushort Version, GreetingType Type
     }
 
     /// <exception cref="WireException">The other end does not speak this protocol, or not this version of it.</exception>
-    public static async Task<HandshakeFrame> ReadAsync(Stream stream, ushort version, CancellationToken stop)
+    public static async Task<HandshakeFrame> ReadAsync(Stream stream, ushort version, CancellationToken stop, byte[]? begun = null)
     {
         byte[] prefix = new byte[PrefixSize];
-        int first = await stream.ReadAtLeastAsync(prefix, 4, throwOnEndOfStream: false, stop).ConfigureAwait(false);
+        begun?.CopyTo(prefix, 0);
+        int first = begun?.Length ?? await stream.ReadAtLeastAsync(prefix, 4, throwOnEndOfStream: false, stop).ConfigureAwait(false);
         if (first < 4) throw new WireException(RefusalCause.Lost, "the connection was closed during the greeting");
         if (BinaryPrimitives.ReadUInt32LittleEndian(prefix) != Magic)
-            throw new WireException(RefusalCause.NotGossip, prefix[0] is 0x15 or 0x16 && prefix[1] == 3 ? "TLS at one end only" : "not the greeting of a Gossip process");
+            throw new WireException(RefusalCause.NotGossip, prefix[0] is 0x15 or 0x16 && prefix[1] == 3 ? MutualTls.OneEndOnly : "not the greeting of a Gossip process");
         await stream.ReadExactlyAsync(prefix.AsMemory(first), stop).ConfigureAwait(false);
         HandshakeFrame record = new(BinaryPrimitives.ReadUInt16LittleEndian(prefix.AsSpan(4)), (GreetingType)prefix[6], []);
         if (record.Version != version && record.Type != GreetingType.Refusal)

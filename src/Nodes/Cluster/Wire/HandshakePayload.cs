@@ -1,28 +1,21 @@
-using System.Security.Cryptography;
 using System.Text;
 
 namespace Gossip.Nodes.Wire;
 
 /// <summary>What an end says of itself when a connection is made.</summary>
-internal sealed record HandshakePayload(
-    PeerAddress Address, string Identity, ulong Incarnation, byte[] Experiment, int[] Nodes, bool HasSecret, byte[] Nonce)
+internal sealed record HandshakePayload(PeerAddress Address, string Identity, ulong Incarnation, byte[] Experiment, int[] Nodes)
 {
-    public const int NonceSize = 32, DigestSize = 32, MaxNodes = 1 << 16, MaxText = 255;
+    public const int DigestSize = 32, MaxNodes = 1 << 16, MaxText = 255;
 
     public static HandshakePayload Of(TransportOptions options, PeerAddress address) =>
-        new(address, options.Identity, options.Incarnation, options.Experiment.ToArray(), [.. options.Nodes], !string.IsNullOrEmpty(options.Secret), []);
-
-    /// <summary>The same with a fresh nonce; unpredictable, for it guards the secret.</summary>
-    public HandshakePayload Fresh() => this with { Nonce = RandomNumberGenerator.GetBytes(NonceSize) };
+        new(address, options.Identity, options.Incarnation, options.Experiment.ToArray(), [.. options.Nodes]);
 
     public byte[] ToBytes()
     {
         using MemoryStream stream = new();
         using BinaryWriter writer = new(stream, Encoding.UTF8);
-        writer.Write(Nonce);
         writer.Write(Experiment);
         writer.Write(Incarnation);
-        writer.Write(HasSecret);
         writer.Write((ushort)Address.Port);
         writer.Write(Address.Host);
         writer.Write(Identity);
@@ -38,16 +31,15 @@ internal sealed record HandshakePayload(
         using BinaryReader reader = new(new MemoryStream(bytes), Encoding.UTF8);
         try
         {
-            byte[] nonce = reader.ReadBytes(NonceSize), experiment = reader.ReadBytes(DigestSize);
+            byte[] experiment = reader.ReadBytes(DigestSize);
             ulong incarnation = reader.ReadUInt64();
-            bool secret = reader.ReadByte() != 0;
             int port = reader.ReadUInt16();
             string host = Name(reader), identity = Name(reader);
             int count = reader.ReadInt32();
             if (count is < 0 or > MaxNodes || bytes.Length - reader.BaseStream.Position != 4L * count || port == 0) throw Bad();
             int[] nodes = new int[count];
             for (int i = 0; i < count; i++) nodes[i] = reader.ReadInt32();
-            return new HandshakePayload(new PeerAddress(host, port), identity, incarnation, experiment, nodes, secret, nonce);
+            return new HandshakePayload(new PeerAddress(host, port), identity, incarnation, experiment, nodes);
         }
         catch (Exception e) when (e is IOException or ArgumentException or FormatException)
         {

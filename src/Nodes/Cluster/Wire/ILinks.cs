@@ -1,12 +1,15 @@
 namespace Gossip.Nodes.Wire;
 
-/// <summary>Makes and takes connections of ordered bytes: TCP, or packets of Akka.Remote.</summary>
+/// <summary>Makes and takes connections of ordered bytes: lines of a switchboard, or packets of Akka.Remote.</summary>
 internal interface ILinks : IAsyncDisposable
 {
     PeerAddress Address { get; }
 
     /// <summary>Whether reading and writing block the calling thread; then every loop gets a thread of its own.</summary>
     bool Blocking { get; }
+
+    /// <summary>The links to members that go through a relay.</summary>
+    IReadOnlyList<RelayedLink> Relayed => [];
 
     /// <exception cref="WireException">TLS refuses the peer, or the peer this process.</exception>
     /// <exception cref="IOException">The peer cannot be reached.</exception>

@@ -47,4 +47,7 @@ public enum RefusalCause : byte
 
     /// <summary>Another connection between the same two processes goes on; nothing is wrong.</summary>
     Duplicate = 14,
+
+    /// <summary>The HTTP proxy cannot be reached, or does not connect to the peer.</summary>
+    Proxy = 15,
 }

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using Gossip.Core;
 
 namespace Gossip.Nodes.Wire;
@@ -14,7 +15,7 @@ internal sealed class Transport : ITransport
     private readonly ILinks _links;
     private readonly ChunkPool _chunks;
     private readonly HandshakePayload _own;
-    private readonly Handshake _handshake;
+    private readonly ushort _version;
     private readonly RefusalLog _log;
     private readonly ConcurrentDictionary<PeerAddress, Peer> _peers = new();
     private readonly ConcurrentDictionary<Connection, byte> _connections = new();
@@ -29,10 +30,9 @@ internal sealed class Transport : ITransport
 
     public Transport(ILinks links, TransportOptions options, ushort version = HandshakeFrame.ThisVersion)
     {
-        (_links, Options) = (links, options);
+        (_links, Options, _version) = (links, options, version);
         _chunks = new ChunkPool(64 + (int)(Math.Max(options.MaxQueuedBytes, Encoder.LongSize(EdgeHeader.MaxSize, 8L * options.MaxVector)) / Frame.MaxSize));
         _own = HandshakePayload.Of(options, links.Address);
-        _handshake = new Handshake(_own, options.Secret, version) { Second = options.SecondSecret is { } second ? new(_own, second, version) : null };
         _log = new RefusalLog(refusal => Refused?.Invoke(refusal));
         TimeSpan tick = TimeSpan.FromMilliseconds(Math.Clamp(options.Heartbeat.TotalMilliseconds / 4, 5, 1000));
         _timer = new Timer(_ => Tick(), null, tick, tick);
@@ -48,6 +48,12 @@ internal sealed class Transport : ITransport
     public VectorPool Vectors { get; } = new();
 
     public PeerAddress Address => _links.Address;
+
+    /// <inheritdoc cref="ILinks.Relayed"/>
+    public IReadOnlyList<RelayedLink> Relayed => _links.Relayed;
+
+    /// <summary>The address changes when a process finds that it can only dial out.</summary>
+    private Handshake Handshake => new(_own with { Address = Address }, _version);
 
     public EdgeReceiver? Received
     {
@@ -126,6 +132,12 @@ internal sealed class Transport : ITransport
 
     public bool Blocking => _links.Blocking;
 
+    /// <summary>Tells of a connection that was refused before it reached the transport.</summary>
+    public void Tell(WireException why, string remote)
+    {
+        if (why.Cause is not (RefusalCause.Lost or RefusalCause.Leaving)) _log.Tell(why, null, remote);
+    }
+
     /// <summary>Hands a message to the receiver of vectors.</summary>
     public void Deliver(PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) => Volatile.Read(ref _received)?.Invoke(from, header, vector);
 
@@ -152,7 +164,7 @@ internal sealed class Transport : ITransport
             {
                 // a duplicate: the connection that goes on is about to be known here too, and takes what waits
                 if (why.Cause != RefusalCause.Duplicate) peer.Queue.Close();
-                if (peer.Wanted) Dial(peer, pause: true);
+                if (peer.Wanted && !peer.Address.IsVisitor) Dial(peer, pause: true);
                 else Remove(peer);
             }
         }
@@ -167,7 +179,7 @@ internal sealed class Transport : ITransport
         {
             if (!_peers.TryGetValue(to, out Peer? peer))
             {
-                if (_peers.Count >= Options.MaxPeers) return null;
+                if (_peers.Count >= Options.MaxPeers || to.IsVisitor) return null;
                 peer = _peers.GetOrAdd(to, static (address, self) => new Peer(address, self._chunks, self.Options), this);
             }
             if (peer.Current is not null && peer.Wanted) return peer;
@@ -241,7 +253,7 @@ internal sealed class Transport : ITransport
             using CancellationTokenSource deadline = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
             deadline.CancelAfter(Options.HandshakeDeadline);
             stream = await _links.DialAsync(peer.Address, deadline.Token).ConfigureAwait(false);
-            (HandshakePayload theirs, stream) = await _handshake.DialAsync(stream, peer.Address, deadline.Token).ConfigureAwait(false);
+            HandshakePayload theirs = await Handshake.DialAsync(stream, peer.Address, deadline.Token).ConfigureAwait(false);
             if (!Install(new Connection(this, peer, stream, theirs, dialledHere: true))) stream.Dispose();
             if (!peer.Wanted) Forget(peer.Address);
             return null;
@@ -252,7 +264,7 @@ internal sealed class Transport : ITransport
             if (cause != RefusalCause.Duplicate) peer.Problem = e.Message;
             if (cause is not (RefusalCause.Duplicate or RefusalCause.Lost)) _log.Tell(e, peer.Address, peer.Address.ToString());
         }
-        catch (Exception e) when (e is IOException or OperationCanceledException or ObjectDisposedException or ArgumentException)
+        catch (Exception e) when (e is IOException or OperationCanceledException or ObjectDisposedException or ArgumentException or SocketException or AuthenticationException)
         {
             cause = RefusalCause.Lost;
             peer.Problem = e is OperationCanceledException ? "no answer" : e.Message;
@@ -294,7 +306,7 @@ internal sealed class Transport : ITransport
             using CancellationTokenSource deadline = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
             deadline.CancelAfter(Options.HandshakeDeadline);
             Stream stream = await incoming.SecureAsync(deadline.Token).ConfigureAwait(false);
-            (HandshakePayload theirs, stream) = await _handshake.AnswerAsync(stream, Judge, deadline.Token).ConfigureAwait(false);
+            HandshakePayload theirs = await Handshake.AnswerAsync(stream, hello => Judge(hello, incoming.Caller), deadline.Token).ConfigureAwait(false);
             while (true)
             {
                 Peer peer = _peers.GetOrAdd(theirs.Address, static (address, self) => new Peer(address, self._chunks, self.Options), this);
@@ -306,7 +318,7 @@ internal sealed class Transport : ITransport
             incoming.Dispose();
             if (e.Cause is not (RefusalCause.Duplicate or RefusalCause.Lost)) _log.Tell(e, null, incoming.Remote);
         }
-        catch (Exception e) when (e is IOException or OperationCanceledException or ObjectDisposedException or SocketException)
+        catch (Exception e) when (e is IOException or OperationCanceledException or ObjectDisposedException or SocketException or AuthenticationException)
         {
             incoming.Dispose();
         }
@@ -316,9 +328,11 @@ internal sealed class Transport : ITransport
         }
     }
 
-    /// <summary>Whether a peer that has proved the secret is wanted.</summary>
-    private void Judge(HandshakePayload theirs)
+    /// <summary>Whether a peer that has passed TLS is wanted.</summary>
+    private void Judge(HandshakePayload theirs, PeerAddress caller)
     {
+        if (!string.Equals($"{theirs.Address}", $"{caller}", StringComparison.OrdinalIgnoreCase))
+            throw new WireException(RefusalCause.Identity, $"a call from {caller} that greets as {theirs.Address}");
         // who has no nodes and names no experiment looks on, or gives orders: the secret or certificate is enough for that
         bool looksOn = theirs.Nodes.Length == 0 && theirs.Experiment.All(b => b == 0);
         if (!looksOn && !theirs.Experiment.AsSpan().SequenceEqual(_own.Experiment))

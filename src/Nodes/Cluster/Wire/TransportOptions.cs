@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Net.Sockets;
 using Gossip.Core;
 
 namespace Gossip.Nodes.Wire;
@@ -30,10 +31,10 @@ public sealed record TransportOptions
     /// <summary>Digest of the experiment, 32 bytes; peers with another are refused.</summary>
     public ReadOnlyMemory<byte> Experiment { get; init; } = new byte[32];
 
-    /// <summary>Secret of the cluster: each end proves to the other that it has it, and it is never sent. Where there is no certificate, keys that follow from it seal the traffic.</summary>
+    /// <summary>Secret of the cluster: both ends show in TLS that they have a key that follows from it. It is never sent.</summary>
     public string? Secret { get; init; }
 
-    /// <summary>Another secret that a dialling end may prove, while the cluster changes its secret.</summary>
+    /// <summary>Another secret that the other end may show, while the cluster changes its secret.</summary>
     internal string? SecondSecret { get; init; }
 
     /// <summary>Mutual TLS with this certificate; peers need one of the same authority.</summary>
@@ -77,6 +78,37 @@ public sealed record TransportOptions
 
     /// <summary>Longest pause between two attempts to reach a peer; the first is 20 ms and each is twice the one before, less some jitter.</summary>
     public TimeSpan MaxBackOff { get; init; } = TimeSpan.FromSeconds(2);
+
+    internal Reach Reach { get; init; }
+
+    /// <summary>The processes through which one without a port calls others, before it knows the members.</summary>
+    internal IReadOnlyList<PeerAddress> Relays { get; init; } = [];
+
+    /// <summary>Whether the process has no data, and is there only to relay.</summary>
+    internal bool OnlyRelays { get; init; }
+
+    /// <summary>Most members without a port whose lines are held.</summary>
+    internal int MostHeld { get; init; } = 256;
+
+    /// <summary>Most connections that are relayed at one time. A pair of members needs two.</summary>
+    internal int MostSplices { get; init; } = 1024;
+
+    /// <summary>Whether <see cref="Port"/> was given as <c>--port</c>, for messages.</summary>
+    internal bool IsPortOption { get; init; }
+
+    /// <summary>The mistake of a port that cannot be listened on.</summary>
+    internal InputException Unavailable(SocketException cause)
+    {
+        if (IsPortOption) return InputException.At($"--port {Port}", $"a port that is not available at {Host} ({cause.Message})", "a free port, or 0 for any");
+        string found = cause.SocketErrorCode switch
+        {
+            SocketError.AddressAlreadyInUse => "a port in use by another process",
+            SocketError.AccessDenied => "a port that this user may not open",
+            SocketError.AddressNotAvailable => "an address of another machine",
+            _ => cause.Message,
+        };
+        return InputException.At($"{new PeerAddress(Host, Port)}", found, "an address and a free port to listen on");
+    }
 
     internal void Check()
     {

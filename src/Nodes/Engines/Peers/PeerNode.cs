@@ -22,7 +22,6 @@ internal sealed class PeerNode
     private readonly PairExchanges _exchanges;
     private readonly ExchangeClock _clock;
     private readonly Uploads _uploads;
-    private readonly string _address;
     private Download? _download;
 
     /// <summary>The source of the download, as it was at its start; null where this peer computes the mean.</summary>
@@ -44,7 +43,7 @@ internal sealed class PeerNode
     /// <param name="links">Carries its messages.</param>
     public PeerNode(string address, PeerSettings settings, Fragments fragments, IPeerDriver driver, IPeerLinks links)
     {
-        (_address, _settings, _driver, _links) = (address, settings, driver, links);
+        (Address, _settings, _driver, _links) = (address, settings, driver, links);
         (_roster, Expected) = (new(settings.Silence), settings.Peers);
         _mirror = new(fragments, driver);
         _exchanges = new(_mirror, links, new(fragments.Mixed));
@@ -53,6 +52,9 @@ internal sealed class PeerNode
         _exchanges.Declined = () => _clock.Retry(Partners());
         _uploads = new(_mirror, links);
     }
+
+    /// <summary>The address by which the others know this peer. It may change until the peer is admitted.</summary>
+    public string Address { get; set; }
 
     public PeerPhase Phase { get; private set; }
 
@@ -82,7 +84,7 @@ internal sealed class PeerNode
 
     /// <summary>The addresses of all present peers with finite common weights, this one among them.</summary>
     public IEnumerable<string> Sound =>
-        _roster.Present.Where(peer => peer.Standing.HasModel()).Select(peer => peer.Address).Concat(IsBroken ? [] : [_address]);
+        _roster.Present.Where(peer => peer.Standing.HasModel()).Select(peer => peer.Address).Concat(IsBroken ? [] : [Address]);
 
     /// <summary>The node's time in seconds. Whoever calls the node sets it first.</summary>
     public double Now
@@ -288,7 +290,7 @@ internal sealed class PeerNode
 
     private bool IsYounger((string Address, PeerStanding Standing) peer) =>
         peer.Standing.Since > _settings.Since
-        || (peer.Standing.Since == _settings.Since && string.CompareOrdinal(peer.Address, _address) > 0);
+        || (peer.Standing.Since == _settings.Since && string.CompareOrdinal(peer.Address, Address) > 0);
 
     /// <summary>The peer to copy the model from: any that has one, or one of an older lineage than this peer's. Two groups that meet become one.</summary>
     private (string Address, PeerStanding Standing)? Donor()

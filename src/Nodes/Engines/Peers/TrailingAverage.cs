@@ -15,7 +15,7 @@ internal sealed class TrailingAverage(int fragments)
     private readonly float[]?[] _z = new float[fragments][];
 
     /// <summary>The share of d that is added to the weights.</summary>
-    public float Push { get; init; } = 0.5f;
+    private const float Push = 0.5f;
 
     /// <summary>Replaces a snapshot s by the correction of the weights.</summary>
     /// <param name="fragment">The fragment's number. Its z begins as its first snapshot.</param>

@@ -1,0 +1,90 @@
+using System.Buffers.Binary;
+using System.Collections.Concurrent;
+using Akka.Actor;
+using Akka.Remote.Transport;
+using Google.Protobuf;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>Akka's frames on one line, each behind its length. Reading and writing have their own threads, so a busy pool delays no heartbeat.</summary>
+#pragma warning disable CA1001 // The queue has no handle, and Akka never disposes of an association.
+internal sealed class AssociationLine : AssociationHandle
+#pragma warning restore CA1001
+{
+    public const int LongestFrame = 128_000;
+
+    private const int MostWaiting = 256;
+
+    private readonly BlockingCollection<ByteString> _waiting = [];
+    private readonly Line _line;
+
+    public AssociationLine(Address local, Address remote, Line line, CancellationToken ended)
+        : base(local, remote)
+    {
+        _line = line;
+        Line.OnThread(Send);
+        Line.OnThread(() => Receive(ended));
+    }
+
+    /// <summary>Never blocks. After false, Akka tries again later.</summary>
+    public override bool Write(ByteString payload)
+    {
+        lock (_waiting)
+            return !_waiting.IsAddingCompleted && _waiting.Count < MostWaiting && _waiting.TryAdd(payload);
+    }
+
+    /// <summary>What waits is still sent.</summary>
+    [Obsolete("As in the base class.")]
+    public override void Disassociate() => EndWriting();
+
+    private void EndWriting()
+    {
+        lock (_waiting)
+            _waiting.CompleteAdding();
+    }
+
+    private void Send()
+    {
+        try
+        {
+            foreach (ByteString payload in _waiting.GetConsumingEnumerable())
+            {
+                byte[] frame = new byte[sizeof(int) + payload.Length];
+                BinaryPrimitives.WriteInt32LittleEndian(frame, payload.Length);
+                payload.CopyTo(frame, sizeof(int));
+                _line.Stream.Write(frame);
+                _line.Stream.Flush();
+            }
+        }
+        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        _line.Cut();
+    }
+
+    private void Receive(CancellationToken ended)
+    {
+        using CancellationTokenRegistration ending = ended.Register(_line.Cut);
+        try
+        {
+            ReadHandlerSource.Task.Wait(ended);
+            for (int length = _line.FirstFrame ?? ReadLength(); length is >= 0 and <= LongestFrame; length = ReadLength())
+            {
+                byte[] frame = new byte[length];
+                _line.Stream.ReadExactly(frame);
+                ReadHandlerSource.Task.Result.Notify(new InboundPayload(UnsafeByteOperations.UnsafeWrap(frame)));
+            }
+        }
+        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        EndWriting();
+        _line.Dispose();
+        if (ReadHandlerSource.Task.IsCompletedSuccessfully)
+            ReadHandlerSource.Task.Result.Notify(new Disassociated(DisassociateInfo.Unknown));
+    }
+
+    private int ReadLength()
+    {
+        Span<byte> length = stackalloc byte[sizeof(int)];
+        _line.Stream.ReadExactly(length);
+        return BinaryPrimitives.ReadInt32LittleEndian(length);
+    }
+}

@@ -1,0 +1,59 @@
+using System.Net.Sockets;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>A look at an address before Akka dials it, which could not tell why it gets no answer.</summary>
+/// <param name="State">What stands at the address.</param>
+/// <param name="Found">What a process there says of itself; null unless it is <see cref="PeerProbe.Same"/>.</param>
+internal sealed record Probe(PeerProbe State, Whereabouts? Found = null)
+{
+    /// <summary>What is said of a process that is <see cref="PeerProbe.Earlier"/>.</summary>
+    public const string OfEarlierRelease = "seems to be of an earlier release, whose version differs; all processes need the same version";
+
+    /// <summary>Only who shows a certificate has another one. What closes, is silent or says something else is nobody, such as a proxy before its process is there.</summary>
+    public static Task<Probe> At(PeerAddress address, Switchboard board) => Line.OnThread(() => Look(address, board));
+
+    /// <summary>Whether another process can dial this one's port; null where it does not say.</summary>
+    public static Task<bool?> IsReachedBy(PeerAddress other, Switchboard board) =>
+        Line.OnThread<bool?>(() =>
+        {
+            using CancellationTokenSource patience = new(TimeSpan.FromSeconds(3 * SwitchboardTransport.Patience));
+            try
+            {
+                return board.IsReachedBy(other, patience.Token);
+            }
+            catch (Exception cause) when (Line.IsFailure(cause))
+            {
+                return null;
+            }
+        });
+
+    private static Probe Look(PeerAddress address, Switchboard board)
+    {
+        using CancellationTokenSource patience = new(TimeSpan.FromSeconds(SwitchboardTransport.Patience));
+        try
+        {
+            return new(PeerProbe.Same, board.Where(address, patience.Token));
+        }
+        catch (WireException refusal) when (refusal.Cause == RefusalCause.Proxy)
+        {
+            board.Tell(refusal, address.ToString());
+            return new(PeerProbe.NobodyThere);
+        }
+        catch (Exception cause) when (Line.IsFailure(cause))
+        {
+            return new(StateOf(cause, board.IsSecured));
+        }
+    }
+
+    private static PeerProbe StateOf(Exception cause, bool isSecured) =>
+        cause switch
+        {
+            WireException { Cause: RefusalCause.Secret or RefusalCause.Certificate } when isSecured => PeerProbe.Other,
+            WireException { Cause: RefusalCause.Version } => PeerProbe.Earlier,
+            { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused or SocketError.HostNotFound } } =>
+                PeerProbe.Refused,
+            _ => PeerProbe.NobodyThere,
+        };
+}

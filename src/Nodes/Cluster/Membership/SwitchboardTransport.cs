@@ -1,0 +1,77 @@
+using Akka.Actor;
+using Akka.Actor.Setup;
+using Akka.Configuration;
+using Akka.Remote.Transport;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>Akka.Remote over a <see cref="Switchboard"/>, by Akka's contract for transports. It owns no port, so the port outlives an actor system.</summary>
+internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, IDisposable
+{
+    /// <summary>Seconds in which a connection must stand. Through a relay, that takes ten round trips.</summary>
+    public const int Patience = 5;
+
+    private readonly Switchboard _board;
+    private readonly Address _self;
+    private readonly CancellationTokenSource _ended = new();
+    private readonly TaskCompletionSource<IAssociationEventListener> _akka = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Akka makes it by its name.</summary>
+    public SwitchboardTransport(ActorSystem system, Config config)
+    {
+        _board = system.Settings.Setup.Get<Wiring>().Value.Board;
+        // With the scheme of earlier releases, their processes can be told that the versions differ.
+        SchemeIdentifier = _board.IsSecured ? "ssl.tcp" : "tcp";
+        (System, Config, MaximumPayloadBytes) = (system, config, AssociationLine.LongestFrame);
+        _self = _board.Address.Of(SchemeIdentifier, system.Name);
+    }
+
+    public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
+    {
+        _board.Reception.Serve(Service.Membership, Take);
+        return Task.FromResult((_self, _akka));
+    }
+
+    public override bool IsResponsibleFor(Address remote) => true;
+
+    public override Task<AssociationHandle> Associate(Address remoteAddress) => Line.OnThread<AssociationHandle>(() => Dial(remoteAddress));
+
+    /// <summary>Last words, such as that of a quarantine, get a moment to leave.</summary>
+    public override Task<bool> Shutdown()
+    {
+        _board.Reception.Withdraw(Service.Membership, Take);
+        _ended.CancelAfter(500);
+        return Task.FromResult(true);
+    }
+
+    public void Dispose() => _ended.Dispose();
+
+    private AssociationLine Dial(Address remote)
+    {
+        using CancellationTokenSource deadline = new(TimeSpan.FromSeconds(Patience));
+        try
+        {
+            return new(_self, remote, _board.Dial(PeerAddress.Of(remote), Service.Membership, deadline.Token), _ended.Token);
+        }
+        catch (Exception cause) when (Line.IsFailure(cause))
+        {
+            throw new InvalidAssociationException($"{remote}: {cause.Message}", cause);
+        }
+    }
+
+    private void Take(Line line, string argument)
+    {
+        _akka.Task.Wait(_ended.Token);
+        if (line.FirstFrame is null)
+            line.Welcome();
+        Address caller = line.Peer.Of(SchemeIdentifier, System.Name);
+        _akka.Task.Result.Notify(new InboundAssociation(new AssociationLine(_self, caller, line, _ended.Token)));
+    }
+
+    /// <summary>How the transport finds the switchboard of its process.</summary>
+    public sealed class Wiring(Switchboard board) : Setup
+    {
+        public Switchboard Board => board;
+    }
+}

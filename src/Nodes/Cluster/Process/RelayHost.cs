@@ -1,0 +1,28 @@
+using Akka.Actor;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>A member without data. It is the meeting point of members that only dial out, and takes part in no sum.</summary>
+internal sealed class RelayHost : ClusterHost
+{
+    private RelayHost(HostOptions options, ReadOnlyMemory<byte> digest)
+        : base(options with { OnlyRelays = true }, [], digest, numbers: 1, ProcessHost.IncarnationAfter(0)) { }
+
+    internal override int AllNodes => 0;
+
+    private protected override bool TakesLeave => true;
+
+    /// <summary>Starts a relay for the study with this digest. A port that is taken is an <see cref="Core.InputException"/>.</summary>
+    public static Task<RelayHost> Start(HostOptions options, ReadOnlyMemory<byte> digest) => Started(new RelayHost(options, digest));
+
+    internal override Task<ProcessReport> Report(Detail detail) =>
+        Task.FromResult(new ProcessReport(Name, Environment.ProcessId, 0, 0, "", 0, 0, double.NaN, 0, Others(), []) { Lane = Lane });
+
+    private protected override Props Populate(ActorSystem system) => Props.Create(() => new RelayActor(this));
+
+    private protected override bool ComesBack(string why) => true;
+
+    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
+
+    private protected override void DisposeNodes() { }
+}

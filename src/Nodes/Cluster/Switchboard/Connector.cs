@@ -1,0 +1,69 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+
+namespace Gossip.Nodes.Wire;
+
+/// <summary>Makes TCP connections to processes that listen: directly, or through the proxy.</summary>
+internal sealed class Connector(IWebProxy? proxy, ushort version)
+{
+    private readonly ConcurrentDictionary<PeerAddress, PeerAddress> _aliases = [];
+
+    /// <summary>Whether the proxy is tried first, as by a process that knows that it is behind a firewall.</summary>
+    public bool PrefersProxy { get; set; }
+
+    /// <summary>Whether an exception says that nobody listens at the address.</summary>
+    public static bool IsRefusal(Exception cause) =>
+        cause.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
+
+    /// <summary>Notes the name under which a process was reached. A proxy may allow only that name.</summary>
+    public void Alias(PeerAddress own, PeerAddress reached) => _aliases[own] = reached;
+
+    /// <exception cref="IOException">The process cannot be reached.</exception>
+    /// <exception cref="WireException">The proxy refuses.</exception>
+    public Line Connect(PeerAddress to, CancellationToken stop)
+    {
+        PeerAddress named = _aliases.GetValueOrDefault(to, to);
+        Line line =
+            HttpProxy.For(proxy, named) is null ? Directly(stop)
+            : PrefersProxy ? Race.First([ThroughProxy, Directly], stop)
+            : Race.First([Directly, ThroughProxy], stop);
+        line.Peer = to;
+        return line;
+
+        Line Directly(CancellationToken token) => Open(named, token);
+
+        Line ThroughProxy(CancellationToken token)
+        {
+            Uri own = HttpProxy.For(proxy, named)!;
+            return OpenProxy(own, token).After(tunnel => HttpProxy.Tunnel(tunnel, proxy!, own, named, token));
+        }
+    }
+
+    private Line OpenProxy(Uri own, CancellationToken stop)
+    {
+        try
+        {
+            return Open(new(own.IdnHost, own.Port), stop);
+        }
+        catch (IOException cause)
+        {
+            throw new WireException(
+                RefusalCause.Proxy,
+                $"the proxy {own.Host}:{own.Port} cannot be reached ({cause.InnerException?.Message})"
+            );
+        }
+    }
+
+    private Line Open(PeerAddress to, CancellationToken stop)
+    {
+        Socket socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        return new Line(socket, to.ToString(), version).After(_ => BlockingStream.Guard(socket, to, Connect, stop));
+
+        static int Connect(Socket socket, PeerAddress to)
+        {
+            socket.Connect(to.Host, to.Port);
+            return 0;
+        }
+    }
+}

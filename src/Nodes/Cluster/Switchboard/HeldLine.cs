@@ -1,0 +1,58 @@
+namespace Gossip.Nodes.Wire;
+
+/// <summary>
+/// Either end of the line on which a relay rings a member that only dials out. Both ends send beats, which show a silent way and keep
+/// the entry of a NAT alive.
+/// </summary>
+internal sealed class HeldLine(Line line)
+{
+    private const int BeatMilliseconds = 500;
+
+    /// <summary>Short enough that the members find another way before Akka's failure detector expels them.</summary>
+    private const int SilenceMilliseconds = 2500;
+
+    private readonly Lock _speaking = new();
+    private long _heardAt = Environment.TickCount64;
+
+    public Line Line => line;
+
+    public void Say(string text)
+    {
+        lock (_speaking)
+            line.Say(GreetingType.Request, text);
+    }
+
+    /// <summary>Hands on all that is no beat, until the line breaks or is silent.</summary>
+    public void Listen(Action<string> heard)
+    {
+        Line.OnThread(Beat);
+        try
+        {
+            while (true)
+            {
+                string text = line.Hear(GreetingType.Request, default);
+                Volatile.Write(ref _heardAt, Environment.TickCount64);
+                if (text.Length > 0)
+                    heard(text);
+            }
+        }
+        catch (Exception cause) when (Line.IsFailure(cause))
+        {
+            line.Dispose();
+        }
+    }
+
+    private void Beat()
+    {
+        try
+        {
+            while (Environment.TickCount64 - Volatile.Read(ref _heardAt) < SilenceMilliseconds)
+            {
+                Say("");
+                Thread.Sleep(BeatMilliseconds);
+            }
+        }
+        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        line.Cut();
+    }
+}

@@ -1,0 +1,134 @@
+using System.Net.Security;
+using System.Net.Sockets;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+
+namespace Gossip.Nodes.Wire;
+
+/// <summary>A TCP connection with the TLS that has been put over it, and what is known of its far end. All its calls block.</summary>
+/// <param name="socket">The connected socket.</param>
+/// <param name="remote">The socket's far end, for people.</param>
+/// <param name="version">The version of the protocol.</param>
+internal sealed class Line(Socket socket, string remote, ushort version) : IDisposable
+{
+    public Stream Stream { get; private set; } = new BlockingStream(socket);
+
+    public string Remote => Peer.Host is null || Peer.IsVisitor ? remote : Peer.ToString();
+
+    /// <summary>The process at the far end, once it has been called or has said who it is.</summary>
+    public PeerAddress Peer { get; set; }
+
+    /// <summary>The relay that carries the bytes; null where the socket leads to <see cref="Peer"/> itself.</summary>
+    public PeerAddress? Via { get; private set; }
+
+    /// <summary>The names in the certificate of an authority that the far end has shown; null without one.</summary>
+    public string[]? Names { get; private set; }
+
+    /// <summary>The hash of that certificate.</summary>
+    public string? Thumbprint { get; private set; }
+
+    /// <summary>Whether the present <see cref="Peer"/> has passed TLS, as far as this process demands it.</summary>
+    public bool IsSecured { get; private set; }
+
+    public string Service { get; set; } = "";
+
+    /// <summary>What the far end has said in its welcome.</summary>
+    public string Reply { get; set; } = "";
+
+    /// <summary>The length of Akka's first frame, where an earlier release has sent that instead of a request.</summary>
+    public int? FirstFrame { get; set; }
+
+    public bool IsClosed => socket.SafeHandle.IsClosed;
+
+    /// <summary>Whether bytes have arrived that were not read yet.</summary>
+    public bool HasMore => socket.Available > 0;
+
+    /// <summary>Whether the first byte that arrives begins a greeting without TLS.</summary>
+    public bool BeginsPlainly(CancellationToken stop)
+    {
+        byte[] first = new byte[1];
+        int count = BlockingStream.Guard(socket, first, static (from, bytes) => from.Receive(bytes, SocketFlags.Peek), stop);
+        return count == 1 && first[0] == HandshakeFrame.FirstByte;
+    }
+
+    /// <exception cref="WireException">Either end refuses the other.</exception>
+    public void Secure(MutualTls[] layers, bool dials, CancellationToken stop)
+    {
+        foreach (MutualTls layer in layers)
+        {
+            SslStream tls = layer.Over(new GatheringStream(Stream), dials, stop).GetAwaiter().GetResult();
+            Stream = tls;
+            if (layer.IsOfSecret)
+                continue;
+            using X509Certificate2 shown = new(tls.RemoteCertificate!);
+            (Names, Thumbprint) = (ClusterCertificate.NamesOf(shown), shown.Thumbprint);
+        }
+        IsSecured = true;
+    }
+
+    /// <summary>From now on, the far end relays this line to another process, which has yet to pass TLS.</summary>
+    public Line LeadOn(PeerAddress to)
+    {
+        IsSecured = false;
+        (Via, Peer) = (Peer, to);
+        return this;
+    }
+
+    /// <summary>Takes a step in making the line, and disposes of the line if that step fails.</summary>
+    public Line After(Action<Line> step)
+    {
+        try
+        {
+            step(this);
+            return this;
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    public void Say(GreetingType type, string text, CancellationToken stop = default) =>
+        HandshakeFrame.WriteAsync(Stream, type, Encoding.UTF8.GetBytes(text), version, stop).GetAwaiter().GetResult();
+
+    /// <param name="type">The type that has to come.</param>
+    /// <param name="stop">Ends the waiting, and the connection.</param>
+    /// <param name="begun">The first four bytes, if they were read already.</param>
+    /// <exception cref="WireException">The far end refuses, or says something else.</exception>
+    public string Hear(GreetingType type, CancellationToken stop, byte[]? begun = null) =>
+        Encoding.UTF8.GetString(Handshake.Expect(Stream, type, version, stop, begun).GetAwaiter().GetResult());
+
+    /// <summary>Accepts the far end's request.</summary>
+    public void Welcome(string reply = "") => Say(GreetingType.Welcome, reply);
+
+    public void Refuse(WireException why, CancellationToken stop) =>
+        Handshake.RefuseAsync(Stream, why, version, stop).GetAwaiter().GetResult();
+
+    /// <summary>Closes the socket from any thread. Whoever reads or writes fails, and disposes of the rest.</summary>
+    public void Cut() => socket.Dispose();
+
+    public void Dispose()
+    {
+        Cut();
+        Stream.Dispose();
+    }
+
+    /// <summary>Whether an exception says no more than that a connection was refused, broke or took too long.</summary>
+    public static bool IsFailure(Exception cause) =>
+        cause
+            is WireException
+                or IOException
+                or SocketException
+                or OperationCanceledException
+                or ObjectDisposedException
+                or System.Security.Authentication.AuthenticationException;
+
+    /// <summary>Runs work that blocks on a thread of its own.</summary>
+    public static Task<T> OnThread<T>(Func<T> work) =>
+        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    /// <inheritdoc cref="OnThread{T}"/>
+    public static Task OnThread(Action work) =>
+        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+}

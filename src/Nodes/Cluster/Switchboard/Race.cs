@@ -1,0 +1,53 @@
+using System.Runtime.ExceptionServices;
+
+namespace Gossip.Nodes.Wire;
+
+/// <summary>Tries several ways to a process. Each has a head start on the next, so a silent way costs no more than that.</summary>
+internal static class Race
+{
+    private const int HeadStartMilliseconds = 1000;
+
+    /// <summary>The line of the first way that arrives. If none does, it throws what the first one to fail threw.</summary>
+    /// <param name="ways">The ways, in the order of preference. Each is asked for only when its turn has come.</param>
+    /// <param name="stop">Ends all attempts.</param>
+    public static Line First(IEnumerable<Func<CancellationToken, Line>> ways, CancellationToken stop)
+    {
+        using CancellationTokenSource decided = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using IEnumerator<Func<CancellationToken, Line>> next = ways.GetEnumerator();
+        List<Task<Line>> running = [];
+        Exception? failure = null;
+        try
+        {
+            while (true)
+            {
+                bool hasBegun = next.MoveNext();
+                if (hasBegun)
+                    running.Add(Begin(next.Current, decided.Token));
+                if (running.Count == 0)
+                    ExceptionDispatchInfo.Throw(failure ?? new IOException("no relay is known"));
+                int done = Task.WaitAny([.. running], hasBegun ? HeadStartMilliseconds : Timeout.Infinite, stop);
+                if (done < 0)
+                    continue;
+                Task<Line> attempt = running[done];
+                running.RemoveAt(done);
+                if (attempt.IsCompletedSuccessfully)
+                    return attempt.Result;
+                stop.ThrowIfCancellationRequested();
+                failure ??= attempt.Exception!.InnerException;
+            }
+        }
+        finally
+        {
+            decided.Cancel();
+            foreach (Task<Line> loser in running)
+                loser.ContinueWith(
+                    late => late.Result.Dispose(),
+                    default,
+                    TaskContinuationOptions.OnlyOnRanToCompletion,
+                    TaskScheduler.Default
+                );
+        }
+    }
+
+    private static Task<Line> Begin(Func<CancellationToken, Line> way, CancellationToken stop) => Line.OnThread(() => way(stop));
+}

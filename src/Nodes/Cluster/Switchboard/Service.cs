@@ -1,0 +1,26 @@
+namespace Gossip.Nodes.Wire;
+
+/// <summary>What a line can be asked for. A request is the service, the caller's address and an argument (docs/adr/0033-one-port.md).</summary>
+internal static class Service
+{
+    /// <summary>Vectors, sums and reports.</summary>
+    public const string Lane = "lane";
+
+    /// <summary>The frames of Akka.Remote.</summary>
+    public const string Membership = "akka";
+
+    /// <summary>The reply is the process's <see cref="Whereabouts"/>.</summary>
+    public const string Where = "where";
+
+    /// <summary>Whether the caller can be dialled at its address.</summary>
+    public const string DialBack = "dial-back";
+
+    /// <summary>The line stays open, so that a relay can ring the caller.</summary>
+    public const string Hold = "hold";
+
+    /// <summary>The caller was rung with a ticket.</summary>
+    public const string Answer = "answer";
+
+    /// <summary>A relay is to join the caller to a member.</summary>
+    public const string Call = "call";
+}

@@ -1,0 +1,82 @@
+using System.Text.Json.Nodes;
+
+namespace Gossip.Cluster.Tests;
+
+public class Sites_behind_firewalls
+{
+    private static readonly string[] s_names = ["bern", "graz", "lyon", "oslo", "turin"];
+
+    /// <summary>
+    /// Bern listens on 443, and so does a relay without data. Graz listens on a port that no firewall passes. Lyon does not know of its
+    /// firewall, Oslo does, and Turin has only a proxy.
+    /// </summary>
+    [FullFact]
+    public void End_with_the_pooled_fit_although_a_relay_is_killed()
+    {
+        if (Firewalls.Missing() is { } why)
+            Assert.Skip(why);
+        using Lab lab = new();
+        using Firewalls network = new(machines: 6, lab.Folder);
+        Invite(lab, $"{Firewalls.AddressOf(0)}:443,{Firewalls.AddressOf(1)}:443");
+        string behind = network.Behind(4);
+        Dictionary<string, string> plain = new() { ["HTTPS_PROXY"] = "", ["https_proxy"] = "" };
+
+        Running relay = lab.StartIn(network.Machines[0], plain, "join", "study.gossip", "--relay", "--port", "443");
+        Running bern = Join("bern", network.Machines[1], plain, "--port", "443");
+        Running graz = Join("graz", network.Machines[2], plain, "--port", "4053");
+        Running lyon = Join("lyon", network.Behind(3), plain);
+        Running oslo = Join("oslo", behind, plain, "--outbound-only");
+        lyon.Tells("cannot reach this process at 192.168.1.2");
+        oslo.Tells("4 of 5 sites are here", 150);
+
+        Firewalls.Listeners(bern).ShouldHaveSingleItem();
+        Firewalls.Listeners(lyon).Concat(Firewalls.Listeners(oslo)).ShouldBeEmpty();
+        Running status = lab.StartIn(behind, plain, "status", "study.gossip", "--json");
+        status.Code();
+        JsonNode.Parse(string.Join('\n', status.Out))!["processes"]!
+            .AsArray()
+            .Select(process => (string)process!["name"]!)
+            .ShouldBe(s_names[..4], status.Said);
+
+        Dictionary<string, string> proxied = new()
+        {
+            ["https_proxy"] = Firewalls.Proxy,
+            ["no_proxy"] = "",
+            ["NO_PROXY"] = "",
+        };
+        Running turin = Join("turin", network.Behind(5, withProxy: true), proxied, "--outbound-only");
+        oslo.Tells("all 5 sites are here", 150);
+        relay.Signal(Running.Kill);
+
+        foreach (Running site in (Running[])[bern, graz, lyon, oslo, turin])
+            site.Code(240).ShouldBe(0, site.Said);
+        JsonNode model = JsonNode.Parse(
+            s_names.Select(name => File.ReadAllText(lab[$"{name}/model.json"])).Distinct().ShouldHaveSingleItem()
+        )!;
+        // R's glm on the pooled table has -0.38473.
+        ((double)model["outputs"]![0]!["coefficients"]!["mean_texture"]!).ShouldBe(-0.38473, 1e-5);
+        model["lacks_data_of"].ShouldBeNull();
+
+        Running Join(string name, string space, Dictionary<string, string> variables, params string[] more) =>
+            lab.StartIn(space, variables, ["join", "study.gossip", "--data", $"{name}.csv", "--name", name, "--out", name, .. more]);
+    }
+
+    /// <summary>Deals the example's rows out to five sites on a ring, so that some neighbours both lack a port.</summary>
+    private static void Invite(Lab lab, string seeds)
+    {
+        string[][] tables = [.. ThreeSites.Names.Select(name => File.ReadAllLines(Repository.PathOf($"examples/sites/tables/{name}.csv")))];
+        string[] rows = [.. tables.SelectMany(table => table.Skip(1))];
+        foreach ((int site, string name) in s_names.Index())
+            File.WriteAllLines(lab[$"{name}.csv"], rows.Where((_, row) => row % s_names.Length == site).Prepend(tables[0][0]));
+        lab.Write(
+            "run.yaml",
+            """
+            problem: { data: tables, target: benign, loss: logistic, standardise: true, bias: true }
+            graph: ring:5
+            method: newton
+            """
+        );
+        Running invite = lab.Start("invite", "run.yaml", "--seeds", seeds, "--out", "study.gossip");
+        invite.Code().ShouldBe(0, invite.Said);
+    }
+}
