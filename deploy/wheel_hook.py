@@ -1,5 +1,6 @@
 """Puts the program into the wheel, with its own .NET. GOSSIP_PLATFORM, such as linux-arm64, builds for another platform than this one."""
 
+import glob
 import os
 import platform
 import shutil
@@ -36,6 +37,9 @@ class WithProgram(BuildHookInterface):  # type: ignore[misc]
         options = ["-c", "Release", "-r", target, "--self-contained", "-o", self.folder, "--nologo", "-v", "q"]
         leave_out = ["-p:LibtorchLater=true", "-p:RunAnalyzers=false", "-p:DebugType=none", "-p:PublishDocumentationFiles=false"]
         subprocess.run(["dotnet", "publish", os.path.join(self.root, "src", "Cli"), *options, *leave_out], check=True)
+        # The symbols of native libraries would take the wheel for Windows to PyPI's limit of 100 MB.
+        for symbols in glob.glob(os.path.join(self.folder, "*.pdb")):
+            os.remove(symbols)
         build_data["force_include"][self.folder] = "gossip_program"
         build_data["tag"] = f"py3-none-{TAGS[target]}"
         build_data["pure_python"] = False

@@ -37,7 +37,7 @@ public sealed class A_stranger_with_Akka : IDisposable
         {
             await ShouldAnswer(member);
             // an earlier release reports an answer whose first word it does not know as another version
-            (await At(member, "user/member").Ask<string>("gossip-1 who is there", Effort.Patience(30))).ShouldStartWith("gossip-2 ");
+            (await At(member, "user/member").Ask<string>("gossip-1 who is there", Effort.Patience(30), TestContext.Current.CancellationToken)).ShouldStartWith("gossip-2 ");
             IActorRef named = ((ExtendedActorSystem)member).Provider.ResolveActorRef($"{Victim(member)}/user/member");
             object[] messages = [new Trap(), PoisonPill.Instance, Kill.Instance, Order("Leave", member), Order("Down", member)];
             foreach (object message in messages)

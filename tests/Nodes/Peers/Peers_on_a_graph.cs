@@ -59,7 +59,11 @@ public class Peers_on_a_graph
     private static Model[] Run(RatedGraph rated, out PeerCounts counts, double timeOfByte = 0, double latency = 0, double[]? speeds = null)
     {
         Model[] models = [.. Enumerable.Range(0, rated.Graph.Nodes).Select(_ => new Model())];
-        PeerSimulation peers = new(models, rated, speeds ?? [.. models.Select(_ => 1.0)], 1) { TimeOfByte = timeOfByte, Latencies = [.. rated.Rates.Select(_ => latency)] };
+        PeerSimulation peers = new(models, rated, speeds ?? [.. models.Select(_ => 1.0)], 1)
+        {
+            TimeOfByte = timeOfByte,
+            Latencies = [.. rated.Rates.Select(_ => latency)],
+        };
         peers.Advance(Time);
         counts = peers.Counts;
         return models;

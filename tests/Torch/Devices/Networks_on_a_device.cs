@@ -114,7 +114,8 @@ public sealed class Networks_on_a_device : OnTheStandIn
         counted.Halves.ShouldBeGreaterThan(0);
         (counted.Uploads, counted.Downloads).ShouldBe((LocalRounds, LocalRounds));
         double[] single = Train(WithServer, "cpu", "problem.dtype=float32").Model;
-        Difference(Train(WithServer, "cuda:0", "problem.dtype=float32", "problem.mixed-precision=bfloat16").Model, single).ShouldBeInRange(1e-6, 1e-2);
+        Difference(Train(WithServer, "cuda:0", "problem.dtype=float32", "problem.mixed-precision=bfloat16").Model, single)
+            .ShouldBeInRange(1e-6, 1e-2);
         CountRun(WithServer, "problem.dtype=float32").Halves.ShouldBe(0);
     }
 

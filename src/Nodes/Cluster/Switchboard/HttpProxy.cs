@@ -16,7 +16,10 @@ internal static class HttpProxy
 
     /// <summary>The proxy's own address for a destination; null where the destination is dialled without it, as this machine is.</summary>
     public static Uri? For(IWebProxy? proxy, PeerAddress to) =>
-        proxy is not null && Uri.TryCreate($"https://{to}", UriKind.Absolute, out Uri? target) && !target.IsLoopback && !proxy.IsBypassed(target)
+        proxy is not null
+        && Uri.TryCreate($"https://{to}", UriKind.Absolute, out Uri? target)
+        && !target.IsLoopback
+        && !proxy.IsBypassed(target)
             ? proxy.GetProxy(target)
             : null;
 
@@ -33,7 +36,10 @@ internal static class HttpProxy
         line.Stream.WriteAsync(request, stop).AsTask().GetAwaiter().GetResult();
         string status = Head(line.Stream, stop).Split('\r')[0];
         if (status.Split(' ') is not [_, ['2', _, _], ..])
-            throw new WireException(RefusalCause.Proxy, $"the proxy {own.Host}:{own.Port} answers '{PeerText.Text(Encoding.UTF8.GetBytes(status))}'");
+            throw new WireException(
+                RefusalCause.Proxy,
+                $"the proxy {own.Host}:{own.Port} answers '{PeerText.Text(Encoding.UTF8.GetBytes(status))}'"
+            );
     }
 
     /// <summary>Reads byte by byte, since all that follows the empty line belongs to the destination.</summary>

@@ -40,7 +40,7 @@ internal sealed class TrailingAverage(int fragments)
     public void Clear() => Array.Clear(_z);
 
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Correct(Span<float> s, Span<float> z, Span<float> w, float share)
+    private static void Correct(Span<float> s, Span<float> z, Span<float> w, float share)
     {
         Span<Vector512<float>> sv = MemoryMarshal.Cast<float, Vector512<float>>(s);
         Span<Vector512<float>> zv = MemoryMarshal.Cast<float, Vector512<float>>(z);
