@@ -46,8 +46,8 @@ public sealed partial class Watched_from_outside : IDisposable
         {
             string[] used = [.. Used().Matches(File.ReadAllText(Path.Combine(Repository.Root, file))).Select(m => m.Value).Distinct()];
             used.Length.ShouldBeGreaterThan(8);
-            // these regressions have no accuracy and no test rows
-            string[] ofOtherRuns = ["gossip_accuracy", "gossip_test_loss", "gossip_test_accuracy"];
+            // these regressions have no accuracy and no test rows, and do not ask for R²
+            string[] ofOtherRuns = ["gossip_accuracy", "gossip_r2", "gossip_test_loss", "gossip_test_accuracy"];
             used.Except(exposed).Except(ofOtherRuns.Where(name => page.Contains($"`{name}`", StringComparison.Ordinal))).ShouldBeEmpty(file);
         }
         (await processes[0].Get("metrics")).Body.ShouldMatch(@"gossip_edge_planned_rate\{.*edge=""0-1"".*\} [0-9.]+");
