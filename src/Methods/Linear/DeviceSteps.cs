@@ -27,5 +27,6 @@ internal sealed class DeviceSteps(IStepsOnDevice rows, Minibatch? batches)
     public static double RateOf(LinearMethod method, double time) => -method.GradientGain[0] * (method.Schedule?.At(time) ?? 1);
 
     /// <summary>See <see cref="IStepsOnDevice.Take"/>.</summary>
-    public void Take(StepPlan plan, Span<double> x, Span<double> state = default) => rows.Take(plan, batches, x, state);
+    public void Take(StepPlan plan, Span<double> x, Span<double> state = default, Span<double> mean = default) =>
+        rows.Take(plan, batches, x, state, mean);
 }

@@ -12,14 +12,18 @@ internal abstract partial class TorchRows : IStepsOnDevice
     public bool Takes(LocalOptimizer optimizer) => Device.type != DeviceType.CPU && OptimizerOnDevice.Knows(optimizer);
 
     /// <inheritdoc/>
-    public void Take(StepPlan plan, Minibatch? batches, Span<double> x, Span<double> state)
+    public void Take(StepPlan plan, Minibatch? batches, Span<double> x, Span<double> state, Span<double> mean)
     {
         try
         {
             ThreadModule replica = Borrow(x);
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor? index = batches is null ? null : DeviceMemory.Upload(RowsOf(plan, batches), Device).view(plan.Rates.Count, -1);
-            torch.Tensor? start = plan.Proximal == 0 ? null : replica.Parts.X.clone();
+            Corrections corrections = new(
+                Start: plan.Proximal == 0 ? null : replica.Parts.X.clone(),
+                Shift: plan.Shift is null ? null : DeviceMemory.Upload(plan.Shift, Network.Type, Device),
+                Mean: mean.IsEmpty ? null : torch.zeros_like(replica.Parts.X)
+            );
             torch.Tensor[] rows = new torch.Tensor[plan.Optimizer.Rows];
             for (int r = 0; r < rows.Length; r++)
                 rows[r] = state.IsEmpty
@@ -29,10 +33,11 @@ internal abstract partial class TorchRows : IStepsOnDevice
             using (BusyClock.Measure(Device))
             {
                 for (int k = 0; k < plan.Rates.Count; k++)
-                    Step(replica, plan, k, index, start, rows);
+                    Step(replica, plan, k, index, corrections, rows);
             }
 
             replica.Get(x);
+            corrections.Mean?.Download().CopyTo(mean);
             for (int r = 0; r < rows.Length && !state.IsEmpty; r++)
                 rows[r].Download().CopyTo(state[(r * x.Length)..]);
             Network.Return(replica);
@@ -52,7 +57,7 @@ internal abstract partial class TorchRows : IStepsOnDevice
         return rows;
     }
 
-    private void Step(ThreadModule replica, StepPlan plan, int k, torch.Tensor? index, torch.Tensor? start, torch.Tensor[] rows)
+    private void Step(ThreadModule replica, StepPlan plan, int k, torch.Tensor? index, Corrections corrections, torch.Tensor[] rows)
     {
         using DisposeScope scope = torch.NewDisposeScope();
         if (k > 0)
@@ -63,10 +68,16 @@ internal abstract partial class TorchRows : IStepsOnDevice
         (_, torch.Tensor x, torch.Tensor g) = replica.Parts;
         if (L2 != 0)
             g.Add(L2, x);
-        if (start is not null)
+        corrections.Mean?.Add(1.0 / plan.Rates.Count, g);
+        if (corrections.Shift is { } shift)
+            g.Add(1, shift);
+        if (corrections.Start is { } start)
             g.Add(plan.Proximal, x - start);
         if (double.IsFinite(plan.Clip))
             g.mul_(g.norm().reciprocal().Times(plan.Clip).clamp_max(Sums.One));
         OptimizerOnDevice.Step(plan.Optimizer, plan.Rates[k], plan.Seen + k + 1, x, g, rows);
     }
+
+    /// <summary>What the corrections of a local round keep on the device: x₀, the shift of all gradients, and their mean so far.</summary>
+    private sealed record Corrections(torch.Tensor? Start, torch.Tensor? Shift, torch.Tensor? Mean);
 }

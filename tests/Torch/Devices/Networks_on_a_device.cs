@@ -14,6 +14,7 @@ public sealed class Networks_on_a_device : OnTheStandIn
     /// <summary>Four clients begin a round at each of the times 0 to 3.</summary>
     private const int LocalRounds = 4 * 4;
 
+    private const string FedDyn = "method.local={ steps: 5, step-size: 0.01, correction: fedspeed, ascent: 0, mix: 0 }";
     private const string Mlp = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, dtype: float64 }";
     private const string OnGraph =
         $"{Mlp}\ngraph: ring:4\nmethod: {{ name: ad-psgd, step-size: 0.1, decay: 0.5 }}\nedge-rates: {{ local-steps: 5 }}\nstop: {{ time: 40 }}";
@@ -56,17 +57,20 @@ public sealed class Networks_on_a_device : OnTheStandIn
     [InlineData("method.local.optimizer=adamw", "problem.batch=full")]
     [InlineData("method.local.optimizer=diffgrad", "problem.batch=600")]
     [InlineData("method.local.correction=fedprox", "method.local.clip=0.3")]
+    [InlineData("method.local.correction=scaffold", "problem.l2=0.1")]
+    [InlineData(FedDyn, "method.local.clip=0.3")]
     public void Take_the_local_steps_of_the_CPU(params string[] changes) =>
         Difference(Train(WithServer, "round-robin", changes).Model, Train(WithServer, "cpu", changes).Model).ShouldBeLessThan(1e-9);
 
     [Theory]
-    [InlineData("method.local.optimizer=sgd", 1)]
-    [InlineData("method.local.optimizer=adamw", 1)]
-    [InlineData("method.local.correction=scaffold", 5)]
-    public void Copy_the_model_so_often_each_way_in_a_round(string change, int copies)
+    [InlineData("method.local.optimizer=sgd", 1, 1)]
+    [InlineData("method.local.optimizer=adamw", 1, 1)]
+    [InlineData(FedDyn, 2, 1)]
+    [InlineData("method.local.correction=scaffold", 2, 2)]
+    public void Copy_so_many_vectors_up_and_down_in_a_round(string change, int up, int down)
     {
         Counters counted = CountRun(WithServer, change);
-        (counted.Uploads, counted.Downloads).ShouldBe((LocalRounds * copies, LocalRounds * copies));
+        (counted.Uploads, counted.Downloads).ShouldBe((LocalRounds * up, LocalRounds * down));
     }
 
     [Theory]

@@ -13,5 +13,6 @@ internal interface IStepsOnDevice
     /// <param name="batches">Draws each step's rows; null takes all rows.</param>
     /// <param name="x">The model, padded, which is changed.</param>
     /// <param name="state">The optimizer's rows, which are changed; empty where they begin at zero and are forgotten.</param>
-    void Take(StepPlan plan, Minibatch? batches, Span<double> x, Span<double> state);
+    /// <param name="mean">Takes the mean of the objective's own gradients; empty where nobody needs it.</param>
+    void Take(StepPlan plan, Minibatch? batches, Span<double> x, Span<double> state, Span<double> mean);
 }

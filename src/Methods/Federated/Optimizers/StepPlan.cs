@@ -12,6 +12,9 @@ internal sealed record StepPlan(LocalOptimizer Optimizer, long Draw, IReadOnlyLi
     /// <summary>The factor of |x − x₀|²/2 in the objective, where x₀ is the point before the first step.</summary>
     public double Proximal { get; init; }
 
+    /// <summary>What is added to each gradient; null for nothing.</summary>
+    public double[]? Shift { get; init; }
+
     /// <summary>Longer gradients are shortened to this norm.</summary>
     public double Clip { get; init; } = double.PositiveInfinity;
 }

@@ -15,6 +15,7 @@ internal sealed class LocalRound : IDisposable
     private readonly int _length;
     private readonly byte[] _code;
     private AlignedBuffer? _trained;
+    private double[]? _shift;
 
     public LocalRound(Federation federation)
     {
@@ -80,9 +81,10 @@ internal sealed class LocalRound : IDisposable
             else x = trained;
             steps = 0;
         }
-        if (batches is null && term is null && c is { Mix: 0, HasControls: false, Remembers: false } && Methods.Linear.DeviceSteps.Of(objective, _local.Optimizer) is { } device)
+        if (batches is null && term is null && c.Mix == 0 && Methods.Linear.DeviceSteps.Of(objective, _local.Optimizer) is { } device)
         {
-            device.Take(new(_local.Optimizer, round * _local.Steps, [.. Enumerable.Repeat(rate, steps)]) { Seen = seen, Proximal = c.Proximal, Clip = _local.Clip }, x, _local.KeepsState ? rows : []);
+            StepPlan plan = new(_local.Optimizer, round * _local.Steps, [.. Enumerable.Repeat(rate, steps)]) { Seen = seen, Proximal = c.Proximal, Clip = _local.Clip };
+            device.Take(plan with { Shift = ShiftOf(controls, kept) }, x, _local.KeepsState ? rows : [], mean);
             steps = 0;
         }
         for (int k = 0; k < steps; k++)
@@ -132,6 +134,19 @@ internal sealed class LocalRound : IDisposable
     {
         _memory.Dispose();
         _trained?.Dispose();
+    }
+
+    /// <summary>What the corrections add to every gradient of a local round; null for nothing.</summary>
+    private double[]? ShiftOf(ControlVariates controls, ReadOnlySpan<double> kept)
+    {
+        if (controls.Message.IsEmpty && kept.IsEmpty) return null;
+        Span<double> shift = _memory.Slice(_length, _length);
+        shift.Clear();
+        if (!controls.Message.IsEmpty) controls.Correct(shift);
+        if (!kept.IsEmpty) Vectors.Add(-1, kept, shift);
+        _shift ??= new double[_federation.Dimension];
+        shift[.._shift.Length].CopyTo(_shift);
+        return _shift;
     }
 
     /// <summary>Replaces a client's slot by what arrives of it: a model for even numbers, an update for odd ones.</summary>
