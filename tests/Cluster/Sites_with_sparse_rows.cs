@@ -17,7 +17,7 @@ public class Sites_with_sparse_rows
             """
             problem: { data: rows.svm, loss: logistic, l2: 0.1, standardise: true, bias: true }
             graph: complete:3
-            method: lbfgs
+            method: { name: lbfgs, tolerance: 0.01 }
             """
         );
 

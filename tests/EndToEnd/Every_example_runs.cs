@@ -33,7 +33,9 @@ public sealed class Every_example_runs : IDisposable
     [MemberData(nameof(Networks))]
     public void Or_where_there_is_none_learns(string example)
     {
-        Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--set", "stop={time: 20}", "--set", "record.one-process=false", "--json");
+        // A unit of time of peers is a single step.
+        int time = example == "peers.yaml" ? 60 : 20;
+        Finished finished = _shell.Inside("run", Path.Combine(Repository.Root, "examples", example), "--out", "out", "--set", $"stop={{time: {time}}}", "--set", "record.one-process=false", "--json");
         finished.Code.ShouldBe(0, finished.Error);
         JsonNode summary = JsonNode.Parse(finished.Out)!;
         // ten classes: a model that has learned nothing has ln 10
