@@ -1,7 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Fits;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 
 namespace Gossip.Experiments.Processes;
 
@@ -26,34 +25,17 @@ internal static class FitCluster
             throw experiment.Refusal("exchange.secure", "false, or --processes 3 or more: each of two could subtract its own share");
         RunFolder folder = new(options.Folder);
         RunOutput.Prepare(setup, folder, options, isNew: true);
-        string shared = Path.Combine(folder[RunFolder.Checkpoints], "fit");
-        Remove(shared);
-        Directory.CreateDirectory(shared);
-        try
-        {
-            ProcessSupervisor supervisor = new(
-                launch,
-                folder[RunFolder.Experiment],
-                shared,
-                null,
-                ClusterRunner.Variables(security, launch),
-                ClusterRunner.Shares(setup.Nodes, processes)
-            );
-            Outcome outcome = Follow(setup, supervisor, shared, processes, options).GetAwaiter().GetResult();
-            folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(outcome.Points))));
-            return new(RunOutput.Conclude(setup, outcome, folder, options), outcome.Points);
-        }
-        finally
-        {
-            Remove(shared);
-            NodeCheckpoints.Remove(folder[RunFolder.Checkpoints]);
-        }
+        using SiteResults results = new(folder, "fit");
+        ProcessSupervisor supervisor = results.Writers(launch, security, setup.Nodes, processes);
+        Outcome outcome = Follow(setup, supervisor, results, processes, options).GetAwaiter().GetResult();
+        folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(outcome.Points))));
+        return new(RunOutput.Conclude(setup, outcome, folder, options), outcome.Points);
     }
 
     private static async Task<Outcome> Follow(
         FitSetup setup,
         ProcessSupervisor supervisor,
-        string shared,
+        SiteResults results,
         int processes,
         RunOptions options
     )
@@ -63,15 +45,20 @@ internal static class FitCluster
             options.Planning?.Invoke($"starting {processes} processes");
             await supervisor.Start(options.Stop).ConfigureAwait(false);
             options.Planning?.Invoke($"fitting on {processes} processes");
-            string? file;
-            while ((file = Directory.EnumerateFiles(shared, SiteRequest.ResultFile, SearchOption.AllDirectories).FirstOrDefault()) is null)
+            byte[]? result;
+            while ((result = results.First()) is null)
             {
                 supervisor.Look();
                 RequireEnough(setup, supervisor);
                 await Task.Delay(s_glance, options.Stop).ConfigureAwait(false);
             }
-            Outcome outcome = setup.OutcomeOf(FitResult.Parse(await File.ReadAllBytesAsync(file).ConfigureAwait(false)));
-            return setup.Experiment.Runtime.IsVirtualCluster ? outcome : outcome with { Cluster = Facts(supervisor, processes) };
+            Outcome outcome = setup.OutcomeOf(FitResult.Parse(result));
+            return setup.Experiment.Runtime.IsVirtualCluster
+                ? outcome
+                : outcome with
+                {
+                    Cluster = SiteResults.Facts(supervisor, processes),
+                };
         }
     }
 
@@ -86,26 +73,5 @@ internal static class FitCluster
             : null;
         if (why is not null)
             throw new RunFailedException($"{supervisor.FirstEnd}; {why}");
-    }
-
-    public static ClusterFacts Facts(ProcessSupervisor supervisor, int processes) =>
-        new()
-        {
-            Processes = processes,
-            ProcessesAlive = supervisor.Alive,
-            NodesAlive = supervisor.Expected.Count(),
-            Deaths = supervisor.Deaths,
-            Left = supervisor.Left,
-            Restarts = supervisor.Restarts,
-            ErrorOfAll = double.NaN,
-            Unit = double.NaN,
-            Margin = double.NaN,
-            Resends = 0,
-        };
-
-    public static void Remove(string folder)
-    {
-        if (Directory.Exists(folder))
-            Directory.Delete(folder, recursive: true);
     }
 }

@@ -39,45 +39,25 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
         RunFolder folder = new(options.Folder);
         RunOutput.Prepare(setup, folder, options, isNew: true);
         LongVectors.Release(setup.Dimension);
-        string shared = Path.Combine(folder[RunFolder.Checkpoints], "peers");
-        FitCluster.Remove(shared);
-        Directory.CreateDirectory(shared);
-        try
+        using SiteResults results = new(folder, "peers");
+        PeerResult result;
+        ClusterFacts facts;
+        await using (ProcessSupervisor supervisor = results.Writers(launch, security, setup.Nodes, processes))
         {
-            IReadOnlyList<int>[] shares = ClusterRunner.Shares(setup.Nodes, processes);
-            PeerResult result;
-            ClusterFacts facts;
-            await using (
-                ProcessSupervisor supervisor = new(
-                    launch,
-                    folder[RunFolder.Experiment],
-                    shared,
-                    null,
-                    ClusterRunner.Variables(security, launch),
-                    shares
-                )
-            )
-            {
-                options.Planning?.Invoke($"starting {processes} processes");
-                await supervisor.Start(options.Stop).ConfigureAwait(false);
-                if (!security.IsRandom)
-                    launch.Told($"for gossip status and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
-                result = await Follow(supervisor, shared, security).ConfigureAwait(false);
-                facts = FitCluster.Facts(supervisor, processes);
-            }
-            if (options.Stop.IsCancellationRequested && result.Reason == StopReason.StoppedByOperator)
-                result = result with { Reason = StopReason.Interrupted };
-            return result.Conclude(setup, folder, options, facts);
+            options.Planning?.Invoke($"starting {processes} processes");
+            await supervisor.Start(options.Stop).ConfigureAwait(false);
+            if (!security.IsRandom)
+                launch.Told($"for gossip status and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
+            result = await Follow(supervisor, results, security).ConfigureAwait(false);
+            facts = SiteResults.Facts(supervisor, processes);
         }
-        finally
-        {
-            FitCluster.Remove(shared);
-            NodeCheckpoints.Remove(folder[RunFolder.Checkpoints]);
-        }
+        if (options.Stop.IsCancellationRequested && result.Reason == StopReason.StoppedByOperator)
+            result = result with { Reason = StopReason.Interrupted };
+        return result.Conclude(setup, folder, options, facts);
     }
 
     /// <summary>Shows the peers until they have a result. An interruption makes them take their final mean at once.</summary>
-    private async Task<PeerResult> Follow(ProcessSupervisor supervisor, string shared, ClusterSecurity security)
+    private async Task<PeerResult> Follow(ProcessSupervisor supervisor, SiteResults results, ClusterSecurity security)
     {
         await using ClusterClient client = new(
             new()
@@ -88,8 +68,8 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
             }
         );
         await using ClusterPoller poller = new(client) { Every = s_glance };
-        string? file;
-        while ((file = Directory.EnumerateFiles(shared, SiteRequest.ResultFile, SearchOption.AllDirectories).FirstOrDefault()) is null)
+        byte[]? result;
+        while ((result = results.First()) is null)
         {
             supervisor.Look();
             if (2 * supervisor.Expected.Count() <= setup.Nodes)
@@ -106,7 +86,7 @@ internal sealed class PeerCluster(PeerSetup setup, ClusterLaunch launch, RunOpti
                 await poller.Tell(OperatorCommand.Stop, CancellationToken.None).ConfigureAwait(false);
             await Task.Delay(s_glance).ConfigureAwait(false);
         }
-        return PeerResult.Parse(await File.ReadAllBytesAsync(file).ConfigureAwait(false));
+        return PeerResult.Parse(result);
     }
 
     private void Show(IReadOnlyList<ProcessReport> reports, ClusterPoller poller)
