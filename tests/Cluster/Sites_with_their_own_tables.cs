@@ -40,6 +40,21 @@ public class Sites_with_their_own_tables
     }
 
     [FullFact]
+    public void Warn_when_their_time_ends_far_from_the_optimum()
+    {
+        using ThreeSites sites = new(apart: false);
+        sites.Invite(Logistic.Replace("l2: 0.3", "l2: 0.0001") + "graph: complete:3\nstop: { time: 30 }\n");
+        Running[] all = [.. ThreeSites.Names.Select(name => sites.Join(name))];
+
+        ShouldEndWell(all);
+
+        const string Advice = "the model may be far from the optimum: raise stop.time, or set method: newton";
+        all[0].Out.ShouldContain($"warning: {Advice}");
+        ((string?)sites.Json("graz/out/summary.json")["advice"]).ShouldBe(Advice);
+        File.ReadAllText(sites["oslo/out/report.html"]).ShouldContain(Advice);
+    }
+
+    [FullFact]
     public void Continue_when_one_is_killed_in_the_set_up_in_the_training_and_at_the_end()
     {
         using ThreeSites sites = new(apart: Spaces.Missing() is null);

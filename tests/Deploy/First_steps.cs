@@ -11,6 +11,7 @@ public sealed class First_steps(TestCluster cluster)
         using Operator user = new(cluster, "first");
         string said = user.Follow("From nothing to a model");
         said.ShouldMatch(@"accuracy\s+0\.9");
+        File.ReadAllText(user.Files["model/summary.json"]).ShouldContain("reached an error of at most");
         File.Exists(user.Files["model/report.html"]).ShouldBeTrue();
     }
 

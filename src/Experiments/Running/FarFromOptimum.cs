@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Running;
 internal static class FarFromOptimum
 {
     /// <summary>The error above which a run is far: its distance is a tenth of that at the start.</summary>
-    private const double Far = 0.01;
+    public const double Far = 0.01;
 
     /// <summary>The error below which a run is near, however precise its data are.</summary>
     private const double Near = 1e-4;

@@ -42,7 +42,7 @@ internal static class RunOutput
             run = run with { Warnings = [.. run.Warnings, PrivacyAccount.Overdrawn] };
             options.Notice?.Invoke(PrivacyAccount.Overdrawn);
         }
-        if (Summaries.Worse(run) is { } worse)
+        if (Summaries.Worse(setup, run) is { } worse)
             options.Notice?.Invoke(worse);
         PrivacyFacts? privacy = PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));

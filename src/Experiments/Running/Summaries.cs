@@ -75,7 +75,7 @@ internal static class Summaries
         Subtitle = setup.Description.Subtitle(summary),
         Outcome = summary.Privacy?.Audit?.Verdict() ?? summary.Outcome,
         Reason = summary.StopReason,
-        IsWorse = Worse(run) is not null,
+        IsWorse = Worse(setup, run) is not null,
         Facts =
         [
             .. setup.Description.Facts(run, summary),
@@ -99,7 +99,7 @@ internal static class Summaries
 
     /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>
     public static IEnumerable<string> Warnings(Setup setup, Outcome run, Summary summary) =>
-        [.. Worse(run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Description.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []];
+        [.. Worse(setup, run) is { } worse ? [worse] : (string[])[], .. setup.Warnings, .. setup.Description.Doubts(run, summary), .. run.Warnings, .. summary.SlowdownCauses ?? []];
 
     /// <summary>Loss and accuracy, where they were measured.</summary>
     public static IEnumerable<ReportEntry> OfModel(Summary summary, string whose)
@@ -135,11 +135,15 @@ internal static class Summaries
         $"T = {Display.Number(plan.T)}, uniform {Display.Number(plan.UniformT)}: a factor of {Display.Number(plan.UniformT / plan.T)} in exchanges");
 
     /// <summary>A sentence for a run that came to its end with twice the error or the loss that it began with; else null.</summary>
-    public static string? Worse(Outcome run) =>
-        run.Reason is not (StopReason.Time or StopReason.Budget or StopReason.Goal) ? null
-        : run.Last["relative_squared_distance"] > 2 ? "the run ended further from the optimum than it began; a smaller step size may help"
-        : run.Points[0]["loss"] is > 0 and var first && run.Last["loss"] > 2 * first ? $"the loss rose from {NumberFormat.Number(first)} to {NumberFormat.Number(run.Last["loss"])}; a smaller step size may help"
-        : null;
+    public static string? Worse(Setup setup, Outcome run)
+    {
+        // DADAO has no step size, and its error may rise before it falls
+        string cure = setup.Experiment.Method.Name == "dadao" ? "more time, or method.falling-mu, may help" : "a smaller step size may help";
+        return run.Reason is not (StopReason.Time or StopReason.Budget or StopReason.Goal) ? null
+            : run.Last["relative_squared_distance"] > 2 ? $"the run ended further from the optimum than it began; {cure}"
+            : run.Points[0]["loss"] is > 0 and var first && run.Last["loss"] > 2 * first ? $"the loss rose from {NumberFormat.Number(first)} to {NumberFormat.Number(run.Last["loss"])}; {cure}"
+            : null;
+    }
 
     private static Dictionary<string, JsonElement>? MeasuresOf(Setup setup, Row last)
     {

@@ -69,10 +69,22 @@ internal static class SiteEnding
         return result.Lacking.Count == 0 ? ending : $"{ending}; the model lacks the data of {string.Join(", ", result.Lacking)}";
     }
 
+    /// <summary>A sentence if a run without <c>stop.error</c> has used up its time, and no bound shows its model near the optimum; else null.</summary>
+    public static string? Advice(Experiment experiment, SiteResult result, Row last)
+    {
+        double bound = last[SiteMeter.ErrorBound];
+        if (result.Reason != StopReason.Time || experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > FarFromOptimum.Far))
+            return null;
+        string most = bound < 1 ? $", with an error of up to {NumberFormat.Number(bound)}" : "";
+        return $"the model may be far from the optimum{most}: {Remedy(experiment, result.Model.Length)}";
+    }
+
     private static string MissedError(Experiment experiment, Row last, int dimension) =>
         experiment.Stop.Error is null || double.IsNaN(last[SiteMeter.ErrorBound]) ? ""
         : last[SiteMeter.ErrorBound] < 1
             ? $"; stop.error is not reached: the error is at most {NumberFormat.Number(last[SiteMeter.ErrorBound])}"
-        : "; stop.error is not reached, and the model may be far from the optimum: raise stop.time"
-            + (FarFromOptimum.FitFor(experiment, dimension) is { } fit ? $", or set method: {fit}" : "");
+        : $"; stop.error is not reached, and the model may be far from the optimum: {Remedy(experiment, dimension)}";
+
+    private static string Remedy(Experiment experiment, int dimension) =>
+        FarFromOptimum.FitFor(experiment, dimension) is { } fit ? $"raise stop.time, or set method: {fit}" : "raise stop.time";
 }

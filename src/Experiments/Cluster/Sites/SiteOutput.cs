@@ -26,6 +26,8 @@ internal static class SiteOutput
             PlanFile.Write(folder[RunFolder.Plan], plan);
         folder.Write(RunFolder.Experiment, text => text.Write(model.Experiment.ResolvedFor(folder.Path)));
         Summary summary = SummaryOf(model, result, last, folder);
+        if (summary.Advice is { } advice)
+            notes = [advice, .. notes];
         RunReport report = SiteReport.Of(model, result, summary, [.. record.Rows.Where(row => row.Time < last.Time), last], notes);
         RunOutput.Write(report, summary, folder);
         RunExports.Write(model.Experiment.Record, folder);
@@ -97,6 +99,7 @@ internal static class SiteOutput
             Seed = model.Experiment.Seed,
             StopReason = result.Reason,
             Outcome = SiteEnding.Words(model.Experiment, result, last),
+            Advice = SiteEnding.Advice(model.Experiment, result, last),
             Time = last.Time,
             Gradients = last.Count("gradients"),
             Communications = last.Count("exchanges", "updates"),
