@@ -12,6 +12,7 @@ import itertools
 import json
 import math
 import mmap
+import numbers
 import os
 import queue
 import subprocess
@@ -79,6 +80,34 @@ def _hash(tensors: dict[str, Any]) -> str:
     return digest.hexdigest()
 
 
+def _plain(name: str, value: Any) -> Any:
+    """An argument of gossip.join as JSON holds it. The node checks its range."""
+    if value is None or name == "outboundOnly":
+        return value
+    if name in ("port", "peers", "every"):
+        number = int(value) if isinstance(value, str) and value.isdecimal() else value
+        if isinstance(number, numbers.Integral):
+            return int(number)
+        if name == "every" and isinstance(number, numbers.Real) and math.isfinite(number):
+            return float(number)
+        raise gossip.Error(f"{name}: found {value!r}, expected {'a number' if name == 'every' else 'a whole number'}")
+    if isinstance(value, (str, os.PathLike)):
+        return os.fspath(value)
+    raise gossip.Error(f"{name}: found a value of the type {type(value).__name__}, expected text")
+
+
+def _require_pair(model: Any, optimizer: Any) -> None:
+    """Steps of an optimizer that is not the model's would never count, and the peers would never exchange anything."""
+    if not isinstance(model, torch.nn.Module):
+        raise gossip.Error(f"model: found a value of the type {type(model).__name__}, expected a torch.nn.Module")
+    if optimizer is not None and not _steps_any(optimizer, {id(tensor) for tensor in model.parameters()}):
+        raise gossip.Error("optimizer: found none of the model's parameters in it, expected the optimizer that trains this model")
+
+
+def _steps_any(optimizer: Any, tensors: set[int]) -> bool:
+    return any(id(tensor) in tensors for group in getattr(optimizer, "param_groups", []) for tensor in group["params"])
+
+
 class Peer:
     """A training loop as one of its peers. Entering the block waits for the common weights; leaving it waits for the final mean."""
 
@@ -89,7 +118,11 @@ class Peer:
         """All bytes that this peer has sent."""
         self.every = math.inf
         """The achieved H: this peer's steps for each exchange of the whole model."""
-        self._model, self._optimizer, self._options = model, optimizer, options
+        while hasattr(optimizer, "optimizer"):
+            optimizer = optimizer.optimizer
+        _require_pair(model, optimizer)
+        self._model, self._optimizer = model, optimizer
+        self._options = {name: _plain(name, value) for name, value in options.items()}
         self._lines: queue.SimpleQueue[str] = queue.SimpleQueue()
         self._own_steps = 0
         self._lead = 0.0
@@ -114,7 +147,7 @@ class Peer:
         tensors = self._tensors
         request = {"options": self._options, "weights": tensors.weights, "statistics": tensors.statistics, "model": tensors.digest}
         try:
-            self._say(json.dumps(request, default=os.fspath))
+            self._say(json.dumps(request))
             self._obey(until="start")
         except BaseException:
             self._leave()
@@ -143,9 +176,7 @@ class Peer:
 
     def _counts(self, optimizer: Any) -> bool:
         """Whether an optimizer's steps are this loop's steps. Without a given one, the first that trains the model is."""
-        while hasattr(self._optimizer, "optimizer"):
-            self._optimizer = self._optimizer.optimizer
-        if self._optimizer is None and any(id(p) in self._tensors.trainable for group in optimizer.param_groups for p in group["params"]):
+        if self._optimizer is None and _steps_any(optimizer, self._tensors.trainable):
             self._optimizer = optimizer
         return optimizer is self._optimizer
 

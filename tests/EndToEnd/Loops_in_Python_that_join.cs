@@ -19,6 +19,14 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
         Launch("frozen", "torch").ShouldMatch(@"\[p1\] .* has another model; all peers need the same names, shapes and frozen weights");
 
     [FullFact]
+    public void Are_refused_with_the_name_of_another() =>
+        Launch("namesakes", "torch").ShouldMatch(@"\[p1\] name: found 'gpu', which the peer at \S+ has too");
+
+    [FullFact]
+    public void Hear_which_argument_is_wrong() =>
+        Run(1, "loops.py", "mistakes", "torch").ShouldContain("<model><optimizer><optimizer><peers><secret>");
+
+    [FullFact]
     public void Are_not_needed_for_samplers_dicts_and_BatchNorm_which_from_torch_takes() =>
         Run(1, "modules.py", "", "torch", "transformers");
 

@@ -79,12 +79,10 @@ def trainer():
     report(model, peer, before, model.eval()(texts, labels=texts).loss.item())
 
 
-def frozen():
-    """The second peer has other frozen weights. The first goes on alone."""
-    torch.manual_seed(rank)
-    model = nn.Sequential(nn.Linear(2, 2).requires_grad_(False), nn.Linear(2, 1))
+def refuse_the_second(model, **arguments):
+    """The first peer goes on alone."""
     try:
-        with gossip.join(model, peers=1 + rank):
+        with gossip.join(model, peers=1 + rank, **arguments):
             while not os.path.exists("refused"):
                 time.sleep(0.05)
     except gossip.Error as error:
@@ -92,4 +90,25 @@ def frozen():
         open("refused", "w").close()
 
 
-{"plain": plain, "trainer": trainer, "frozen": frozen}[sys.argv[1]]()
+def frozen():
+    """The second peer has other frozen weights."""
+    torch.manual_seed(rank)
+    refuse_the_second(nn.Sequential(nn.Linear(2, 2).requires_grad_(False), nn.Linear(2, 1)))
+
+
+def namesakes():
+    refuse_the_second(nn.Linear(2, 1), name="gpu")
+
+
+def mistakes():
+    model = nn.Linear(2, 1)
+    others = torch.optim.SGD(nn.Linear(2, 1).parameters())
+    for wrong in [{"model": others}, {"optimizer": others}, {"optimizer": torch.optim.SGD}, {"peers": 2.5}, {"secret": b"x"}]:
+        try:
+            gossip.join(**{"model": model} | wrong)
+        except gossip.Error as error:
+            print(f"<{str(error).partition(':')[0]}>", end="")
+    print()
+
+
+{"plain": plain, "trainer": trainer, "frozen": frozen, "namesakes": namesakes, "mistakes": mistakes}[sys.argv[1]]()

@@ -22,6 +22,9 @@ internal sealed class PeerActor(PeerHost host) : EntranceActor(host)
             host.Remember(member.Address);
         string[] lanes = [.. others.Select(member => MemberRoles.LaneOf(member).ToString())];
         bool isAdmitted = Cluster.SelfMember.Status == MemberStatus.Up;
+        // A dead member holds up all admissions, so an admitted peer's namesake is alive, and no earlier start of the peer itself.
+        if (isAdmitted && others.FirstOrDefault(IsOlderNamesake) is { } namesake)
+            host.Fail(2, $"name: found '{host.Name}', which the peer at {MemberRoles.LaneOf(namesake)} has too, expected another name");
         host.Do(node =>
         {
             node.Address = host.Lane.ToString();
@@ -29,4 +32,7 @@ internal sealed class PeerActor(PeerHost host) : EntranceActor(host)
             node.IsAdmitted = isAdmitted;
         });
     }
+
+    private bool IsOlderNamesake(Member member) =>
+        member.Status == MemberStatus.Up && MemberRoles.Of(member)?.Process == host.Name && member.IsOlderThan(Cluster.SelfMember);
 }
