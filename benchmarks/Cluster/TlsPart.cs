@@ -73,7 +73,7 @@ internal static class TlsPart
         SslStream from = new(client.GetStream(), false, (_, shown, _, _) => certificate.Equals(shown));
         SslStream to = new(listener.AcceptTcpClient().GetStream());
         SemaphoreSlim arrived = new(0);
-        Line.OnThread(() =>
+        OwnThread.Run(() =>
         {
             to.AuthenticateAsServer(certificate);
             for (byte[] buffer = new byte[sizeof(double) * Length]; ; arrived.Release())

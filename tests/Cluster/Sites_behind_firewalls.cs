@@ -44,7 +44,10 @@ public class Sites_behind_firewalls
             ["no_proxy"] = "",
             ["NO_PROXY"] = "",
         };
-        Running turin = Join("turin", network.Behind(5, withProxy: true), proxied, "--outbound-only");
+        string beyondProxy = network.Behind(5, withProxy: true);
+        Running turin = Join("turin", beyondProxy, proxied, "--outbound-only");
+        Dictionary<string, string> mistyped = new(proxied) { ["https_proxy"] = Firewalls.Proxy.Replace("password", "wrong") };
+        Running refused = lab.StartIn(beyondProxy, mistyped, "status", "study.gossip");
         oslo.Tells("all 5 sites are here", 150);
         relay.Signal(Running.Kill);
 
@@ -56,9 +59,50 @@ public class Sites_behind_firewalls
         // R's glm on the pooled table has -0.38473.
         ((double)model["outputs"]![0]!["coefficients"]!["mean_texture"]!).ShouldBe(-0.38473, 1e-5);
         model["lacks_data_of"].ShouldBeNull();
+        refused.Code().ShouldBe(1, refused.Said);
+        refused.Said.ShouldContain("the proxy 192.168.1.1:3128 answers 'HTTP/1.");
 
         Running Join(string name, string space, Dictionary<string, string> variables, params string[] more) =>
             lab.StartIn(space, variables, ["join", "study.gossip", "--data", $"{name}.csv", "--name", name, "--out", name, .. more]);
+    }
+
+    [FullFact]
+    public void Offer_the_model_on_their_page_after_they_have_closed_their_port()
+    {
+        if (Firewalls.Missing() is { } why)
+            Assert.Skip(why);
+        using Lab lab = new();
+        using Firewalls network = new(machines: 2, lab.Folder);
+        string table = Repository.PathOf("examples/data/breast_cancer.csv");
+        lab.Write("run.yaml", $"problem: {{ data: '{table}', loss: logistic, l2: 1, standardise: true }}\ngraph: complete:2\n");
+        Dictionary<string, string> variables = new()
+        {
+            ["https_proxy"] = "",
+            ["HTTPS_PROXY"] = "",
+            ["GOSSIP_SECRET"] = "a secret that is long enough for this test",
+            ["GOSSIP_SEEDS"] = $"{Firewalls.AddressOf(0)}:443",
+        };
+        string behind = network.Behind(1);
+        string[] node = ["node", "run.yaml", "--set", "cluster.min-time-scale=0.2", "--nodes"];
+
+        lab.StartIn(network.Machines[0], variables, [.. node, "0", "--host", Firewalls.AddressOf(0), "--port", "443"]);
+        Running hidden = lab.StartIn(behind, variables, [.. node, "1", "--host", "192.168.1.2", "--http", "127.0.0.1:8080"]);
+        hidden.Tells("cannot reach this process", 150);
+
+        string[] retry = ["--fail", "--retry", "30", "--retry-delay", "2", "--noproxy", "*"];
+        using Running curl = Running.Of([
+            "ip",
+            "netns",
+            "exec",
+            behind,
+            "curl",
+            .. retry,
+            "-o",
+            lab["model.tar"],
+            "http://127.0.0.1:8080/api/export",
+        ]);
+        curl.Code(150).ShouldBe(0, $"{curl.Said}\n{hidden.Said}");
+        File.ReadAllText(lab["model.tar"]).ShouldContain("mean_texture");
     }
 
     /// <summary>Deals the example's rows out to five sites on a ring, so that some neighbours both lack a port.</summary>

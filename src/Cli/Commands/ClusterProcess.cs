@@ -178,20 +178,10 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     }
 
     private HostOptions HostOptions(string? checkpoints, Ledger? ledger) =>
-        new()
+        Address.OptionsOf(name, Security) with
         {
-            Name = name,
-            Nodes = [],
             Layout = Layout,
-            Seeds = Address.Seeds,
-            Host = Address.Host,
-            PublicHost = Address.PublicHost,
-            Port = Address.Port,
-            OutboundOnly = Address.IsOutboundOnly,
             LanePort = NodeOptions.DataPort.Port(parsed),
-            Secret = Security.Secret,
-            SecondSecret = Security.SecondSecret,
-            Certificate = Security.Certificate,
             Insecure = IsInsecure,
             Float32 = !IsVirtual && (experiment.Cluster.Float32 || experiment.Messages is SinglePrecision),
             Speeds = NodeSetup.Speeds(experiment),
@@ -212,21 +202,21 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         ExportRoom download,
         NodeSetup setup,
         HostOptions options,
-        PeerAddress lane,
+        Func<PeerAddress> lane,
         OutsideMeter? meter
     )
     {
         download.Prepare = async (scratch, stop) =>
         {
             ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
-            await using ClusterInspector visit = ClusterInspector.Through(client, lane, options);
+            await using ClusterInspector visit = ClusterInspector.Through(client, lane(), options);
             return await ExportRoom.OfCluster(visit, scratch, stop);
         };
         ClusterFeed feed = new(board, experiment.Name, $"{experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
         };
-        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [lane], feed, setup.Live?.Graph, meter);
+        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [lane()], feed, setup.Live?.Graph, meter) { Own = lane };
 
         // The process has its own metrics of time and counts. With a meter, the counts of the cluster stand beside them.
         bool IsNew(string column) => column != "time" && (meter is not null || !Column.Of(column).IsCount);
@@ -247,6 +237,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         (hasDiverged ? Console.Error : Console.Out).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
         foreach (string line in summary.Fit is { } fit ? Experiments.Report.CoefficientText.Lines(fit) : [])
             Console.Out.WriteLine(line);
+        if (summary.Advice is { } advice)
+            Console.Out.WriteLine($"warning: {advice}");
         if (
             ((string[])[RunFolder.Model, RunFolder.Parameters, RunFolder.State]).FirstOrDefault(file => File.Exists(folder[file])) is
             { } model

@@ -51,7 +51,7 @@ internal sealed class NodeHostLoop
     public required Ledger? Ledger { get; init; }
 
     /// <summary>Shows a process that has begun on its page; null where there is none.</summary>
-    public required Func<NodeSetup, HostOptions, PeerAddress, IAsyncDisposable>? Watch { get; init; }
+    public required Func<NodeSetup, HostOptions, Func<PeerAddress>, IAsyncDisposable>? Watch { get; init; }
 
     public required Signals Signals { get; init; }
 
@@ -79,9 +79,9 @@ internal sealed class NodeHostLoop
             options = options with { Site = site?.State };
             if (await Build(options, site, parent).ConfigureAwait(false) is not var (setup, lobby, failure)) return CodeOf(null);
             if (failure is not null) return Report(failure);
-            // a parent has told them all
-            if (isFirst && !WithParent)
-                foreach (string warning in setup!.Warnings) Tell($"note: {warning}");
+            // a parent has told them all, but it opens no device
+            if (isFirst)
+                foreach (string warning in setup!.Warnings.Where(note => !WithParent || Experiments.Running.DeviceChoice.IsOfDevice(note))) Tell($"note: {warning}");
             if (isFirst && Request is { Out: null }) Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
             site?.Prepare(setup!);
             if (site is { WasOver: true }) return await WriteAgain(site, setup!).ConfigureAwait(false);
@@ -101,7 +101,7 @@ internal sealed class NodeHostLoop
             else Health.Trust();
             Ledger?.Exhausted = () => ((ProcessHost)host).Hold(Ledger.Spent);
             Announce(host);
-            await using IAsyncDisposable? watching = Watch?.Invoke(setup, options, host.Lane);
+            await using IAsyncDisposable? watching = Watch?.Invoke(setup, options, () => host.Lane);
             Task study = site?.Ended ?? Task.Delay(Timeout.Infinite);
             await Task.WhenAny(host.Ended, parent, Signals.First, study).ConfigureAwait(false);
 

@@ -12,18 +12,7 @@ internal static class RelayProcess
     public static async Task<int> Run(string name, SiteAddress address, ClusterSecurity security, byte[] digest)
     {
         using Signals signals = new();
-        HostOptions options = new()
-        {
-            Name = name,
-            Nodes = [],
-            Seeds = address.Seeds,
-            Host = address.Host,
-            PublicHost = address.PublicHost,
-            Port = address.Port,
-            Secret = security.Secret,
-            Certificate = security.Certificate,
-            Notice = Console.Error.WriteLine,
-        };
+        HostOptions options = address.OptionsOf(name, security) with { Notice = Console.Error.WriteLine };
         await using RelayHost host = await RelayHost.Start(options, digest);
         Console.Error.WriteLine($"{name} relays at {host.Address}; Ctrl-C ends it");
         if (await Task.WhenAny(host.Ended, signals.First) == host.Ended && await host.Ended is { Code: not ExitCode.Done } end)

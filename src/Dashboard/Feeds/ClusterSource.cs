@@ -36,6 +36,9 @@ public sealed class ClusterSource : IAsyncDisposable
         _looking = Task.Run(() => Look(feed, graph, meter));
     }
 
+    /// <summary>The lane of the process that shows the page. It changes when that process closes its port.</summary>
+    internal Func<PeerAddress>? Own { get; init; }
+
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
     {
@@ -50,6 +53,7 @@ public sealed class ClusterSource : IAsyncDisposable
     {
         while (!_stop.IsCancellationRequested)
         {
+            if (Own is not null) _watch.Follow(Own());
             TimeSpan fresh = _watch.Every + Late;
             _watch.Every = feed.IsWatched ? Every : EveryUnwatched;
             IReadOnlyList<ProcessReport> reports = _watch.Latest(fresh);

@@ -17,6 +17,10 @@ internal static class DeviceChoice
     public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
         experiment.Problem.Device is null or Cpu || experiment.OnlyMeasures ? null : Open(experiment, firstNode);
 
+    /// <summary>Whether a note is one that only a process with a device can give. These begin with the key, or with the device's name.</summary>
+    public static bool IsOfDevice(string note) =>
+        ((string[])["problem.device: ", "cuda:", "mps"]).Any(start => note.StartsWith(start, StringComparison.Ordinal));
+
     /// <summary>The table of a stream with its devices, and their notes.</summary>
     public static TableReader? For(Experiment experiment, TableReader? table, int firstNode)
     {

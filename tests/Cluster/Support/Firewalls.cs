@@ -38,7 +38,7 @@ internal sealed class Firewalls : IDisposable
     public static string? Missing()
     {
         string[] folders = Environment.GetEnvironmentVariable("PATH")!.Split(Path.PathSeparator);
-        string? program = Array.Find(["nft", "tinyproxy", "python3"], name =>
+        string? program = Array.Find(["nft", "tinyproxy", "python3", "curl"], name =>
             !folders.Any(folder => File.Exists(Path.Combine(folder, name)))
         );
         return program is not null ? $"{program} is not installed"

@@ -51,19 +51,9 @@ internal static class PeerStart
                 "nothing",
                 "the same secret at all peers, such as in GOSSIP_SECRET; 'gossip secret' makes one"
             );
-        return new()
+        return address.OptionsOf(options.Name!, security) with
         {
-            Name = options.Name!,
-            Nodes = [],
-            Seeds = address.Seeds,
-            Host = address.Host,
-            PublicHost = address.PublicHost,
-            Port = address.Port,
-            OutboundOnly = address.IsOutboundOnly,
             LanePort = ProcessSettings.Port(ProcessSettings.ValueOf("data-port"), ProcessSettings.VariableOf("data-port")),
-            Secret = security.Secret,
-            SecondSecret = security.SecondSecret,
-            Certificate = security.Certificate,
             StableAfter = ClusterConfig.StableAfter(options.Peers ?? 1),
         };
     }

@@ -2,6 +2,8 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using Gossip.Core;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Studies;
@@ -61,6 +63,22 @@ internal sealed record SiteAddress(IReadOnlyList<PeerAddress> Seeds, string Host
             port
         );
     }
+
+    /// <summary>The options of a process at this address, before it has nodes.</summary>
+    public HostOptions OptionsOf(string name, ClusterSecurity security) =>
+        new()
+        {
+            Name = name,
+            Nodes = [],
+            Seeds = Seeds,
+            Host = Host,
+            PublicHost = PublicHost,
+            Port = Port,
+            OutboundOnly = IsOutboundOnly,
+            Secret = security.Secret,
+            SecondSecret = security.SecondSecret,
+            Certificate = security.Certificate,
+        };
 
     /// <summary>The addresses of a name; only those of IPv4 where it has some.</summary>
     private static IPAddress[] Resolve(string name)

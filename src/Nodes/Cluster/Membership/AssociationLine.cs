@@ -23,8 +23,8 @@ internal sealed class AssociationLine : AssociationHandle
         : base(local, remote)
     {
         _line = line;
-        Line.OnThread(Send);
-        Line.OnThread(() => Receive(ended));
+        OwnThread.Run(Send);
+        OwnThread.Run(() => Receive(ended));
     }
 
     /// <summary>Never blocks. After false, Akka tries again later.</summary>

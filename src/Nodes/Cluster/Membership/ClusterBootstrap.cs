@@ -101,7 +101,7 @@ internal sealed class ClusterBootstrap : IMembership
     {
         foreach (PeerAddress seed in _host.Options.Seeds)
             if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) _host.Notice($"cannot resolve '{seed.Host}', the name of a seed; retrying");
-        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)} (do they {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?); retrying");
+        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)} (do they run, and {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?); retrying");
     }
 
     /// <summary>A line has come from another process.</summary>

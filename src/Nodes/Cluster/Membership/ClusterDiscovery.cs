@@ -20,6 +20,8 @@ public static class ClusterDiscovery
     public static async Task<(ClusterClient Client, string Digest, IReadOnlyList<PeerAddress> Lanes)?> Find(HostOptions options, TimeSpan patience, CancellationToken stop = default)
     {
         using Switchboard board = new(options.Visitor(options.Name));
+        WireException? ofProxy = null;
+        board.Refused += (why, _) => ofProxy = why;
         long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds;
         for (bool isFirst = true; ; isFirst = false)
         {
@@ -33,6 +35,8 @@ public static class ClusterDiscovery
                 ClusterClient client = new(options.Visitor(options.Name) with { Experiment = Convert.FromHexString(first.Digest), Relays = relays });
                 return (client, first.Digest, [.. alike.SelectMany(one => one.Entries).Distinct()]);
             }
+            if (Environment.TickCount64 > deadline && ofProxy is not null)
+                throw new RunFailedException($"no way to {string.Join(", ", options.Seeds)}: {ofProxy.Message}");
             if (Environment.TickCount64 > deadline)
                 return probes.Any(probe => probe.State == PeerProbe.Earlier) ? throw new RunFailedException($"the process at {string.Join(", ", options.Seeds)} {Probe.OfEarlierRelease}") : null;
             await Task.Delay(Pause, stop).ConfigureAwait(false);

@@ -12,11 +12,11 @@ internal sealed record Probe(PeerProbe State, Whereabouts? Found = null)
     public const string OfEarlierRelease = "seems to be of an earlier release, whose version differs; all processes need the same version";
 
     /// <summary>Only who shows a certificate has another one. What closes, is silent or says something else is nobody, such as a proxy before its process is there.</summary>
-    public static Task<Probe> At(PeerAddress address, Switchboard board) => Line.OnThread(() => Look(address, board));
+    public static Task<Probe> At(PeerAddress address, Switchboard board) => OwnThread.Run(() => Look(address, board));
 
     /// <summary>Whether another process can dial this one's port; null where it does not say.</summary>
     public static Task<bool?> IsReachedBy(PeerAddress other, Switchboard board) =>
-        Line.OnThread<bool?>(() =>
+        OwnThread.Run<bool?>(() =>
         {
             using CancellationTokenSource patience = new(TimeSpan.FromSeconds(3 * SwitchboardTransport.Patience));
             try

@@ -35,7 +35,7 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
 
     public override bool IsResponsibleFor(Address remote) => true;
 
-    public override Task<AssociationHandle> Associate(Address remoteAddress) => Line.OnThread<AssociationHandle>(() => Dial(remoteAddress));
+    public override Task<AssociationHandle> Associate(Address remoteAddress) => OwnThread.Run<AssociationHandle>(() => Dial(remoteAddress));
 
     /// <summary>Last words, such as that of a quarantine, get a moment to leave.</summary>
     public override Task<bool> Shutdown()

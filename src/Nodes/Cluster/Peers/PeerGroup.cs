@@ -39,8 +39,8 @@ internal sealed class PeerGroup : IDisposable
         (_lane, Notice) = (lane, notice);
         _loops = own.ToDictionary(each => each.Node, each => new HostedLoop(this, each.Node, each.Settings, each.Model));
         _lane.Received = Receive;
-        _running = [.. Loops.Select(loop => OnThread(() => loop.Run(end, _stop.Token)))];
-        _calling = OnThread(CallNodes);
+        _running = [.. Loops.Select(loop => OwnThread.Run(() => loop.Run(end, _stop.Token)))];
+        _calling = OwnThread.Run(CallNodes);
         _beats = new(_ => PostAll((_, node) => node.Beat()), null, s_beat, s_beat);
     }
 
@@ -116,9 +116,6 @@ internal sealed class PeerGroup : IDisposable
     }
 
     /// <summary>The scheduler of the caller may run one task at a time.</summary>
-    private static Task OnThread(Action work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
     private void PostAll(Action<HostedLoop, PeerNode> call)
     {
         foreach (HostedLoop loop in Loops)

@@ -123,12 +123,4 @@ internal sealed class Line(Socket socket, string remote, ushort version) : IDisp
                 or OperationCanceledException
                 or ObjectDisposedException
                 or System.Security.Authentication.AuthenticationException;
-
-    /// <summary>Runs work that blocks on a thread of its own.</summary>
-    public static Task<T> OnThread<T>(Func<T> work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
-
-    /// <inheritdoc cref="OnThread{T}"/>
-    public static Task OnThread(Action work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
 }

@@ -36,6 +36,11 @@ internal static class Race
                 failure ??= attempt.Exception!.InnerException;
             }
         }
+        catch (OperationCanceledException) when (failure is WireException { Cause: RefusalCause.Proxy })
+        {
+            // Behind a proxy the direct way is silent, and the proxy's words are what the user needs.
+            throw failure;
+        }
         finally
         {
             decided.Cancel();
@@ -49,5 +54,5 @@ internal static class Race
         }
     }
 
-    private static Task<Line> Begin(Func<CancellationToken, Line> way, CancellationToken stop) => Line.OnThread(() => way(stop));
+    private static Task<Line> Begin(Func<CancellationToken, Line> way, CancellationToken stop) => OwnThread.Run(() => way(stop));
 }

@@ -85,7 +85,7 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
             using Line callee = Reach(member);
             lines.Add(callee);
             caller.Welcome();
-            Task back = Line.OnThread(() => Copy(callee, caller));
+            Task back = OwnThread.Run(() => Copy(callee, caller));
             Copy(caller, callee);
             back.Wait();
             caller.Dispose();

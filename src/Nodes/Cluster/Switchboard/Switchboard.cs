@@ -137,7 +137,7 @@ internal sealed class Switchboard : IDisposable
         Line line = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version);
         line.After(_ => socket.NoDelay = true);
         Reception.Queue(line);
-        Line.OnThread(() => Reception.Greet(line));
+        OwnThread.Run(() => Reception.Greet(line));
     }
 
     /// <summary>In TLS 1.3 the dialler is done before its certificate is judged. Only the reply says that it is in.</summary>

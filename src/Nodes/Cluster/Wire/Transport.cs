@@ -124,11 +124,11 @@ internal sealed class Transport : ITransport
 
     /// <summary>Runs a loop where it may block, if it does.</summary>
     public Task<T> OnThread<T>(Func<Task<T>> loop) =>
-        _links.Blocking ? Task.Factory.StartNew(loop, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap() : Task.Run(loop);
+        _links.Blocking ? OwnThread.Run(loop).Unwrap() : Task.Run(loop);
 
     /// <summary>Runs a loop where it may block, if it does.</summary>
     public Task OnThread(Func<Task> loop) =>
-        _links.Blocking ? Task.Factory.StartNew(loop, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap() : Task.Run(loop);
+        _links.Blocking ? OwnThread.Run(loop).Unwrap() : Task.Run(loop);
 
     public bool Blocking => _links.Blocking;
 
