@@ -38,6 +38,7 @@ public sealed class Network : IModel
         Start = options.Model is null ? first.Get() : FirstParameters.Of(Parameters, IsConvex, options.Seed);
         Return(first);
         _notes.AddRange(_placement.Notes);
+        if (_placement.IsCpu && options.AllowsTf32) _notes.Add("problem.device: the CPU has no TF32, so it computes in float32");
         if (!_placement.IsCpu) Prepare(_placement.Of(options.FirstNode), features);
     }
 

@@ -53,6 +53,8 @@ internal static class ExportCommand
                 }
                 (isArchive ? Console.Error : Console.Out).WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : $"{status.NodeList.Length} of {status.Nodes} nodes at time {NumberFormat.Number(status.Time)}: {(isArchive ? "standard output" : folder.Path)}");
             }
+            if (status.Silent.IsEmpty && status.NodeList.Length < status.Nodes)
+                Console.Error.WriteLine("note: the other nodes have left the cluster, so the model is the mean of these alone");
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
             return status.Silent.IsEmpty ? ExitCode.Done : ExitCode.Failed;
         });
@@ -75,7 +77,7 @@ internal static class ExportCommand
         if (target == "-") ResultFiles.Archive(results, Console.OpenStandardOutput(), default).GetAwaiter().GetResult();
         else ResultFiles.Copy(results, target);
         if (parsed.GetValue(OutsideOptions.Json)) Console.Out.WriteLine(System.Text.Json.JsonSerializer.Serialize(new { results }));
-        else (target == "-" ? Console.Error : Console.Out).WriteLine($"the files of {results}: {(target == "-" ? "standard output" : target)}");
+        else (target == "-" ? Console.Error : Console.Out).WriteLine($"wrote the files of {results}, last changed at {Directory.GetLastWriteTimeUtc(results):u}, to {(target == "-" ? "standard output" : target)}");
         return ExitCode.Done;
     }
 

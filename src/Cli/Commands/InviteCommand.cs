@@ -74,13 +74,14 @@ internal static class InviteCommand
         string programs = InvitationFiles.Programs(invitation.Experiment).Any() ? " --allow-programs" : "";
         string certificate = invitation.Authority is null ? "" : " --certificate FILE";
         string join = $"gossip join {Path.GetFileName(path)} --data TABLE --name SITE{programs}{certificate}";
+        IEnumerable<string> atSeeds = invitation.Seeds.Select(seed => $"At {seed.Host}:\n  {join} --port {seed.Port}");
         return $"""
             {path}: an invitation to {experiment.Name} for {SiteCount.Of(experiment)} sites{names}{carried}
             Send it to these sites alone{(invitation.Secret is null ? "" : ": it holds the run's secret")}.
-            At {invitation.Seeds[0].Host}:
-              {join} --port {invitation.Seeds[0].Port}
+            {string.Join('\n', atSeeds)}
             At every other site:
               {join}
+            A site that can open no port adds --outbound-only. A seed without data takes --relay instead of --data.
             """;
     }
 }

@@ -52,7 +52,9 @@ internal static class LaunchCommand
         using Signals signals = new();
         string secret = PeerSecret();
         Console.Error.WriteLine(
-            $"further peers, and gossip status, use the seed 127.0.0.1:{seed.Number}{(secret == Given("SECRET") ? "" : "; they need a GOSSIP_SECRET that you set for this command too")}"
+            secret == Given("SECRET")
+                ? $"further peers and gossip status find this run with the seed 127.0.0.1:{seed.Number}"
+                : "this run has a secret of its own; set GOSSIP_SECRET to let further peers and gossip status in"
         );
         List<Process> copies = [];
         try

@@ -17,7 +17,8 @@ internal static class StatusText
         if (status.IsOfPeers) return OfPeers(status);
         if (status.Processes.IsEmpty) Line(text, "the cluster's state is unknown");
         else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}, membership {status.Epoch}");
-        if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}, unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
+        string pace = double.IsNaN(status.UnitSeconds) ? "" : $", unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}";
+        if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}{pace}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
         if (MeasuredText(status.Measured) is { Length: > 0 } measured) Line(text, $"the common model at time {NumberFormat.Number(status.Measured!["time"])}: {measured}");
         if (status is { BusiestNode: { } load, BusiestNodeId: { } node, GradientSeconds: { } gradient }) Line(text, $"busiest node: {new BusiestNode(node, load)}; a gradient takes {NumberFormat.Number(gradient * 1e3)} ms");
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");

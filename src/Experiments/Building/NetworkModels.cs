@@ -45,7 +45,7 @@ internal static class NetworkModels
             Shape = settings.Shape,
             Device = experiment.OnlyMeasures ? DeviceChoice.Cpu : settings.Device,
             IsSingle = settings.Type == "float32",
-            AllowsTf32 = settings.MixedPrecision == "tf32",
+            AllowsTf32 = settings.MixedPrecision == "tf32" && !experiment.OnlyMeasures,
             MixesPrecision = settings.MixedPrecision == "bfloat16",
             IsDeterministic = experiment.Problem.Deterministic ?? true,
             Seed = experiment.Seed,

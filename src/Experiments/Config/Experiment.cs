@@ -227,6 +227,7 @@ public sealed record Experiment
     /// <summary>Where a key of a section stands, for messages.</summary>
     public string Place(string section, string key)
     {
+        if (Source.PlaceOf($"{section}.{key}") is var typed && typed == $"--set {section}.{key}") return typed;
         string place = Source.Root.Place(section);
         // a section that --set made is known by the key that it was made for
         int made = place.IndexOf($" {section}.", StringComparison.Ordinal);

@@ -37,6 +37,7 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         Dictionary<int, Counters> counted = _processes.Counted;
         int[] ids = [.. Started().Matches(told).Select(line => int.Parse(line.Groups[1].Value, null))];
         ids.Select(id => counted[id].Touched).ShouldBe(["0", "1"]);
+        told.Contains("auto computes on cuda:1").ShouldBe(yaml.Contains("device: auto"), told);
         counted.Where(process => !ids.Contains(process.Key)).ShouldAllBe(process => process.Value.Touched == "");
     }
 
