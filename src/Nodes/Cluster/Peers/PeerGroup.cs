@@ -115,7 +115,6 @@ internal sealed class PeerGroup : IDisposable
             loop.Dispose();
     }
 
-    /// <summary>The scheduler of the caller may run one task at a time.</summary>
     private void PostAll(Action<HostedLoop, PeerNode> call)
     {
         foreach (HostedLoop loop in Loops)
