@@ -53,7 +53,7 @@ internal sealed class ProgressView : IDisposable
     public static string Words(Progress p)
     {
         string measured = double.IsNaN(p.Value) ? "" : $", {p.Words.Measured} {NumberFormat.Number(p.Value)}{(p.Cluster is { } part && part.Nodes < part.AllNodes && double.IsFinite(part.ErrorOfAll) ? $" ({NumberFormat.Number(part.ErrorOfAll)} from the optimum of all)" : "")}";
-        string cluster = p.Cluster is { } c ? $", unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "";
+        string cluster = p.Cluster is { Unit: not double.NaN } c ? $", unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "";
         string members = p.Cluster is { } all ? $", {all.Nodes} of {all.AllNodes} {p.Words.Node}s in {all.Processes} processes{(all.Paused.Length > 0 ? $", {all.Paused}" : "")}" : "";
         string time = p.Words.Clock == "round" ? Display.Count((long)p.Time) : NumberFormat.Number(p.Time);
         return $"{p.Words.Clock} {time}{measured}{cluster}, {Display.Count((long)p.EventsPerSecond)} {p.Words.Events}/s{members}{(p.Remaining is { } seconds ? $", {Duration(seconds)} left" : "")}";

@@ -25,7 +25,16 @@ public sealed class Peers_on_a_cluster
         using ThreeSites sites = new(apart: false);
         File.WriteAllText(sites["run.yaml"], Peers);
 
-        Running run = sites.Start("cluster", "run.yaml", "--processes", "2", "--set", "method={ name: peers, step-size: 0.01 }", "--out", "out");
+        Running run = sites.Start(
+            "cluster",
+            "run.yaml",
+            "--processes",
+            "2",
+            "--set",
+            "method={ name: peers, step-size: 0.01 }",
+            "--out",
+            "out"
+        );
 
         run.Code().ShouldBe(0, run.Said);
         JsonNode summary = sites.Json("out/summary.json");

@@ -30,5 +30,14 @@ public class A_cluster_seen_in_part
         ClusterStatus.Of([Report(1)], [Report(2) with { AllNodes = 2, Members = 2 }], new EdgeRates(2), [Here]).Problems.ShouldBeEmpty();
     }
 
+    [Fact]
+    public void Counts_the_peers_that_answer_and_takes_their_steps_as_its_time()
+    {
+        ProcessReport peer = new("first", 1, 0, 1, "", 270, 0, double.NaN, 100, [], []) { Lane = Here, IsPeer = true, Peers = [new("first", "trains", 270, 1, 100, 6)] };
+        ClusterStatus status = ClusterStatus.Of([peer], [peer], new EdgeRates(2), [Here]);
+        (status.Members, status.Time).ShouldBe((1, 270));
+        status.Problems.ShouldBeEmpty();
+    }
+
     private static NodeReport Node(int node) => new(node, 0, 5, 6, 0, 0, [], [1]);
 }

@@ -24,11 +24,11 @@ internal static class StatusText
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");
         if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
         Table(text, ["process", "nodes", "unit", "margin", "checkpoint", "state"], status.Processes.Select(p =>
-            (string[])[p.Name, p.Nodes, $"{NumberFormat.Number(p.UnitSeconds * 1e3)} ms", NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
+            (string[])[p.Name, p.Nodes, Milliseconds(p.UnitSeconds), double.IsNaN(p.Margin) ? "-" : NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
         Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>
-            (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", $"{NumberFormat.Number(n.GradientSeconds * 1e3)} ms"]), status.NodeList.Length);
+            (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds)]), status.NodeList.Length);
         Table(text, ["edge", "planned", "realised", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
-            (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", double.IsNaN(e.LatencySeconds) ? "-" : $"{NumberFormat.Number(e.LatencySeconds * 1e3)} ms", $"{NumberFormat.Number(e.DeadlineSeconds * 1e3)} ms", $"{e.Backlog}"]), status.Edges.Length);
+            (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", Milliseconds(e.LatencySeconds), Milliseconds(e.DeadlineSeconds), $"{e.Backlog}"]), status.Edges.Length);
         return WithVerdict(text, status);
     }
 
@@ -49,6 +49,8 @@ internal static class StatusText
         if (status.Healthy) Line(text, "healthy");
         return text.ToString().TrimEnd();
     }
+
+    private static string Milliseconds(double seconds) => double.IsNaN(seconds) ? "-" : $"{NumberFormat.Number(seconds * 1e3)} ms";
 
     private static string MeasuredText(IReadOnlyDictionary<string, double>? measured) => string.Join(", ", ((string[])["loss", "accuracy", "r2", "test_loss", "test_accuracy", "gradient_norm"])
         .Where(name => measured?.ContainsKey(name) == true).Select(name => $"{Experiments.Measures.Column.Of(name).Title} {NumberFormat.Number(measured![name])}"));

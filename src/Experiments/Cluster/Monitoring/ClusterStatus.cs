@@ -155,6 +155,7 @@ public sealed record ClusterStatus
             Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
+        if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
         string[] excluded = status.Excluded.IsEmpty ? [] : [$"excluded: {Gossip.Experiments.Processes.NodeList.Text(status.Excluded)}"];
         string[] ordered = [.. inIt.Where(r => r.Rates.Length > 0).Take(1).Select(r => $"rates on request: {r.Rates}"), .. excluded];
         bool isHeld = second.Any(r => r.IsHeld);
@@ -181,7 +182,7 @@ public sealed record ClusterStatus
         }
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
         if (Unseen is { Length: > 0 } unseen) yield return $"the state of nodes {unseen} is unknown";
-        if (Members > 0 && !moves) yield return "no progress: time has stopped";
+        if (Members > 0 && !moves && !IsOfPeers) yield return "no progress: time has stopped";
         if (Margin < SafeMargin) yield return $"outside the safe region: a margin of {NumberFormat.Number(Margin)}";
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";

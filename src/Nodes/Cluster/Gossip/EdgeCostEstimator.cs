@@ -76,7 +76,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Cluster cluster, ActorSys
         if (!Table.IsBefore(table)) return;
         (Table, _changedAt) = (table, Stopwatch.GetTimestamp());
         (double least, double most) = table.Range;
-        host.Notice(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"exchanges take {least * 1e3:G2} to {most * 1e3:G2} ms, depending on the edge; planning new rates"));
+        host.Notice(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"exchanges take {least * 1e3:0.##} to {most * 1e3:0.##} ms, depending on the edge; planning new rates"));
     }
 
     private void Send(Address to, string line) => system.ActorSelection(new RootActorPath(to) / "user" / "member").Tell(line, self);

@@ -112,12 +112,12 @@ internal sealed class TimeScaleController : IDisposable
         if (Asked > unit || Asked < (Overlap ? 0.9 : 1) * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
         bool isOutside = Margin < 0.5;
         if (isOutside && !_isOutside)
-            _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:G3} ms, but {need * 1e3:G3} ms are needed (exchange {_roundTrip * 1e3:G3} ms, gradient {_gradient * 1e3:G3} ms, clocks {late * 1e3:G3} ms late); slowing down"));
+            _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:0.##} ms, but {need * 1e3:0.##} ms are needed (exchange {_roundTrip * 1e3:0.##} ms, gradient {_gradient * 1e3:0.##} ms, clocks {late * 1e3:0.##} ms late); slowing down"));
         _isOutside = isOutside;
         if (!Overlap && !_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
         {
             _hasExplained = true;
-            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:G3} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:G3} ms"));
+            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:0.##} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:0.##} ms"));
         }
         (_gradient, _roundTrip, _inTurn, _stable, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _stable, 0.5 * _lag, 0);
     }
