@@ -11,7 +11,7 @@ public sealed class A_long_run : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [Fact]
+    [FullFact]
     public async Task Takes_no_more_memory_files_or_threads_at_its_end_and_leaves_its_numbers_a_recording_that_runs_again_and_no_process()
     {
         Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--json", "--out", "out", "--set", "stop={ error: 1e-300 }", "--set", "record.every=10",

@@ -112,7 +112,7 @@ public class Sites_with_their_own_tables
             said.ShouldContain("the model lacks the data of graz");
     }
 
-    [Fact]
+    [FullFact]
     public void As_nodes_need_no_sums_or_constants_and_hand_out_their_model()
     {
         using ThreeSites sites = new(apart: false);

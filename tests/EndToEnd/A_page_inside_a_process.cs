@@ -26,7 +26,7 @@ public sealed class A_page_inside_a_process : IDisposable
         _shell.Dispose();
     }
 
-    [Fact]
+    [FullFact]
     public async Task Shows_all_nodes_and_orders_given_at_one_hold_at_the_other()
     {
         _shell.Write("live.yaml", "problem: { loss: logistic, l2: 0.1, data: data.csv, standardise: true, split: { kind: iid } }\ngraph: ring:4\nruntime: cluster\n");

@@ -25,7 +25,7 @@ public sealed class Gossip_and_Python : IDisposable
         JsonNode.Parse(finished.Out)![measure]!.GetValue<double>().ShouldBeInRange(least, most);
     }
 
-    [Fact]
+    [FullFact]
     public void Nodes_of_PyTorch_get_as_far_together_as_alone()
     {
         const string Script = """

@@ -51,7 +51,7 @@ public sealed class Graph_files : IDisposable
         _shell.Inside(["run", "run.yaml", "--set", "graph.weight=bandwidth", "--set", "stop.error=0.1"]).Code.ShouldBe(0);
     }
 
-    [Fact]
+    [FullFact]
     public void Graphs_that_are_connected_only_together_run_as_their_union()
     {
         _shell.Write("rows.csv", Rows);

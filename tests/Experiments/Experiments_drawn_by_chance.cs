@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Tests;
 /// </summary>
 public sealed class Experiments_drawn_by_chance
 {
-    [Fact]
+    [FullFact]
     public void Come_to_the_same_bytes_in_every_way() => Trial.Many(2000, Draft.Of);
 
     [Fact]

@@ -33,7 +33,7 @@ public sealed partial class Known_figures : IDisposable
         static double Eigenvalue(int k) => Enumerable.Range(-15, 32).Select(j => Math.Abs(j) * Math.PI / 16).Average(θ => Math.Cos(k * θ) * (Math.Sin(θ) + 2 * (Math.PI - θ) * Math.Cos(θ)) / Math.Tau);
     }
 
-    [Fact]
+    [FullFact]
     public void The_risk_of_least_squares_peaks_at_as_many_features_as_rows()
     {
         const int N = 20;
@@ -57,7 +57,7 @@ public sealed partial class Known_figures : IDisposable
         static double Harmonic(int p) => Enumerable.Range(1, p).Sum(j => 1.0 / j);
     }
 
-    [Fact]
+    [FullFact]
     public void Sums_are_known_by_heart_long_before_the_neurons_become_waves_that_know_them_all()
     {
         Run("grokking");

@@ -35,7 +35,7 @@ public sealed class Two_layer_networks : IDisposable
         $"{u.Chunk(10).Count(group => group.Any(each => each != 0))}".ShouldBe(known["groups_in_use"]);
     }
 
-    [Fact]
+    [FullFact]
     public void By_ADMM_reach_the_least_loss_of_any_network()
     {
         foreach (Dictionary<string, string> row in Reference.Rows("papers", "relu.csv"))

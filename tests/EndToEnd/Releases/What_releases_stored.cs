@@ -115,7 +115,7 @@ public sealed class What_releases_stored : IDisposable
     }
 
     /// <summary>The nodes get no time to compute, and the server had finished: the model can only come from the checkpoints.</summary>
-    [Theory]
+    [FullTheory]
     [InlineData(First, "cluster", "cluster", "stop.time=0.001")]
     [InlineData(First, "federated-cluster", "federated", "stop.time=40")]
     [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001")]

@@ -186,7 +186,7 @@ public sealed class Private_runs : IDisposable
     [Fact]
     public void Are_audited_by_a_binomial_test() => AuditResult.Bound(100, 100, 100, 0, 0.05).ShouldBe(-Math.Log(Math.Pow(0.05, -0.01) - 1), 1e-3);
 
-    [Theory]
+    [FullTheory]
     [InlineData("numpy")]
     [InlineData("torch")]
     public void Of_a_program_are_those_of_the_same_loss_built_in(string library)
