@@ -65,6 +65,24 @@ public sealed class Members_without_a_port : IDisposable
     }
 
     [Fact]
+    public async Task Exchange_vectors_directly_with_a_listening_member_as_soon_as_it_holds_them()
+    {
+        Switchboard one = Start("one");
+        Switchboard bern = await Hidden("bern", [one]);
+        bern.Reception.Serve(Service.Lane, (line, _) => line.Welcome());
+        Switchboard late = Start("late");
+        late.Meet([.. _members]);
+        using Line detour = late.Dial(bern.Address, Service.Lane, Stop);
+        detour.Via.ShouldBe(one.Address);
+
+        bern.Meet([.. _members]);
+
+        await Inbox.Until(() => detour.IsClosed, "the end of the relayed line");
+        using Line direct = late.Dial(bern.Address, Service.Lane, Stop);
+        direct.Via.ShouldBeNull();
+    }
+
+    [Fact]
     public async Task Are_forgotten_when_they_fall_silent_and_their_name_is_free_then()
     {
         Switchboard relay = Start("relay");

@@ -32,6 +32,8 @@ internal sealed class Line(Socket socket, string remote, ushort version) : IDisp
 
     public string Service { get; set; } = "";
 
+    public bool IsRelayedLane => Service == Wire.Service.Lane && Via is not null;
+
     /// <summary>What the far end has said in its welcome.</summary>
     public string Reply { get; set; } = "";
 

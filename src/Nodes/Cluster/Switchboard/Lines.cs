@@ -24,7 +24,7 @@ internal sealed class Lines(string name, ClusterCertificate? own)
     public IReadOnlyList<RelayedLink> Relayed =>
         [
             .. Open()
-                .Where(line => line is { Service: Service.Lane, Via: not null, Peer.IsVisitor: false })
+                .Where(line => line is { IsRelayedLane: true, Peer.IsVisitor: false })
                 .Select(line => new RelayedLink(name, NameOf(line.Peer), NameOf(line.Via!.Value))),
         ];
 

@@ -36,6 +36,8 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
             line.Welcome();
             _holds.Add((held, instance));
         }
+        // Vectors that began through another relay can go directly now. Their lane dials again by itself.
+        lines.Cut(other => other.Peer == line.Peer && other.IsRelayedLane);
         held.Listen(_ => { });
         lock (_holds)
             _holds.Remove((held, instance));

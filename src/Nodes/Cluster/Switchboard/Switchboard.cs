@@ -18,6 +18,7 @@ internal sealed class Switchboard : IDisposable
     private readonly MutualTls[] _layers;
     private readonly PortListener? _listener;
     private readonly Connector _connector;
+    private readonly Relay _relay;
     private readonly Routes _routes;
     private IReadOnlyList<Acquaintance> _members = [];
 
@@ -31,14 +32,14 @@ internal sealed class Switchboard : IDisposable
         Lines = new(options.Identity, options.Certificate);
         Reception = new(_layers, Lines, options, Tell);
         Holds = new(this, Lines, options.HandshakeDeadline);
-        Relay relay = new(Lines, _connector, options);
-        _routes = new(this, _connector, relay, Holds);
+        _relay = new(Lines, _connector, options);
+        _routes = new(this, _connector, _relay, Holds);
         Address = _listener?.Address ?? HiddenAddress.OfVisitor();
         Reception.Serve(Service.Where, (line, _) => Reply(line, Own().ToString()));
         Reception.Serve(Service.DialBack, (line, instance) => Reply(line, IsAt(line.Peer, instance) ? "yes" : "no"));
-        Reception.Serve(Service.Hold, relay.Hold);
-        Reception.Serve(Service.Answer, relay.Answer);
-        Reception.Serve(Service.Call, (line, member) => relay.Call(line, Whereabouts.AddressOf(member)));
+        Reception.Serve(Service.Hold, _relay.Hold);
+        Reception.Serve(Service.Answer, _relay.Answer);
+        Reception.Serve(Service.Call, (line, member) => _relay.Call(line, Whereabouts.AddressOf(member)));
         _ = _listener?.Accept(socket => Take(socket, version));
         if (options.Reach == Reach.OutboundOnly)
             Hide();
@@ -67,7 +68,17 @@ internal sealed class Switchboard : IDisposable
     /// <summary>A line to a service of a process, by any way.</summary>
     /// <exception cref="WireException">Either end refuses the other.</exception>
     /// <exception cref="IOException">No way leads there.</exception>
-    public Line Dial(PeerAddress to, string service, CancellationToken stop) => Request(_routes.To(to, stop), service, "", stop);
+    public Line Dial(PeerAddress to, string service, CancellationToken stop)
+    {
+        bool wasHeld = _relay.Holds(to);
+        Line line = Request(_routes.To(to, stop), service, "", stop);
+        // A member that came to be held during the call needs no other relay.
+        bool isDetour = line.IsRelayedLane && !wasHeld && _relay.Holds(to);
+        if (!isDetour)
+            return line;
+        line.Dispose();
+        return Dial(to, service, stop);
+    }
 
     /// <summary>The same with an argument, to a process that listens, and never through a relay.</summary>
     public Line Ask(PeerAddress to, string service, string argument, CancellationToken stop) =>
