@@ -32,6 +32,8 @@ class Container:
             mounts.append((volumes.make(folder, pod), mount["mountPath"], "ro" if mount.get("readOnly") else "rw"))
         # The working directory exists in every image.
         mounts.insert(0, (volumes.make(home / "empty", pod), image["workdir"], "ro"))
+        # Outer folders come first, or the pod's /tmp would cover a Python that is installed below /tmp.
+        mounts.sort(key=lambda mount: len(Path(mount[1]).parts))
         root = volumes.make(home / "root", pod)
         script = ["bash", Path(__file__).with_name("container.sh"), root, hostname(pod), "child" if self._is_shared else "first"]
         variables = ["env", "-i", *(f"{name}={value}" for name, value in self._env.items())]
