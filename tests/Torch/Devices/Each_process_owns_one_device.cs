@@ -77,18 +77,17 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         Run(yaml, "cluster", "--processes", "2");
         Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "").OrderBy(process => process.Touched)];
         used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).ShouldBe([("0", 0, 1), ("1", 0, 1)]);
-        // The start and the end add a few copies, more on a busy machine. A copy for each step would make 20 a round.
-        int rounds = (int)Summary("rounds");
-        rounds.ShouldBeGreaterThan(2);
-        used.Select(process => process.Downloads).ShouldAllBe(count => count >= rounds && count <= rounds + 5);
-        used.Select(process => process.Uploads).ShouldAllBe(count => count <= rounds + 8);
+        // four rounds, the gradients that are timed at the start, and a round that may have begun at the end
+        used.Select(process => process.Downloads).ShouldAllBe(count => count >= 4 && count <= 9);
+        // A busy machine makes a few more uploads. One for each step would make 80.
+        used.Select(process => process.Uploads).ShouldAllBe(count => count <= 12);
 
         Run(yaml, "run", "--set", "problem.devices=cuda:1");
-        double onDevice = Summary("loss");
+        double onDevice = Loss();
         Run(yaml, "run", "--set", "problem.devices=cpu");
-        onDevice.ShouldBe(Summary("loss"), 1e-6);
+        onDevice.ShouldBe(Loss(), 1e-6);
 
-        double Summary(string key) => (double)System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(_lab["out/summary.json"]))![key]!;
+        double Loss() => (double)System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(_lab["out/summary.json"]))!["loss"]!;
     }
 
     [GeneratedRegex(@"p\d: process (\d+) with")]
