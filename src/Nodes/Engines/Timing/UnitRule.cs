@@ -1,0 +1,22 @@
+namespace Gossip.Nodes.Simulated;
+
+/// <summary>How long a unit of time lasts where gradients take time, on a real cluster and in virtual time.</summary>
+internal static class UnitRule
+{
+    /// <summary>A unit lasts so many typical gradients, so that a typical node has time for nearly all its ticks.</summary>
+    public const double TypicalGradients = 1.25;
+
+    /// <summary>No gradient lasts more than so many units: with older gradients, accelerated methods diverge.</summary>
+    public const double LongestGradient = 4;
+
+    /// <summary>The unit that gradient work asks for: 1.25 times the lower median, or a quarter of the slowest. It is 0 without durations.</summary>
+    /// <param name="durations">How long a gradient takes, for each node, in any measure of time.</param>
+    public static double OfGradients(IEnumerable<double> durations)
+    {
+        double[] sorted = [.. durations.Order()];
+        if (sorted.Length == 0)
+            return 0;
+        double typical = sorted[(sorted.Length - 1) / 2];
+        return Math.Max(TypicalGradients * typical, sorted[^1] / LongestGradient);
+    }
+}
