@@ -25,6 +25,13 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     [Key("true: begin with a large mu that falls in stages, so that early results are good too; default false")]
     public bool? FallingMu { get; init; }
 
+    /// <summary>Which constants it runs with; null for the paper's.</summary>
+    [Key("paper (default): with a proven rate | tuned: about a third of the steps, with a predicted rate")]
+    public DadaoConstantSet? Constants { get; init; }
+
+    /// <summary>Whether it runs with <see cref="TunedConstants"/>.</summary>
+    internal bool IsTuned => Constants == DadaoConstantSet.Tuned;
+
     /// <inheritdoc/>
     public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive | Traits.Proximal;
 
@@ -35,8 +42,12 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public override double LargestChiProduct => DadaoTheory.LargestChiProduct;
 
     /// <inheritdoc/>
-    public override LinearMethod Build(IGossipFacts facts) => FallingMu == true
-        ? WithFallingMu(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1) : Create(facts.Mu, facts.Accelerated(NoiseTolerance), facts.Chi1);
+    public override LinearMethod Build(IGossipFacts facts)
+    {
+        (double mu, double l) = (facts.Mu, facts.Accelerated(Tolerance!.Value));
+        Func<double, LinearMethod> of = IsTuned ? μ => Tuned(μ, l, facts.Chi1) : μ => Create(μ, l, facts.Chi1);
+        return FallingMu == true ? DadaoStages.Before(of, mu, l) : of(mu);
+    }
 
     /// <summary>β = 1/(2(1 + ω)); β̃ follows from the rates, which are higher.</summary>
     public override LinearMethod Build(IGossipFacts facts, double omega)
@@ -48,35 +59,49 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     }
 
     /// <summary><see cref="Create"/>, after stages in which μ falls from L/4 to the given one.</summary>
-    public static LinearMethod WithFallingMu(double mu, double l, double chi1)
-    {
-        LinearMethod last = Create(mu, l, chi1);
-        return DadaoStages.Of(mu, l, chi1) is [var first, ..] stages ? last with { Stages = stages, WarmStart = first.Method.WarmStart } : last;
-    }
+    public static LinearMethod WithFallingMu(double mu, double l, double chi1) => DadaoStages.Before(μ => Create(μ, l, chi1), mu, l);
 
     /// <summary>The method for μ-strongly convex, L-smooth objectives and edge rates of the given χ₁ (or a bound).</summary>
     public static LinearMethod Create(double mu, double l, double chi1)
     {
+        Require(mu, l, chi1);
+        DadaoConstants k = new(mu, l, chi1);
+        return Of(new DadaoFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta + DadaoConstants.DeltaTilde, k.BetaTilde);
+    }
+
+    /// <summary><see cref="Create"/> with <see cref="TunedConstants"/>.</summary>
+    internal static LinearMethod Tuned(double mu, double l, double chi1)
+    {
+        Require(mu, l, chi1);
+        TunedConstants k = new(mu, l, chi1);
+        return Of(new TunedFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde);
+    }
+
+    private static void Require(double mu, double l, double chi1)
+    {
         if (!(mu > 0 && l >= mu && double.IsFinite(l))) throw new ArgumentException($"DADAO needs 0 < μ ≤ L, not μ = {mu}, L = {l}");
         if (!(chi1 > 0 && double.IsFinite(chi1))) throw new ArgumentException($"DADAO needs a finite χ₁ > 0, not {chi1}");
-        DadaoConstants k = new(mu, l, chi1);
-        double ν = k.Nu, δ = k.Delta + DadaoConstants.DeltaTilde;
+    }
+
+    /// <summary>The method of some constants; δ stands for δ + δ̃.</summary>
+    private static LinearMethod Of(Flow flow, double ν, double γ, double γTilde, double δ, double βTilde)
+    {
         return new()
         {
             Name = "dadao",
             Rows = ["x", "x_tilde", "y", "y_tilde", "z", "z_tilde"],
-            Flow = new DadaoFlow(k),
+            Flow = flow,
             GradientMatrix = new[,]
             {
-                { 1 + k.Gamma * ν, 0, 0, k.Gamma, 0, 0 },
-                { k.GammaTilde * ν, 1, 0, k.GammaTilde, 0, 0 },
+                { 1 + γ * ν, 0, 0, γ, 0, 0 },
+                { γTilde * ν, 1, 0, γTilde, 0, 0 },
                 { 0, 0, 1, 0, 0, 0 },
                 { -δ * ν, 0, 0, 1 - δ, 0, 0 },
                 { 0, 0, 0, 0, 1, 0 },
                 { 0, 0, 0, 0, 0, 1 },
             },
-            GradientGain = [-k.Gamma, -k.GammaTilde, 0, δ, 0, 0],
-            ExchangeGain = [0, 0, 0, 0, -DadaoConstants.Beta, -k.BetaTilde],
+            GradientGain = [-γ, -γTilde, 0, δ, 0, 0],
+            ExchangeGain = [0, 0, 0, 0, -DadaoConstants.Beta, -βTilde],
             Message = [0, 0, 1, 0, 1, 0],
             Estimate = [1, 0, 0, 0, 0, 0],
             ColdStart = [1, 0, 0, 0, 0, 0],

@@ -25,7 +25,10 @@ public sealed unsafe class DadaoFlow(DadaoConstants constants) : Flow
     private readonly double _kappa = 2.0 / 3 / (1 + 3 * constants.Q * constants.Q / 8);
 
     /// <inheritdoc/>
-    public override ImmutableArray<(int Row, int Column)> Pattern { get; } =
+    public override ImmutableArray<(int Row, int Column)> Pattern => Entries;
+
+    /// <summary>The pattern, which no choice of constants changes.</summary>
+    internal static ImmutableArray<(int Row, int Column)> Entries { get; } =
     [
         (X, X), (X, Xt), (Xt, X), (Xt, Xt),
         (Y, X), (Y, Xt), (Y, Y), (Y, Yt), (Y, Z), (Y, Zt),

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Gossip.Methods.Linear;
 
 /// <summary>
@@ -11,19 +9,26 @@ internal static class DadaoStages
     private const double Factor = 4;
     private const double Length = 6;
 
-    /// <summary>The stages before the method of the true μ.</summary>
-    public static ImmutableArray<MethodStage> Of(double mu, double l, double chi1)
+    /// <summary>The method of the true μ, with the stages before it.</summary>
+    /// <param name="of">Plain DADAO for a μ.</param>
+    /// <param name="mu">The true μ.</param>
+    /// <param name="l">L.</param>
+    public static LinearMethod Before(Func<double, LinearMethod> of, double mu, double l)
     {
+        LinearMethod last = of(mu);
         List<MethodStage> stages = [];
         double end = 0;
         for (double μ = l / Factor; μ > mu; μ /= Factor)
         {
             end += Length * Math.Sqrt(l / μ);
-            double next = Math.Max(μ / Factor, mu);
-            stages.Add(new(Dadao.Create(μ, l, chi1), end, Change((μ - next) / 2)));
+            (LinearMethod stage, LinearMethod next) = (of(μ), of(Math.Max(μ / Factor, mu)));
+            stages.Add(new(stage, end, Change(NuOf(stage) - NuOf(next))));
         }
-        return [.. stages];
+        return stages is [var first, ..] ? last with { Stages = [.. stages], WarmStart = first.Method.WarmStart } : last;
     }
+
+    /// <summary>ν, from the start y = ∇f(x) − νx.</summary>
+    private static double NuOf(LinearMethod method) => -method.WarmStart[method.Rows.IndexOf("y")];
 
     /// <summary>
     /// y and ỹ gain Δν·x̃ as ν falls. That keeps y + z + νx̃, which drives the flow and is amplified by 1/ν. The momentum stays:

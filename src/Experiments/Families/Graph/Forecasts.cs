@@ -37,10 +37,11 @@ public static class Forecasts
         if (WhyNot(experiment, problem, schedule) is { } no) throw InputException.At(no.Place, no.Found, no.Expected);
     }
 
-    /// <summary>The time in which the error falls to a share of its start: by the forecast, or else by DADAO's rate, which is about √(μ/L)/5 in runs.</summary>
+    /// <summary>The time in which the error falls to a share of its start: by the forecast, or else by DADAO's rate, which is about √(μ/L)/5 in runs, or three times that if tuned.</summary>
     internal static double TimeToError(GossipSetup setup, double error)
     {
         double ofDadao = setup is { Options: Dadao, Problem: { Mu: > 0, OfRows: not null } problem } ? Math.Sqrt(problem.Mu / problem.L) / 5 : double.NaN;
+        if (setup.Options is Dadao { IsTuned: true }) ofDadao *= 3;
         return Math.Log(1 / error) / (setup.Forecast is { Converges: true } forecast ? forecast.Rates.Rate : ofDadao);
     }
 

@@ -97,6 +97,7 @@ internal sealed class GraphParts
         [
             .. Experiment.Choices,
             .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
+            .. Theories.OfConstants(Experiment),
             .. ofMethod,
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],

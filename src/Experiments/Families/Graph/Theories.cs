@@ -67,8 +67,12 @@ internal static class Theories
         else if (IsTooLarge(setup)) yield return "method.chi1 is too large for these rates: the convergence proof does not apply";
     }
 
+    /// <summary>The note of DADAO with tuned constants.</summary>
+    public static IEnumerable<string> OfConstants(Experiment experiment) =>
+        experiment.Method is Dadao { IsTuned: true } ? ["tuned constants: the rate is predicted, not proven; method.constants: paper has a proof"] : [];
+
     private static bool IsProven(GossipSetup setup) =>
-        setup.Options is Dadao
+        setup.Options is Dadao { IsTuned: false }
         && setup.KnowsOptimum
         && setup.Problem.Term is null
         && setup.Experiment.Distrust is null
