@@ -24,6 +24,17 @@ public sealed class Shell : IDisposable
         return file;
     }
 
+    /// <summary>Copies all that a folder holds into this one.</summary>
+    public void CopyAll(string source)
+    {
+        foreach (string file in Directory.GetFiles(source, "*", SearchOption.AllDirectories))
+        {
+            string copy = this[Path.GetRelativePath(source, file)];
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+    }
+
     public string Read(string file) => File.ReadAllText(this[file]);
 
     public Process Start(params string[] arguments) => StartAs("dotnet", [Program, .. arguments]);

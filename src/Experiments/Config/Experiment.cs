@@ -204,9 +204,13 @@ public sealed record Experiment
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give
     /// the same bits. What it is called, where it lies and what executes it are left out; plug-ins stand there by their contents.
     /// </summary>
-    public IReadOnlyDictionary<string, string> Settings()
+    public IReadOnlyDictionary<string, string> Settings() => SettingsAmong(Source.Values());
+
+    /// <summary>The settings that digests are made of. A new key changes none of them while it has its default.</summary>
+    internal IReadOnlyDictionary<string, string> HashedSettings() => SettingsAmong(Source.ValuesWithout(LaterKeys.Has));
+
+    private SortedDictionary<string, string> SettingsAmong(SortedDictionary<string, string> values)
     {
-        SortedDictionary<string, string> values = Source.Values();
         string[] beside = ["name", "folder", ReadingRules.Key, "plugins", "runtime", "actors", "cluster", "checkpoint"];
         foreach (string key in values.Keys.ToList())
             if (beside.Contains(key.Split('.')[0]) || key is "problem.timeout" or "problem.stream.timeout") values.Remove(key);

@@ -70,7 +70,7 @@ public static class ClusterDigest
     /// <summary>The hash of the agreed settings, the sizes and the rest. The first release listed the settings in another way, which its checkpoints still show.</summary>
     private static byte[] Hash(Experiment experiment, string[] agreed, int dimension, int nodes, byte[] rest)
     {
-        KeyValuePair<string, string>[] settings = [.. experiment.Settings().Where(pair => IsAgreed(pair.Key))];
+        KeyValuePair<string, string>[] settings = [.. experiment.HashedSettings().Where(pair => IsAgreed(pair.Key))];
         byte[] digest = Of(settings);
         EarlierDigests.Add(digest, Earlier.FirstReleaseSettings.Of(settings).Select(Of));
         return digest;

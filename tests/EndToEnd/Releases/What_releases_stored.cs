@@ -12,13 +12,17 @@ public sealed class What_releases_stored : IDisposable
 
     private readonly Shell _shell = new();
 
-    public static TheoryData<string> Releases => [.. AllReleases];
+    /// <summary>The third release has runs only of what was new in it.</summary>
+    public static TheoryData<string> Releases => [First, "6176e78f"];
 
     public static TheoryData<string, string> FinishedRuns =>
-        Runs(name => !name.Contains('-') && name is not ("live" or "cluster" or "sweep") || name is "online-squares" or "private-clients");
+        Runs(name =>
+            !name.Contains('-') && name is not ("live" or "cluster" or "sweep")
+            || name is "online-squares" or "private-clients" or "newton-poisson" or "sparse-lbfgs"
+        );
 
     public static TheoryData<string, string> InterruptedRuns =>
-        Runs(name => name.EndsWith(Interrupted, StringComparison.Ordinal) && name != "sweep-interrupted");
+        Runs(name => name.EndsWith(Interrupted, StringComparison.Ordinal) && name.Split('-')[0] is not ("sweep" or "sites"));
 
     private static IEnumerable<string> AllReleases =>
         Directory.GetDirectories(Repository.Data("releases")).Select(folder => Path.GetFileName(folder)).Order();
@@ -35,8 +39,7 @@ public sealed class What_releases_stored : IDisposable
         Succeeds("plot", $"stored/{run}", "--out", "plot.svg");
         if (!File.Exists(_shell[$"stored/{run}/scores.expected.csv"]))
             return;
-        string table = _shell.Read($"stored/{run}/experiment.yaml").Contains("two.csv", StringComparison.Ordinal) ? "two" : "three";
-        Succeeds("score", $"stored/{run}", $"data/{table}.csv", "--out", "scores.csv");
+        Succeeds("score", $"stored/{run}", $"data/{ScoredTable(release, run)}", "--out", "scores.csv");
         StoredNumbers.FileShouldStay(_shell[$"stored/{run}/scores.expected.csv"], _shell["scores.csv"]);
     }
 
@@ -140,16 +143,14 @@ public sealed class What_releases_stored : IDisposable
                 .Some(),
         ];
 
-    private void Open(string release)
+    private string ScoredTable(string release, string run)
     {
-        string source = Repository.Data("releases", release);
-        foreach (string file in Directory.GetFiles(source, "*", SearchOption.AllDirectories))
-        {
-            string copy = _shell[Path.GetRelativePath(source, file)];
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(file, copy);
-        }
+        string experiment = _shell.Read($"stored/{run}/experiment.yaml");
+        string usual = release == "c2a6ad55" ? "sites/bern.csv" : "three.csv";
+        return ((string[])["two.csv", "three.csv", "sparse.svm"]).FirstOrDefault(experiment.Contains, usual);
     }
+
+    private void Open(string release) => _shell.CopyAll(Repository.Data("releases", release));
 
     private void Succeeds(params string[] arguments)
     {

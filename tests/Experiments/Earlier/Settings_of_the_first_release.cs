@@ -15,7 +15,7 @@ public class Settings_of_the_first_release
         Listed listed = JsonSerializer.Deserialize<Listed>(line)!;
         // The processes of a cluster read the resolved file.
         string resolved = Experiment.Parse(listed.File, "run.yaml", listed.Changes).ResolvedFor(".");
-        IEnumerable<KeyValuePair<string, string>> now = Experiment.Parse(resolved, "run.yaml").Settings().Where(IsHashed);
+        IEnumerable<KeyValuePair<string, string>> now = Experiment.Parse(resolved, "run.yaml").HashedSettings().Where(IsHashed);
         return FirstReleaseSettings.Of(now).Any(list => list.SequenceEqual(listed.Settings));
     }
 

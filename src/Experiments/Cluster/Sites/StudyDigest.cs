@@ -40,7 +40,10 @@ internal static class StudyDigest
         sections.Any(section => $"{key}.".StartsWith($"{section}.", StringComparison.Ordinal));
 
     private static string Lines(Experiment experiment, Func<string, bool> counts) =>
-        string.Join('\n', experiment.Settings().Where(setting => counts(setting.Key)).Select(setting => $"{setting.Key}={setting.Value}"));
+        string.Join(
+            '\n',
+            experiment.HashedSettings().Where(setting => counts(setting.Key)).Select(setting => $"{setting.Key}={setting.Value}")
+        );
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

@@ -19,6 +19,7 @@ internal static class Binder
 
     private static object Make(Section section, Entry entry)
     {
+        section.Owners.Add(entry);
         object made = entry.Make(key => Obstacle(section, entry, key, key.Name) is null ? Value(section, key) : Leave(section, entry, key));
         foreach (Mistake mistake in (made as IChecked)?.Mistakes() ?? []) section.Refuse(mistake.Key, mistake.Expected);
         return made;

@@ -157,6 +157,14 @@ public sealed partial class Document
         }
     }
 
+    /// <summary>The same without some keys where they have their defaults.</summary>
+    internal SortedDictionary<string, string> ValuesWithout(Func<Entry, Key, bool> isOmitted)
+    {
+        SortedDictionary<string, string> values = Values();
+        foreach (Section section in Enumerable.Reverse(_sections)) section.OmitDefaults(isOmitted, values);
+        return values;
+    }
+
     internal Section Open(string path, YamlMappingNode source, YamlMappingNode resolved, string? shortKey = null)
     {
         Section section = new(this, path, source, resolved, shortKey);

@@ -45,7 +45,7 @@ internal sealed class PluginContext(string path) : AssemblyLoadContext(Path.GetF
         try
         {
             Assembly assembly = new PluginContext(path).LoadFromStream(new MemoryStream(library));
-            if (assembly.GetReferencedAssemblies().FirstOrDefault(used => IsOwn(used.Name!) && used.Version != s_own) is { Version: { } other })
+            if (assembly.GetReferencedAssemblies().FirstOrDefault(used => IsOwn(used.Name!) && used.Version > s_own) is { Version: { } other })
                 throw InputException.At(place, $"'{name}' for gossip {other.ToString(3)}", $"a plug-in for {s_own.ToString(3)}: build it with the packages of this version");
             return assembly.GetTypes().Any(type => type.IsDefined(typeof(ChoiceAttribute), inherit: false)) ? assembly
                 : throw InputException.At(place, $"'{name}' without any [Choice]", "a plug-in; docs/how-to/plug-ins.md shows one");

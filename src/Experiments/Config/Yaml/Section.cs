@@ -38,6 +38,9 @@ public sealed class Section
     /// <summary>What it is a section of.</summary>
     internal Document Document => _document;
 
+    /// <summary>The types that were made of its keys.</summary>
+    internal List<Entry> Owners { get; } = [];
+
     /// <summary>Where it stands in the file: <c>problem.split</c>; empty for the whole file.</summary>
     public string Path { get; }
 
@@ -190,6 +193,15 @@ public sealed class Section
         if (_resolved.Children.Count == 0) parent.Children.Remove(place.Key);
         else if (_shortKey is not null && _resolved.Children.Count == 1 && _resolved.Children.TryGetValue(_shortKey, out YamlNode? only))
             parent.Children[place.Key] = only;
+    }
+
+    /// <summary>Takes some keys out of the file's values where they have their defaults, as if these keys did not exist.</summary>
+    internal void OmitDefaults(Func<Entry, Key, bool> isOmitted, SortedDictionary<string, string> values)
+    {
+        foreach (Key key in Owners.SelectMany(owner => owner.Keys.Where(key => isOmitted(owner, key))))
+            if (values.GetValueOrDefault(PathOf(key.Name)) == key.Usual) values.Remove(PathOf(key.Name));
+        bool isOneWord = _shortKey is not null && _resolved.Children.Count > 1 && values.Keys.Count(key => key.StartsWith($"{Path}.", StringComparison.Ordinal)) == 1;
+        if (isOneWord && values.Remove(PathOf(_shortKey!), out string? word)) values[Path] = word;
     }
 
     private string PathOf(string key) => Path == "" ? key : $"{Path}.{key}";

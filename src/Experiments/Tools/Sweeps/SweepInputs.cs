@@ -8,7 +8,10 @@ namespace Gossip.Experiments.Sweeps;
 /// <summary>What the cells of a sweep read beside the sweep file: the hash of every file that one of their keys names, and the program.</summary>
 internal static class SweepInputs
 {
-    private const string Program = "gossip", After = "problem.after";
+    /// <summary>The key of the version of the program that began the sweep. Every later one may continue it.</summary>
+    public const string Program = "gossip";
+
+    private const string After = "problem.after";
 
     /// <summary>Hashes by key of the experiment.</summary>
     public static SortedDictionary<string, string> Of(IEnumerable<Experiment> experiments)

@@ -21,7 +21,7 @@ internal static class SweepResumeGuard
         foreach (string key in inputs.Keys.Union(read?.Keys ?? Enumerable.Empty<string>()))
         {
             string? now = inputs.GetValueOrDefault(key), then = read?.GetValueOrDefault(key);
-            if (now == then) continue;
+            if (now == then || key == SweepInputs.Program && then is not null) continue;
             bool isFile = key.Contains(": ", StringComparison.Ordinal);
             throw InputException.At(PortablePaths.Restore(key, home), isFile ? "different contents" : now ?? "nothing", isFile ? $"the contents from the sweep in {folder.Path} (--fresh starts again)" : $"{then ?? "nothing"}, as in the sweep in {folder.Path} (--fresh starts again)");
         }
