@@ -28,6 +28,9 @@ public sealed class RatedGraph
     /// <summary>Σ λ_e, expected exchanges per unit of time.</summary>
     public double TotalRate { get; }
 
+    /// <summary>Bounds that stand for χ₁ and χ₂ in a run; null where these are computed exactly.</summary>
+    internal Spectrum? Bounds { get; init; }
+
     /// <summary>Every edge at the same rate, <paramref name="total"/> in sum.</summary>
     public static RatedGraph Uniform(Graph graph, double total = 1) =>
         new(graph, ImmutableArray.CreateRange(Enumerable.Repeat(total / graph.Edges.Length, graph.Edges.Length)));
@@ -43,5 +46,5 @@ public sealed class RatedGraph
     }
 
     /// <summary>All rates times <paramref name="factor"/>; χ₁ and χ₂ are divided by it.</summary>
-    public RatedGraph Scale(double factor) => new(Graph, ImmutableArray.CreateRange(Rates, r => r * factor));
+    public RatedGraph Scale(double factor) => new(Graph, ImmutableArray.CreateRange(Rates, r => r * factor)) { Bounds = Bounds?.Scale(factor) };
 }

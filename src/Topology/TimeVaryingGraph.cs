@@ -23,7 +23,7 @@ public sealed class TimeVaryingGraph
             if (Graphs[k].Graph.Nodes != Nodes)
                 throw InputException.At("schedule", $"{Graphs[k].Graph.Nodes} nodes in graph {k} ({Graphs[k].Graph.Name})", $"{Nodes} as in graph 0 ({Graphs[0].Graph.Name})");
         if (Graphs.Length > 1 && double.IsInfinity(every)) throw InputException.At("schedule", "several graphs without a switching time", "a finite time for each");
-        _spectra = new(() => IsConnected ? [.. Graphs.Distinct().Select(Spectrum.Of)] : [Spectrum.Of(Mean(Graphs))]);
+        _spectra = new(() => IsConnected ? [.. Graphs.Distinct().Select(g => g.Bounds ?? Spectrum.Of(g))] : [Spectrum.Of(Mean(Graphs))]);
         _union = new(() => AlternatingGraphs.Union(Graphs.Select(g => g.Graph)));
     }
 
@@ -53,6 +53,9 @@ public sealed class TimeVaryingGraph
 
     /// <summary>False where <see cref="Chi2"/> is an upper bound.</summary>
     public bool Chi2IsExact => _spectra.Value.All(s => s.Chi2IsExact);
+
+    /// <summary>Whether both <see cref="Chi1"/> and <see cref="Chi2"/> may be upper bounds.</summary>
+    internal bool IsBounded => Graphs.Any(g => g.Bounds is not null);
 
     /// <summary>The graph that stands for all in pictures: the first, or that of the mean rates where some are not connected.</summary>
     public RatedGraph Shown => IsConnected ? Graphs[0] : Mean(Graphs);

@@ -16,6 +16,17 @@ public static class UniformRates
         return [.. graphs.Select(g => RatedGraph.Uniform(g, total))];
     }
 
+    /// <summary>Rates a little above the smallest, from bounds on χ₁ and χ₂; null where the exact values of all graphs are cheap.</summary>
+    internal static RatedGraph[]? ByBounds(IReadOnlyList<Graph> graphs, double kappa)
+    {
+        RatedGraph[] rated = [.. graphs.Select(g => RatedGraph.Uniform(g))];
+        Spectrum?[] bounds = [.. rated.Select(SpectrumBounds.Of)];
+        if (bounds.All(s => s is null) || !graphs.All(Connectivity.IsConnected)) return null;
+        Spectrum[] unit = [.. rated.Zip(bounds, (g, s) => s ?? Spectrum.Of(g))];
+        double total = Math.Sqrt(unit.Max(s => s.Chi1) * unit.Max(s => s.Chi2) / kappa);
+        return [.. rated.Zip(unit, (g, s) => new RatedGraph(g.Graph, g.Rates) { Bounds = s }.Scale(total))];
+    }
+
     /// <summary>The smallest uniform rates of one graph.</summary>
     public static RatedGraph Smallest(Graph graph, double kappa = RateValidator.Kappa) => Smallest([graph], kappa)[0];
 }

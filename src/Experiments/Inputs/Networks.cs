@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Topology;
@@ -47,7 +48,7 @@ internal static class Networks
         {
             RateSettings.Auto when files is [{ HasMeanRates: true, Rates: { } mean }] => [RateValidator.Smallest(new(graphs[0], mean), kappa)],
             RateSettings.Auto when files.All(file => file.Rates is not null) => [.. files.Select(file => new RatedGraph(file.Graph, file.Rates!.Value))],
-            RateSettings.Auto or RateSettings.Uniform => UniformRates.Smallest(graphs, kappa),
+            RateSettings.Auto or RateSettings.Uniform => Uniform(experiment, graphs, kappa),
             RateSettings.Optimal => optimal!.Of(files, kappa),
             string file => [FromFile(file, experiment, graphs, place)],
         };
@@ -57,6 +58,19 @@ internal static class Networks
         if (experiment.Profile.TakesGradients) RateValidator.RequireRates(schedule, place);
         if (double.IsFinite(product)) RateValidator.Require(schedule, product, place);
         return schedule;
+    }
+
+    /// <summary>What the user should know of the rates, a sentence each.</summary>
+    public static IEnumerable<string> Notes(TimeVaryingGraph schedule) => schedule.IsBounded
+        ? ["chi1 and chi2 are upper bounds, since their exact values would take long on this graph: the rates are on the safe side"] : [];
+
+    /// <summary>Equal rates. Simulated clocks on a large graph take them from bounds, unless only the exact values admit a given total.</summary>
+    private static RatedGraph[] Uniform(Experiment experiment, Graph[] graphs, double kappa)
+    {
+        bool mayBound = experiment is { Method: EventOptions, Runtime.IsReal: false, NeedsExactChi: false };
+        RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa) : null;
+        bool isTooLow = double.IsFinite(experiment.LargestChiProduct) && experiment.Rates.TotalFor(graphs[0].Nodes) < bounded?[0].TotalRate;
+        return bounded is null || isTooLow ? UniformRates.Smallest(graphs, kappa) : bounded;
     }
 
     private static GraphFile WithoutRounds(GraphFile file, Experiment? experiment) => file with

@@ -15,6 +15,8 @@ namespace Gossip.Experiments.Running;
 /// </summary>
 public sealed record Fingerprint(string Data, string Start, string Graph, string Clocks)
 {
+    private const string Bounded = "bounded ";
+
     /// <summary>The fingerprint of a setup and its state at time 0.</summary>
     public static Fingerprint Of(GossipSetup setup, StateVectors start)
     {
@@ -35,8 +37,11 @@ public sealed record Fingerprint(string Data, string Start, string Graph, string
             }));
     }
 
+    /// <summary>Whether bounds stood for χ₁ and χ₂.</summary>
+    internal bool IsBounded => Graph.StartsWith(Bounded, StringComparison.Ordinal);
+
     /// <summary>A hash of rated graphs.</summary>
-    public static string Of(TimeVaryingGraph schedule) => Hash(sha =>
+    public static string Of(TimeVaryingGraph schedule) => (schedule.IsBounded ? Bounded : "") + Hash(sha =>
     {
         foreach (RatedGraph graph in schedule.Graphs)
         {

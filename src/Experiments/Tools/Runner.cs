@@ -36,8 +36,9 @@ public static class Runner
     private static RunResult RunInVirtualTime(Experiment experiment, RunOptions options)
     {
         RunFolder folder = new(options.Folder);
-        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
+        experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
+        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         if (checkpoint is null) Trust.ExactStatistics.Refuse(setup.Experiment);
         checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);

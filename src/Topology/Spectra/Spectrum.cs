@@ -15,6 +15,9 @@ public sealed record Spectrum(double Lambda2, double Lambda2Residual, ReadOnlyMe
     /// <summary>χ₁ = 1/λ₂.</summary>
     public double Chi1 => 1 / Lambda2;
 
+    /// <summary>The spectrum of the same rates times a factor.</summary>
+    internal Spectrum Scale(double factor) => this with { Lambda2 = Lambda2 * factor, Chi2 = Chi2 / factor };
+
     /// <summary>The spectrum of a rated graph of at least two nodes.</summary>
     public static Spectrum Of(RatedGraph rated)
     {

@@ -24,7 +24,7 @@ internal static class GossipReport
         .. setup.Forecast is { } forecast && summary.ForecastRate is { } expected ? [new("predicted rate", Display.Number(expected), How(setup, forecast))] : (ReportEntry[])[],
         new("measured rate", summary.ConvergenceRate is { } measured ? Display.Number(measured) : setup.KnowsOptimum ? "the run is too short" : "none"),
         new("μ, L", $"{Display.Number(summary.Mu)}, {Display.Number(summary.L)}", "strong convexity and smoothness of the nodes' objectives"),
-        new("χ₁, χ₂", $"{Display.Number(summary.Chi1)}, {Display.Number(summary.Chi2)}", "of the edge rates"),
+        new("χ₁, χ₂", $"{Display.Number(summary.Chi1)}, {Display.Number(summary.Chi2)}", setup.Schedule.IsBounded ? "upper bounds, for the edge rates" : setup.Schedule.Chi2IsExact ? "of the edge rates" : "of the edge rates; χ₂ is an upper bound"),
         new("total rate", Display.Number(summary.TotalRate), "expected exchanges per unit of time"),
         .. summary is { BusiestNode: { } load, BusiestNodeId: { } node } ? [new("busiest node", Display.Number(load), $"B: the time that node {setup.Schedule.Graphs[0].Graph.NameOf(node)} spends on exchanges for each gradient{(summary.Cluster is null ? "" : ", as measured")}")] : (ReportEntry[])[],
         .. setup.Plans.Select(Summaries.OfPlan),

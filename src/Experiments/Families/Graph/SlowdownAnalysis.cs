@@ -27,7 +27,7 @@ internal static class SlowdownAnalysis
         }
         yield return $"slower than predicted: the error fell at a rate of {NumberFormat.Number(rate)} instead of {NumberFormat.Number(expected)}";
         foreach (string one in found) yield return one;
-        if (found.Length == 0 && setup.Rounds is null) yield return Bottleneck(setup.Schedule.Shown, errors);
+        if (found.Length == 0 && setup.Rounds is null && !setup.Schedule.IsBounded) yield return Bottleneck(setup.Schedule.Shown, errors);
     }
 
     private static string TooShort(ProblemSettings problem, double expected) =>
