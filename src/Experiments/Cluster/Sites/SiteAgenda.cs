@@ -8,10 +8,17 @@ namespace Gossip.Experiments.Studies;
 /// time. All members compute the same from the same totals.
 /// </summary>
 /// <param name="experiment">The experiment.</param>
-/// <param name="measurementBytes">About the bytes of a measurement.</param>
-/// <param name="pulseBytes">About the bytes of a pulse.</param>
-internal sealed class SiteAgenda(Experiment experiment, double measurementBytes, double pulseBytes)
+/// <param name="edges">The edges of the tree along which the members sum.</param>
+/// <param name="bytes">About the bytes of a measurement along one edge, without its pulse.</param>
+internal sealed class SiteAgenda(Experiment experiment, int edges, double bytes)
 {
+    /// <summary>A measurement up to this size along an edge is small: its bytes never delay it for long.</summary>
+    private const double SmallBytes = 8_000;
+
+    /// <summary>A small measurement is due after so many seconds, or after this share of the time so far if that comes first.</summary>
+    private const double SmallSeconds = 2,
+        SmallShare = 0.1;
+
     /// <summary>Shares of the training's bytes; together they stay below a tenth.</summary>
     private const double ForMeasurements = 0.06,
         ForPulses = 0.02;
@@ -29,8 +36,9 @@ internal sealed class SiteAgenda(Experiment experiment, double measurementBytes,
     /// <param name="pulse">The last pulse.</param>
     public double NextMeasurement(double last, double measurements, double time, RunCounts counts, Pulse pulse)
     {
-        double affordable =
-            measurementBytes == 0 ? 0 : (measurements + 2) * measurementBytes / ForMeasurements / BytesPerUnit(time, counts);
+        double affordable = (measurements + 2) * edges * (bytes + Pulse.Bytes) / ForMeasurements / BytesPerUnit(time, counts);
+        if (bytes <= SmallBytes)
+            affordable = Math.Min(affordable, last + Math.Min(SmallSeconds / pulse.Unit, SmallShare * last));
         double rested = last + TimesAsLong * pulse.MeasuringSeconds / pulse.Unit;
         return Math.Max(_grid.After(last), Math.Max(affordable, rested));
     }
@@ -47,7 +55,7 @@ internal sealed class SiteAgenda(Experiment experiment, double measurementBytes,
 
     /// <summary>The most seconds until the next pulse.</summary>
     public double PulseSeconds(double time, RunCounts counts, Pulse pulse) =>
-        time > 0 ? Math.Clamp(pulseBytes / ForPulses / BytesPerUnit(time, counts) * pulse.Unit, 1, 10) : 0.5;
+        time > 0 ? Math.Clamp(edges * Pulse.Bytes / ForPulses / BytesPerUnit(time, counts) * pulse.Unit, 1, 10) : 0.5;
 
     private static double BytesPerUnit(double time, RunCounts counts) =>
         time > 0 ? Math.Max(1, counts.Bytes - counts.SumBytes) / time : 1e-9;

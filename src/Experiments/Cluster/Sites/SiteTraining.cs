@@ -53,8 +53,7 @@ internal sealed class SiteTraining : IDisposable
     {
         (double measuredAt, double measurements) = await Recall(round);
         double[]? origin = await _meter.Origin(round);
-        int edges = round.Members.Count - 1;
-        SiteAgenda agenda = new(Experiment, edges * (_meter.Bytes + Pulse.Bytes), edges * Pulse.Bytes);
+        SiteAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         Pulse? before = null;
         for (long began = Stopwatch.GetTimestamp(); ; )
         {
