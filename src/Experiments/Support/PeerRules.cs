@@ -137,7 +137,11 @@ internal static class PeerRules
                         ("nodes.speed", e.Nodes.Speed is not null),
                         ("edge-rates.costs", e.Rates.Plan is { MeasuresCosts: true }),
                         ("cluster.time-scale", e.Cluster.TimeScale != new ClusterSettings().TimeScale),
-                        ("cluster.min-time-scale", e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale),
+                        // Stored runs have the default of their release written down.
+                        (
+                            "cluster.min-time-scale",
+                            e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale && e.Cluster.MinTimeScale != 0.002
+                        ),
                     ]
             ) with
             {
