@@ -12,6 +12,9 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     /// <summary>The processes of the other nodes, whose minibatches count too; null where all nodes are here.</summary>
     internal Shares.ISites? Sites { get; init; }
 
+    /// <summary>What has become of the objectives since nodes have left.</summary>
+    internal Pooling Pooling { get; private init; } = Pooling.None;
+
     /// <summary>μ.</summary>
     public double Mu => mu;
 
@@ -45,6 +48,10 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
         double noise = _noise ??= Greatest("variance of batches", tolerance * Math.Sqrt(mu * l), BatchNoise.Variance);
         return Math.Max(l, noise * noise / (tolerance * tolerance * mu));
     }
+
+    /// <summary>The same for the pooled objectives of some nodes. Their batches are no noisier, so what is known of batches still holds.</summary>
+    internal Curvature For(Pooling pooling) =>
+        new(pooling.Bound(mu), pooling.Bound(l), objectives) { Sites = Sites, Pooling = pooling, _noise = _noise, _batch = _batch };
 
     /// <summary>The greatest over the nodes' batches, exact where it is above <paramref name="enough"/>.</summary>
     private double Greatest(string topic, double enough, Func<IRowHessians, int, double, double> bound) =>

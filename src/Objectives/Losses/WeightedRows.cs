@@ -16,6 +16,18 @@ internal sealed class WeightedRows(IRowHessians rows, double weight) : IRowHessi
         _ => (objective, 1),
     };
 
+    /// <summary>The rows of each node, where the nodes are weighted; else null.</summary>
+    public static IReadOnlyDictionary<int, long>? RowsOf(IReadOnlyList<IObjective> objectives) =>
+        objectives.Select(Minibatch.WholeOf).OfType<WeightedRows>().Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows) is { Count: > 0 } rows ? rows : null;
+
+    /// <summary>Some nodes' objectives with weights whose mean is 1 again, so that their mean is the objective of their pooled rows.</summary>
+    public static IObjective[] Pooled(IObjective[] objectives)
+    {
+        WeightedRows[] weighted = [.. objectives.Select(Minibatch.WholeOf).OfType<WeightedRows>()];
+        double mean = weighted.Length == 0 ? 1 : Pooling.Of(weighted.Average(f => f.Weight), 0).MeanWeight;
+        return mean == 1 ? objectives : [.. weighted.Select(f => new WeightedRows(f.Plain, f.Weight / mean))];
+    }
+
     public IRowHessians Plain => rows;
 
     public double Weight => weight;

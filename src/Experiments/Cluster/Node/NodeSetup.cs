@@ -183,6 +183,8 @@ public sealed class NodeSetup
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             NewcomersAdopt = NewcomersAdopt(experiment),
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
+            PoolingOf = parts.PoolingOf,
+            PooledMethod = (pooling, chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature.For(pooling), chi1, () => chi2),
             Dimension = problem.Dimension,
             Seed = experiment.Seed,
             Digest = ClusterDigest.Of(experiment, rated, problem.Mu, problem.L, problem.Dimension),

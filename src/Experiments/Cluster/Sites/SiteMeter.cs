@@ -4,6 +4,7 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Sums;
+using Gossip.Objectives;
 
 namespace Gossip.Experiments.Studies;
 
@@ -68,14 +69,14 @@ internal sealed class SiteMeter
                 Vector = gradient,
                 IsSingle = _isNetwork,
             },
-            all => all with { Vector = [], Maxima = [.. all.Maxima, Length(x, all.Vector, own.With(all.Sums)["weight"])] }
+            all => all with { Vector = [], Maxima = [.. all.Maxima, Length(x, all.Vector, own.With(all.Sums))] }
         );
         NamedSums sums = own.With(total.Sums);
         double length = sums["inexact"] > 0 ? double.NaN : total.Maxima[1];
         List<(string, double)> measures = [.. _score?.Measures(sums, x) ?? []];
         measures.Add(("consensus_distance", IsServer ? double.NaN : sums["spread"] / sums["models"]));
         measures.Add(("gradient_norm", length));
-        measures.Add((ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, -total.Maxima[0])));
+        measures.Add((ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, Pooled(-total.Maxima[0], sums))));
         if (_model.Learner is not null)
             measures.Add(("loss", sums["paid"] / sums["played"]));
         return new(x[.._model.Dimension], measures, SiteScore.Confusion(sums));
@@ -90,8 +91,7 @@ internal sealed class SiteMeter
         bool isLast
     )
     {
-        NamedSums sums = new();
-        sums.Add("weight", _model.Weights.Sum());
+        NamedSums sums = Weights();
         sums.Add("models", estimates.Length);
         sums.Add("spread", estimates.Sum(estimate => Vectors.SquaredDistance(estimate, mean)));
         if (_model.Learner is { } learner && _experiment.Privacy is null)
@@ -143,26 +143,54 @@ internal sealed class SiteMeter
         term.Prox(x, 0);
         if (_score is null || !Terms.AreConvex(_experiment))
             return x;
-        Tally own = new() { Sums = [_model.Weights.Sum()], Vector = await Task.Run(() => _score.Gradient(x)) };
-        return (await round.Sum(own, all => all with { Vector = Step(x, all.Vector, all.Sums[0]) })).Vector;
+        NamedSums weights = Weights();
+        Tally own = new() { Sums = weights.ToArray(), Vector = await Task.Run(() => _score.Gradient(x)) };
+        return (await round.Sum(own, all => all with { Vector = Step(x, all.Vector, weights.With(all.Sums)) })).Vector;
     }
 
-    /// <summary>prox(x − t∇F(x)), from the summed gradient and the summed weights.</summary>
-    private double[] Step(double[] x, double[] gradient, double weight)
+    /// <summary>The own nodes' weights, without and with the weights of their rows.</summary>
+    private NamedSums Weights()
+    {
+        NamedSums sums = new();
+        sums.Add("weight", _model.Weights.Sum());
+        sums.Add("weight of rows", _score?.WeightOfRows ?? _model.Weights.Sum());
+        return sums;
+    }
+
+    private Pooling PoolingOf(NamedSums total) => Pooling.Of(total["weight of rows"] / total["weight"], _score?.L2 ?? 0);
+
+    /// <summary>μ or L of F, the objective of the members' pooled rows, from that of the nodes' objectives.</summary>
+    private double Pooled(double curvature, NamedSums total) => PoolingOf(total).Bound(curvature) / PoolingOf(total).OfPenalties;
+
+    /// <summary>∇F(x), from the summed gradient of the nodes.</summary>
+    private double[] Gradient(double[] x, double[] summed, NamedSums total)
+    {
+        Pooling pooling = PoolingOf(total);
+        double[] gradient = [.. summed];
+        Vectors.Scale(1 / total["weight"], gradient);
+        pooling.Correct(x, gradient);
+        Vectors.Scale(1 / pooling.OfPenalties, gradient);
+        return gradient;
+    }
+
+    /// <summary>prox(x − t∇F(x)).</summary>
+    private double[] Step(double[] x, double[] summed, NamedSums total)
     {
         double[] next = [.. x];
-        Vectors.Add(-StepSize / weight, gradient, next);
-        _model.Term!.Prox(next, StepSize);
+        Vectors.Add(-StepSize(total), Gradient(x, summed, total), next);
+        _model.Term!.Prox(next, StepSize(total));
         return next;
     }
 
-    private double StepSize => double.IsFinite(_model.Problem!.L) ? 1 / _model.Problem.L : _experiment.Profile.StepSize ?? 0;
+    private double StepSize(NamedSums total) =>
+        double.IsFinite(_model.Problem!.L) ? 1 / Pooled(_model.Problem.L, total) : _experiment.Profile.StepSize ?? 0;
 
     /// <summary>|∇F(x)|; with a term, the length of the gradient mapping, which is zero at the optimum.</summary>
-    private double Length(double[] x, double[] gradient, double weight) =>
-        gradient.Length == 0 ? double.NaN
-        : _model.Term is null ? Vectors.Norm(gradient) / weight
-        : Math.Sqrt(Vectors.SquaredDistance(x, Step(x, gradient, weight))) / StepSize;
+    private double Length(double[] x, double[] summed, NamedSums total) =>
+        summed.Length == 0 ? double.NaN
+        : _model.Term is not null ? Math.Sqrt(Vectors.SquaredDistance(x, Step(x, summed, total))) / StepSize(total)
+        : PoolingOf(total) == Pooling.None ? Vectors.Norm(summed) / total["weight"]
+        : Vectors.Norm(Gradient(x, summed, total));
 
     /// <summary>
     /// A bound on |x − x*|²/|x₀ − x*|². Strong convexity gives |x − x*| ≤ r = |∇F(x)|/μ, and twice that for a gradient mapping with a

@@ -17,6 +17,12 @@ internal sealed class SiteScore(SiteModel model, Problem problem)
     /// <summary>The measures that a program adds.</summary>
     public IEnumerable<string> ProgramMeasures => ((First as IMeasured)?.MeasureNames ?? []).Except(s_usual);
 
+    /// <summary>The summed weights of the own nodes' losses.</summary>
+    public double WeightOfRows => Enumerable.Range(0, problem.Nodes).Sum(k => Plain(k).Weight);
+
+    /// <summary>The factor of |x|²/2 in every objective.</summary>
+    public double L2 => (First as IFiniteSum)?.L2 ?? 0;
+
     /// <summary>Whether a gradient takes all rows. A program may draw minibatches, which would make its length mean nothing.</summary>
     public bool HasExactGradients(double[] x)
     {

@@ -42,7 +42,7 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     /// <summary>What methods for strongly convex and smooth objectives cannot do without.</summary>
     private (double Mu, double L) Constants()
     {
-        (double mu, double l) = (experiment.ProtectsRows && experiment.Problem.Program is null ? experiment.Problem.Mu ?? experiment.Problem.L2 ?? 0 : curvature.Mu, curvature.L);
+        (double mu, double l) = (experiment.ProtectsRows && experiment.Problem.Program is null ? curvature.Pooling.Bound(experiment.Problem.Mu ?? experiment.Problem.L2 ?? 0) : curvature.Mu, curvature.L);
         string place = experiment.Source.Root.Place("problem");
         if (!(mu > 0)) throw InputException.At(place, $"mu = 0: this loss is not strongly convex {(experiment.ProtectsRows ? "with clipped rows" : "on these data")}",
             experiment.Problem.IsDispatch || Terms.KeyOf(experiment) is not null ? $"{Dispatch.Exact}, which need no mu"

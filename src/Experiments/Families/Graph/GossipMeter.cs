@@ -30,7 +30,7 @@ internal sealed class GossipMeter : ClusterMeter
         using StateVectors start = setup.StartState();
         Start = _all.Measure(start.Nodes, start.Estimate, 0, default, ("gradients", 0), ("exchanges", 0), ("bytes", 0));
         _nodeErrors = _all.NodeDistances(start.Nodes, start.Estimate);
-        _recorders[NodeList.Text(setup.Honest)] = _all;
+        _recorders[NodeList.Text([.. Enumerable.Range(0, setup.Nodes)])] = _all;
     }
 
     public override Row Start { get; }
@@ -58,7 +58,7 @@ internal sealed class GossipMeter : ClusterMeter
         // the bound is that of the experiment's own rates
         _hasOtherRates |= reports.Any(r => r.Rates.Length > 0);
 
-        Recorder recorder = _last = Of([.. members.Intersect(_setup.Honest)]);
+        Recorder recorder = _last = Of(members);
         ModelOf estimate = (k, x) => nodes[k].Rows.CopyTo(x);
         Row point = recorder.Measure(nodes.Length, estimate, counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
         if (members.Count < _setup.Nodes || _hasOtherRates) point = point.With("bound", double.NaN);
@@ -97,6 +97,6 @@ internal sealed class GossipMeter : ClusterMeter
     {
         string key = NodeList.Text(members);
         if (_recorders.TryGetValue(key, out Recorder? known)) return known;
-        return _recorders[key] = new(_setup, _setup.PartOf(members), Theory.None) { Origin = _all.Origin };
+        return _recorders[key] = new(_setup, _setup.PartOf([.. members.Intersect(_setup.Honest)]), Theory.None) { Origin = _all.Origin };
     }
 }

@@ -192,12 +192,16 @@ public sealed class GossipSetup : Setup
     /// <inheritdoc/>
     internal override double TimeToError(double error) => Forecasts.TimeToError(this, error);
 
-    /// <summary>The problem of some nodes by themselves, with the terms that they know.</summary>
-    internal Problem PartOf(IReadOnlyList<int> nodes) => new([.. nodes.Select(node => Problem.Objectives[node])], Problem.Mu, Problem.L)
+    /// <summary>The problem of the pooled rows of some nodes, with the terms that they know.</summary>
+    internal Problem PartOf(IReadOnlyList<int> nodes)
     {
-        Test = Problem.Test,
-        Term = Intersection.Of(nodes.Select(node => (Definition.Objectives[node] as Composite)?.Term)),
-    };
+        IObjective[] own = [.. nodes.Select(node => Problem.Objectives[node])], pooled = WeightedRows.Pooled(own);
+        return new(pooled, pooled == own ? Problem.Mu : null, pooled == own ? Problem.L : null)
+        {
+            Test = Problem.Test,
+            Term = Intersection.Of(nodes.Select(node => (Definition.Objectives[node] as Composite)?.Term)),
+        };
+    }
 
     /// <summary>The model of a mean of some nodes' estimates, or of all; see <see cref="Problem.Snap"/>. Length d.</summary>
     internal double[] Reported(ReadOnlySpan<double> mean, IReadOnlyList<int>? nodes = null) => Reported(nodes is null || Problem.Term is null ? Problem : PartOf(nodes), mean);

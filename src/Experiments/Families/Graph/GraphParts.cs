@@ -3,6 +3,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
+using Gossip.Objectives.Privacy;
 using Gossip.Topology;
 
 namespace Gossip.Experiments.Running;
@@ -59,6 +60,9 @@ internal sealed class GraphParts
 
     public TimeVaryingGraph Schedule { get; }
 
+    /// <summary>The rows of all nodes, where a process of a cluster knows them.</summary>
+    private IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
+
     /// <summary>χ₁ as DADAO was given it, or that of the rates.</summary>
     public double Chi1 => (Experiment.Method as Dadao)?.Chi1 ?? Schedule.Chi1;
 
@@ -73,14 +77,13 @@ internal sealed class GraphParts
         int nodes = graphs[0].Graph.Nodes;
         IReadOnlyList<int>? mine = own?.Invoke(nodes);
         options.Begin("reading the data");
-        Problem problem = mine is null
-            ? EarlierTasks.Before(Problems.Build(experiment, nodes, options), experiment, options)
-            : Problems.BuildFor(experiment, nodes, mine, setup: options).ToProblem();
+        LocalProblem? part = mine is null ? null : Problems.BuildFor(experiment, nodes, mine, setup: options);
+        Problem problem = part?.ToProblem() ?? EarlierTasks.Before(Problems.Build(experiment, nodes, options), experiment, options);
         try
         {
             if (mine is null && !options.OnlyPredicts)
                 experiment = SideWork.Limited(experiment, problem);
-            return new(experiment, options, graphs, problem, mine);
+            return new(experiment, options, graphs, problem, mine) { RowsByNode = part?.RowsByNode };
         }
         catch
         {
@@ -92,6 +95,18 @@ internal sealed class GraphParts
     /// <summary>The method for the rates of <see cref="Schedule"/>.</summary>
     public LinearMethod Method() => GossipSetup.Method(Experiment, Problem.Curvature, Chi1, () => Schedule.Chi2);
 
+    /// <summary>What makes some nodes of a cluster minimise the objective of their pooled rows.</summary>
+    public Pooling PoolingOf(IReadOnlyList<int> members)
+    {
+        Dictionary<int, double>? weights = Experiment.Clients.CountsRows
+            ? RowsByNode?.ToDictionary(node => node.Key, node => (double)node.Value)
+            : Experiment.Clients.Given?.Index().ToDictionary();
+        if (weights is null || members.Count == 0)
+            return Pooling.None;
+        double mean = members.Average(weights.GetValueOrDefault) / weights.Values.Average();
+        return Pooling.Of(mean, PrivateGradient.L2Of(Problem.Objectives[0]));
+    }
+
     /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>
     public IEnumerable<string> Notes(IEnumerable<string> ofMethod, IEnumerable<string> ofTheory, IEnumerable<string> ofClip) =>
         [
@@ -101,6 +116,7 @@ internal sealed class GraphParts
             .. ofMethod,
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],
+            .. Networks.Notes(Schedule),
             .. Terms.Notes(Experiment),
             .. ofTheory,
             .. Disclosure.Notes(Experiment, Problem.Features),

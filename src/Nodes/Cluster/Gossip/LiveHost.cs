@@ -30,7 +30,7 @@ public sealed class LiveHost : ProcessHost
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
         (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
-        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension);
+        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
         MembershipView alone = Alone();
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)

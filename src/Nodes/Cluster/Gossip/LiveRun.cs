@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using Gossip.Methods.Linear;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
@@ -18,6 +19,12 @@ public sealed record LiveRun
 
     /// <summary>The method for a χ₁ and a χ₂.</summary>
     public required Func<double, double, LinearMethod> Method { get; init; }
+
+    /// <summary>What makes some members minimise the objective of their pooled rows.</summary>
+    internal Func<IReadOnlyList<int>, Pooling> PoolingOf { get; init; } = _ => Pooling.None;
+
+    /// <summary>The method for such members, a χ₁ and a χ₂; null where nodes have no weights.</summary>
+    internal Func<Pooling, double, double, LinearMethod>? PooledMethod { get; init; }
 
     /// <summary>Whether rates follow what exchanges are measured to cost.</summary>
     public bool MeasuresCosts { get; init; }

@@ -69,6 +69,7 @@ internal sealed class NodeActor : UntypedActor
                 }
                 if (_gradientSeconds == 0) _gradientSeconds = _expectedSeconds;
                 _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 16);
+                _node.Epoch.Pooling.Correct(_x, _gradient, _steps);
                 _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), _steps);
                 foreach (object put in _later) OnReceive(put);
                 _later.Clear();

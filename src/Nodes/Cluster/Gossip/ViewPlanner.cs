@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Linear;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
@@ -24,6 +25,12 @@ internal sealed class ViewPlanner
     public ViewPlanner(Graph graph, Func<Graph, ImmutableArray<double>, RateOrder, RatedGraph> rate, Func<double, double, LinearMethod> method, int dimension) =>
         (_graph, _rate, _method, _dimension) = (graph, rate, method, dimension);
 
+    /// <inheritdoc cref="LiveRun.PoolingOf"/>
+    public Func<IReadOnlyList<int>, Pooling> PoolingOf { get; init; } = _ => Pooling.None;
+
+    /// <inheritdoc cref="LiveRun.PooledMethod"/>
+    public Func<Pooling, double, double, LinearMethod>? PooledMethod { get; init; }
+
     /// <summary>Number of nodes n of the whole graph.</summary>
     public int Nodes => _graph.Nodes;
 
@@ -39,7 +46,9 @@ internal sealed class ViewPlanner
         ulong id = Id(incarnations, table, order);
         int[] members = [.. Enumerable.Range(0, _graph.Nodes).Where(i => incarnations[i] != 0)];
         Graph whole = SurvivingSubgraph.Of(order.LinksOn(_graph), i => incarnations[i] != 0);
-        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), _method(1, 1), _dimension);
+        Pooling pooling = PoolingOf(members);
+        Func<double, double, LinearMethod> method = pooling == Pooling.None ? _method : (chi1, chi2) => PooledMethod!(pooling, chi1, chi2);
+        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling };
 
         // rates are a matter of the members alone: absent nodes would make the graph look unconnected
         int[] place = new int[_graph.Nodes];
@@ -47,7 +56,7 @@ internal sealed class ViewPlanner
         RatedGraph dense = _rate(new(members.Length, whole.Edges.Select(e => Edge.Between(place[e.I], place[e.J])), _graph.Name), Costs(whole, table), order);
         RatedGraph rated = new(whole, dense.Rates);
         Spectrum spectrum = Spectrum.Of(dense);
-        return new(id, incarnations, rated, _method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1 };
+        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, Pooling = pooling };
     }
 
     /// <summary>The costs of a graph's edges; one that mends the graph costs what the dearest other does.</summary>

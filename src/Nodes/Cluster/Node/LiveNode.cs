@@ -171,7 +171,7 @@ internal sealed unsafe class LiveNode : IDisposable
         Evaluate(Kernel, Math.Max(0, time - Time));
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
         Kernel.Step(_rows, _entries.Pointer, _message, time);
-        if (Term is not null) Kernel.Prox(_rows, Term, _message, time);
+        if (Term is not null) Kernel.Prox(_rows, Epoch.Pooling.Scaled(Term), _message, time);
         Time = Math.Max(Time, time);
         Gradients += steps;
         Memory?.Settle();

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
@@ -34,6 +35,9 @@ internal sealed class MembershipView
 
     /// <summary>χ₁ of these rates.</summary>
     public double Chi1 { get; init; } = 1;
+
+    /// <summary>What every gradient and proximal step goes through, so that weighted members fit their pooled rows.</summary>
+    public Pooling Pooling { get; init; } = Pooling.None;
 
     /// <summary>The method, compiled.</summary>
     public LinearKernel Kernel { get; }
