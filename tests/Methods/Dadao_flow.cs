@@ -22,6 +22,27 @@ public class Dadao_flow
         });
 
     [Fact]
+    public void With_tuned_constants_is_the_exponential_of_the_manuals_matrix() =>
+        Gen.Select(Conditions, Gen.Double[-3, 2.5]).Sample((condition, exponent) =>
+        {
+            double nu = 0.3 * Math.Min(condition.Mu, condition.L / 20), q = Math.Sqrt(nu / condition.L), time = Math.Pow(10, exponent);
+            double[,] matrix =
+            {
+                { -1.125 * q, 1.125 * q, 0, 0, 0, 0 },
+                { 0.075 * q, -0.075 * q, 0, 0, 0, 0 },
+                { 0, 0, -0.6 * q, 0.6 * q, 0, 0 },
+                { 0, -nu / q, -1 / q, 0, -1 / q, 0 },
+                { 0, 0, 0, 0, -0.3 * q, 0.3 * q },
+                { 0, 0, 0, 0, 0.1 * q, -0.1 * q },
+            };
+            double[,] expected = MatrixExponential.Of(matrix, time), flow = Dadao.Tuned(condition.Mu, condition.L, 1).Flow.Matrix(time, 6);
+            // ỹ swings 1/q times as far as y
+            double scale = Math.Max(1, nu) / q;
+            for (int r = 0; r < 6; r++)
+                for (int c = 0; c < 6; c++) flow[r, c].ShouldBe(expected[r, c], 1e-12 * scale);
+        });
+
+    [Fact]
     public void Two_spans_one_after_the_other_are_one_span() =>
         Gen.Select(Conditions, Gen.Double[0, 40], Gen.Double[0, 40]).Sample((condition, s, t) =>
         {

@@ -38,15 +38,18 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <inheritdoc/>
     public override double? Tolerance => NoiseTolerance;
 
+    /// <summary>The c of its constants, for a problem.</summary>
+    internal double ToleranceAt(double mu, double l) => IsTuned ? TunedConstants.NoiseTolerance(mu, l) : NoiseTolerance;
+
     /// <inheritdoc/>
     public override double LargestChiProduct => DadaoTheory.LargestChiProduct;
 
     /// <inheritdoc/>
     public override LinearMethod Build(IGossipFacts facts)
     {
-        (double mu, double l) = (facts.Mu, facts.Accelerated(Tolerance!.Value));
+        (double mu, double l) = (facts.Mu, facts.Accelerated(ToleranceAt(facts.Mu, facts.L)));
         Func<double, LinearMethod> of = IsTuned ? μ => Tuned(μ, l, facts.Chi1) : μ => Create(μ, l, facts.Chi1);
-        return FallingMu == true ? DadaoStages.Before(of, mu, l) : of(mu);
+        return FallingMu == true ? DadaoStages.Before(of, mu, l, IsTuned ? DadaoStages.TunedLength : DadaoStages.Length) : of(mu);
     }
 
     /// <summary>β = 1/(2(1 + ω)); β̃ follows from the rates, which are higher.</summary>

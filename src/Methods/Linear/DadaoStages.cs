@@ -7,20 +7,24 @@ namespace Gossip.Methods.Linear;
 internal static class DadaoStages
 {
     private const double Factor = 4;
-    private const double Length = 6;
+
+    /// <summary>How long a stage lasts, in √(L/μₖ), with the paper's constants and with tuned ones.</summary>
+    public const double Length = 6,
+        TunedLength = 2;
 
     /// <summary>The method of the true μ, with the stages before it.</summary>
     /// <param name="of">Plain DADAO for a μ.</param>
     /// <param name="mu">The true μ.</param>
     /// <param name="l">L.</param>
-    public static LinearMethod Before(Func<double, LinearMethod> of, double mu, double l)
+    /// <param name="length">How long a stage lasts, in √(L/μₖ).</param>
+    public static LinearMethod Before(Func<double, LinearMethod> of, double mu, double l, double length = Length)
     {
         LinearMethod last = of(mu);
         List<MethodStage> stages = [];
         double end = 0;
         for (double μ = l / Factor; μ > mu; μ /= Factor)
         {
-            end += Length * Math.Sqrt(l / μ);
+            end += length * Math.Sqrt(l / μ);
             (LinearMethod stage, LinearMethod next) = (of(μ), of(Math.Max(μ / Factor, mu)));
             stages.Add(new(stage, end, Change(NuOf(stage) - NuOf(next))));
         }

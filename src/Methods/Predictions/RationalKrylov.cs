@@ -13,6 +13,9 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
 {
     private const int Shifts = 12, Each = 8, Curvatures = 9;
 
+    /// <summary>The relative residual that must do where the eigenvalue is one of many that lie close together, as with tuned DADAO.</summary>
+    private const double OfCluster = 0.01;
+
     private readonly List<double[]> _basis = [], _images = [];
     private readonly double[] _point = new double[mean.Stack], _message = new double[mean.Stack];
 
@@ -25,15 +28,17 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
         Queue<Complex> guesses = new(Guesses(least, greatest));
         double[] start = [.. Enumerable.Range(0, mean.Size).Select(k => 1 + Math.Sqrt(2 + k) % 1)];
         mean.Project(start, 1);
+        (Complex Value, double Residual) best = (default, double.PositiveInfinity);
         for (int spent = 0; spent < Shifts; spent++)
         {
             Extend(start, guesses.Dequeue());
             (Complex first, double residual) = First(start);
             if (guesses.Count > 0) continue;
             if (residual <= precision * Math.Abs(first.Real)) return first;
+            if (residual / Math.Abs(first.Real) < best.Residual) best = (first, residual / Math.Abs(first.Real));
             guesses.Enqueue(first + 0.01 * Math.Abs(first.Real));
         }
-        throw new ArithmeticException("the search for the slowest mode did not converge");
+        return best.Residual <= OfCluster ? best.Value : throw new ArithmeticException("the search for the slowest mode did not converge");
     }
 
     private IEnumerable<Complex> Guesses(double least, double greatest)

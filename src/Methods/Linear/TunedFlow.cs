@@ -7,49 +7,12 @@ using static System.Runtime.Intrinsics.Vector512;
 namespace Gossip.Methods.Linear;
 
 /// <summary>
-/// DADAO's constants as a numerical search found them, on hard quadratics whose gradients are up to four units old.
-/// No proof covers them. The letters are those of <see cref="DadaoConstants"/>, but y and z each have their own α.
-/// </summary>
-/// <param name="Mu">μ, the strong convexity of every node's objective, &gt; 0.</param>
-/// <param name="L">L, the smoothness of every node's objective, ≥ μ.</param>
-/// <param name="Chi1">χ₁ of the edge rates in force, or an upper bound of it.</param>
-internal readonly record struct TunedConstants(double Mu, double L, double Chi1)
-{
-    /// <summary>The long steps are stable only from this L/μ on, so easier problems are run with a smaller μ.</summary>
-    public const double LeastCondition = 20;
-
-    public double Nu => Math.Min(Mu, L / LeastCondition) / 2;
-
-    public double Q => Math.Sqrt(Nu / L);
-
-    public double Gamma => 1 / L;
-
-    public double GammaTilde => 1 / (3 * Math.Sqrt(L * Nu));
-
-    public double Eta => 2 * Q / 3;
-
-    public double EtaTilde => Q / 16;
-
-    public double AlphaY => 2 * Q / 3;
-
-    public double AlphaZ => Q / 4;
-
-    public double AlphaTilde => Q / 12;
-
-    public double Theta => 1 / Q;
-
-    /// <summary>δ + δ̃.</summary>
-    public double Delta => 0.5 + Q / 4;
-
-    public double BetaTilde => 2 * Chi1 / Q;
-}
-
-/// <summary>
 /// The exact flow of <see cref="DadaoFlow"/>'s equations for <see cref="TunedConstants"/>. The gaps x − x̃ and z − z̃ decay, and
 /// (y, ỹ) is an underdamped oscillator. Its drive z + νx̃ is a constant plus a multiple of each gap.
 /// </summary>
 internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
 {
+    private readonly double _decay = -k.Q / 10;
     private readonly double _ν = k.Nu;
     private readonly double _α = k.AlphaY;
     private readonly double _θ = k.Theta;
@@ -61,9 +24,11 @@ internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
 
     public override void Evaluate(Vector512<double> spans, double* entries)
     {
-        Vector512<double> ex = VectorMath.Exp(spans * -_x.Rate);
-        Vector512<double> ez = VectorMath.Exp(spans * -_z.Rate);
-        Vector512<double> ey = VectorMath.Exp(spans * (-_α / 2));
+        // one exponential does it: the oscillator decays at 3q/10, the gap of z at 4q/10, and the gap of x at 12q/10
+        Vector512<double> e = VectorMath.Exp(spans * _decay);
+        Vector512<double> ey = e * e * e;
+        Vector512<double> ez = ey * e;
+        Vector512<double> ex = ez * ez * ez;
         (Vector512<double> sin, Vector512<double> cos) = VectorMath.SinCos(spans * _ω);
 
         // the oscillator's own 2 × 2 flow of (y, ỹ)
@@ -118,21 +83,18 @@ internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Store(double* entries, int entry, Vector512<double> value) => value.StoreAligned(entries + 8 * entry);
 
-    /// <summary>The gap of two rows with u' = a(ũ − u) and ũ' = b(u − ũ).</summary>
+    /// <summary>The gap of two rows with u' = a(ũ − u) and ũ' = b(u − ũ). It decays at the rate a + b.</summary>
     private readonly struct Gap
     {
         public Gap(double a, double b, TunedConstants k)
         {
             double α = k.AlphaY;
-            Rate = a + b;
-            Forth = a / Rate;
-            Back = b / Rate;
-            Y = -α * k.Theta / (Rate * Rate - α * Rate + α * k.Theta);
-            YTilde = Y * (1 - Rate / α);
+            double rate = a + b;
+            Forth = a / rate;
+            Back = b / rate;
+            Y = -α * k.Theta / (rate * rate - α * rate + α * k.Theta);
+            YTilde = Y * (1 - rate / α);
         }
-
-        /// <summary>The gap decays as e^(−Rate·t).</summary>
-        public double Rate { get; }
 
         /// <summary>The share of the gap that u closes.</summary>
         public double Forth { get; }
