@@ -462,6 +462,8 @@ nodes:                      # simulated nodes; all keys but speed, overlap and a
                             #   multiple; default 5 | slow: how many times as long; default 10
   overlap: null             # true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B
                             #   gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time
+  timed-gradients: null     # true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule
+                            #   (docs/how-to/compare-methods.md); default false
 
 links:                      # simulated links, in virtual time only. Times are in gradients on a node of speed 1
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0

@@ -8,11 +8,16 @@ namespace Gossip.Experiments.Tests;
 /// <summary>Whatever the data, the batch and the nodes: a method without a rate stays near its problem.</summary>
 public sealed class Defaults_never_diverge
 {
+    private const string Tuned = "{ name: dadao, constants: tuned }";
+
     /// <summary>Problems for each method; a thousand with <c>./test.sh --long</c>.</summary>
     private static readonly int s_many = Effort.Of(12, 1000);
 
     [Theory]
     [InlineData("dadao")]
+    [InlineData(Tuned)]
+    [InlineData(Tuned + "\nexchange: { bits: 2 }")]
+    [InlineData(Tuned + "\nnodes: { timed-gradients: true, speed: { 0: 0.2 } }")]
     [InlineData("ad-psgd")]
     [InlineData("{ name: ad-psgd, memory: true }")]
     [InlineData("{ name: ad-psgd, outer: nesterov }")]
@@ -134,7 +139,7 @@ public sealed class Defaults_never_diverge
         string[] graphs = nodes < 3 ? ["path:2"] : [$"path:{nodes}", $"ring:{nodes}", $"star:{nodes}", $"complete:{nodes}"];
         string text = $$"""
             seed: {{seed}}
-            problem: { {{Problem(draw, temp, nodes, needsMu: method.Split('\n')[0] is "dadao" or "adom-plus" or "allreduce-nesterov")}}{{(draw.Next(4) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
+            problem: { {{Problem(draw, temp, nodes, needsMu: method.Split('\n')[0] is "dadao" or Tuned or "adom-plus" or "allreduce-nesterov")}}{{(draw.Next(4) == 0 ? "" : $", batch: {draw.Next(1, 5)}")}} }
             graph: {{graph?.Invoke(draw, nodes, temp) ?? graphs[draw.Next(graphs.Length)]}}
             method: {{method}}
             stop: { time: 400 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Simulated;
 using Gossip.Topology;
 
@@ -20,6 +21,8 @@ internal static class SimulatedMachines
             Latency = OnUnion(EdgeTimes.OfMessages),
             ExchangeTimes = OnUnion(EdgeTimes.OfExchanges),
             Overlap = experiment.Overlaps,
+            // in rounds, gradients always take time
+            TimesGradients = experiment is { Nodes.TimedGradients: true, Method: EventOptions },
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,
             Seed = experiment.Seed,

@@ -20,6 +20,10 @@ public sealed record NodeSettings(
     [Key("true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time", For = typeof(GossipOptions))]
     public bool? Overlap { get; init; }
 
+    /// <summary>Whether gradients take time in virtual time, as they do on a real cluster; null for not.</summary>
+    [Key("true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule (docs/how-to/compare-methods.md); default false", For = typeof(GossipOptions))]
+    public bool? TimedGradients { get; init; }
+
     /// <summary>Whether anything is said that only virtual time has.</summary>
-    public bool IsSimulated => GradientTimes is not null || Downtime is not null;
+    public bool IsSimulated => GradientTimes is not null || Downtime is not null || TimedGradients == true;
 }

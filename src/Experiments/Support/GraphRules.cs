@@ -104,8 +104,25 @@ internal static class GraphRules
             {
                 Example = Example.Graph("method=gossip", "nodes.speed={ 0: 2 }"),
                 Check = (e, method) =>
-                    !method.TakesGradients && Array.Find(["speed", "gradient-times"], key => e.Source.Has($"nodes.{key}")) is { } key
+                    !method.TakesGradients
+                    && Array.Find(["speed", "gradient-times", "timed-gradients"], key => e.Source.Has($"nodes.{key}")) is { } key
                         ? new($"nodes.{key}", $"no {key}: {method.Name} computes no gradients")
+                        : null,
+            },
+            new Rule<EventOptions>("timed-gradients-without-overlap", Reason.NotBuilt)
+            {
+                Example = Example.Graph("nodes={ timed-gradients: true, overlap: false }"),
+                Check = (e, _) =>
+                    e is { Nodes.TimedGradients: true, Overlaps: false }
+                        ? new("nodes.timed-gradients", "false, or nodes.overlap: true: exchanges go on while a timed gradient is computed")
+                        : null,
+            },
+            new Rule<EventOptions>("events-of-timed-gradients", Reason.NotBuilt)
+            {
+                Example = Example.Graph("nodes.timed-gradients=true", "record.events=true"),
+                Check = (e, _) =>
+                    e.Nodes.TimedGradients == true && (e.Record.Events || e.Clocks is not null)
+                        ? new("nodes.timed-gradients", "false with record.events or replay-events: a recorded gradient has no duration")
                         : null,
             },
             new Rule<RoundOptions>("downtime-without-gradients", Reason.NoEffect)

@@ -82,6 +82,9 @@ internal static class PeerRules
                     ("nodes.overlap", e.Nodes.Overlap == false),
                 ]
             ),
+            Keys("timed-peers", Reason.NoEffect, "nodes.timed-gradients=true", "none: the steps of peers always take time", e =>
+                [("nodes.timed-gradients", e.Nodes.TimedGradients == true)]
+            ),
             Keys("records-of-peers", Reason.NotBuilt, "record.events=true", "none: peers leave their mean and its measurements", e =>
                 [
                     ("record.events", e.Record.Events),

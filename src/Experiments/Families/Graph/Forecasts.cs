@@ -145,7 +145,8 @@ public static class Forecasts
 
     private static IEnumerable<string> Notes(GossipSetup setup, Prediction rates, BatchBound? batches)
     {
-        if (setup.Machines.ChangesEvents) yield return "the prediction assumes nodes of speed 1 without downtime";
+        if (setup.Machines.IsUneven) yield return "the prediction assumes nodes of speed 1 without downtime";
+        if (setup.Machines.TimesGradients) yield return "the prediction assumes gradients that take no time";
         if (batches?.IsBelow(setup.Options) == true)
             yield return $"method.step-size is above the largest stable one{(setup.Problem.Nodes > 1 ? " for a single node" : "")}, {batches}: the error may diverge";
         else if (Theories.IsStochastic(setup)) yield return "the prediction is for exact gradients; with stochastic gradients the error levels off above zero";

@@ -44,11 +44,13 @@ internal sealed class GossipMeter : ClusterMeter
     public override string Digest => _rows?.State.Digest() ?? "";
 
     public override (string RealTime, string Deaths, string Absence) Cautions => (
-        "the proven bound assumes exchanges without delay, and results vary between runs",
-        "; the proven bound ends where the first node was missing",
+        $"{(HasBound ? "the proven bound assumes exchanges without delay, and " : "")}results vary between runs",
+        HasBound ? "; the proven bound ends where the first node was missing" : "",
         _setup.KnowsOptimum ? "the error refers to the others and their own optimum" : "the loss refers to the others' models");
 
-    public override IEnumerable<string> Doubts => _hasOtherRates ? ["rates or links changed during the run; the proven bound ends there"] : [];
+    public override IEnumerable<string> Doubts => _hasOtherRates ? [$"rates or links changed during the run{(HasBound ? "; the proven bound ends there" : "")}"] : [];
+
+    private bool HasBound => double.IsFinite(_setup.Theory.Scale);
 
     public override Measurement? Measure(IReadOnlyList<ProcessReport> reports, RunCounters counters)
     {

@@ -15,7 +15,7 @@ internal static class GossipReport
         new("error", Display.Number(summary.Error), "mean squared distance to the optimum, relative to the start"),
         new("F(x̄) − F(x*)", Display.Number(summary.Suboptimality)),
         new("consensus distance", Display.Number(summary.ConsensusDistance), "(1/n) Σ|xᵢ − x̄|²"),
-        new("time", Display.Number(summary.Time), setup.Rounds is not null ? "rounds" : setup.Definition.Method.TakesGradients ? "1 is one expected gradient per node" : "the unit of the edges' rates"),
+        new("time", Display.Number(summary.Time), setup.Rounds is not null ? "rounds" : setup.Machines.TimesGradients ? "1 is one expected tick per node; a busy node drops ticks" : setup.Definition.Method.TakesGradients ? "1 is one expected gradient per node" : "the unit of the edges' rates"),
         .. (setup.Experiment.HasSimulatedMachines || setup.Experiment.Nodes.Speed is not null || !setup.Experiment.Overlaps) && summary.SimulatedTime is { } time ? [new("simulated time", Display.Number(time), "1 is a gradient on a node of speed 1")] : (ReportEntry[])[],
         new("gradients", Display.Count(summary.Gradients), setup.Options.Is(Traits.Dual) ? "each an exact solve of the node's dual problem" : setup.Rounds is { Method.IsLinear: false } ? "evaluations of the nodes' objectives: gradients or values" : ""),
         new("exchanges", Display.Count(summary.Communications), setup.Rounds is null ? "one vector each way" : "one per edge and gossip step"),
@@ -34,5 +34,5 @@ internal static class GossipReport
     ];
 
     private static string How(GossipSetup setup, Forecast forecast) =>
-        $"computed from the method's matrices{(forecast.IsQuadratic ? "" : " and the Hessians at the optimum")}{(setup.Machines.ChangesEvents ? ", for nodes of speed 1 without downtime" : "")}";
+        $"computed from the method's matrices{(forecast.IsQuadratic ? "" : " and the Hessians at the optimum")}{(setup.Machines.IsUneven ? ", for nodes of speed 1 without downtime" : "")}{(setup.Machines.TimesGradients ? ", as if gradients took no time" : "")}";
 }

@@ -112,7 +112,7 @@ internal sealed class GraphParts
         [
             .. Experiment.Choices,
             .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
-            .. Theories.OfConstants(Experiment),
+            .. Theories.OfMethod(Experiment, Schedule.Graphs[0].Graph),
             .. ofMethod,
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],

@@ -37,9 +37,7 @@ internal static class Theories
         foreach (string note in setup.KnowsOptimum ? Problems.OptimumNotes(setup.Problem) : []) yield return note;
         if (!setup.KnowsOptimum && setup.Experiment.Stop.Error is not null && setup.Experiment.Source.Root.Has("stop"))
             yield return "the optimum is not computed: stop.error has no effect";
-        if (setup.Options.Is(Traits.Biased) && setup.Rounds is null && setup.Machines.Speeds.Distinct().Count() > 1)
-            yield return "nodes differ in speed: objectives of fast nodes count more, so the result has a bias; dadao avoids this";
-        if (IsStochastic(setup) && setup.Options.Tolerance is { } tolerance && setup.Problem.Curvature.ForAcceleration(tolerance) is var l && l > setup.Problem.L)
+        if (IsStochastic(setup) && ToleranceOf(setup) is { } tolerance && setup.Problem.Curvature.ForAcceleration(tolerance) is var l && l > setup.Problem.L)
             yield return $"small batches: the method uses l = {NumberFormat.Number(l)} instead of {NumberFormat.Number(setup.Problem.L)} to prevent divergence; larger batches make it faster";
         if (setup.Experiment.Exchange.Bits is not null && setup.Problem.Dimension < ShortVector)
             yield return $"exchange.bits saves little on a network with {setup.Problem.Dimension} numbers: each message has about 50 bytes of headers there";
@@ -55,7 +53,8 @@ internal static class Theories
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
             yield return $"the rates in the graph's file are {NumberFormat.Number(times)} times as high as needed: use 'edge-rates: uniform' for the smallest, or set graph.weight if the numbers are not rates";
         if (setup.Schedule.Graphs.Length > 1) yield return "time-varying graph: the convergence proof does not apply, but the method works in practice";
-        if (setup.Machines.ChangesEvents) yield return "nodes are slow or away: the convergence proof does not apply";
+        if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
+        else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
         if (setup.Machines.AwayShare is > 0 and var away)
         {
             double happen = (1 - away) * (1 - away);
@@ -67,9 +66,19 @@ internal static class Theories
         else if (IsTooLarge(setup)) yield return "method.chi1 is too large for these rates: the convergence proof does not apply";
     }
 
-    /// <summary>The note of DADAO with tuned constants.</summary>
-    public static IEnumerable<string> OfConstants(Experiment experiment) =>
-        experiment.Method is Dadao { IsTuned: true } ? ["tuned constants: the rate is predicted, not proven; method.constants: paper has a proof"] : [];
+    /// <summary>What a user should know of a method with clocks, in a simulation and in each process of a cluster.</summary>
+    public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
+    {
+        if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: paper has a proof";
+        if (experiment.Method is not EventOptions method || !method.Is(Traits.Biased)) yield break;
+        const string Cure = "dadao and ad-psgd with memory: true avoid this";
+        if (SimulatedMachines.Speeds(experiment, graph).Distinct().Count() > 1)
+            yield return $"nodes differ in speed: objectives of fast nodes count more, so the result has a bias; {Cure}";
+        else if (experiment.Runtime.IsReal)
+            yield return $"a slow node takes fewer gradients, so its objective counts less in {method.Name}; {Cure}";
+    }
+
+    private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;
 
     private static bool IsProven(GossipSetup setup) =>
         setup.Options is Dadao { IsTuned: false }

@@ -31,6 +31,7 @@ internal sealed unsafe class Shard : IDisposable
     private readonly Outbox? _outbox;
     private readonly IJumps? _jumps;
     private readonly PendingSteps[]? _pending;
+    private readonly StartedGradients? _started;
     private readonly ClockEnds[] _clockEnds;
     private readonly int[] _shardOf, _localOf;
 
@@ -80,7 +81,8 @@ internal sealed unsafe class Shard : IDisposable
         _jumps = _kernel.Method.Compression is { } compression ? new CodedJumps(compression, state, _clockEnds)
             : _kernel.Method.Distrust is { } distrust ? new ClippedJumps(distrust, state, clocks) : null;
         _makesMessages = _isDual || outbox is not null || _jumps is not null;
-        _pending = PendingSteps.Of(nodes, objectives, state.Kernel.Method);
+        _started = state.Started;
+        _pending = _started is null ? PendingSteps.Of(nodes, objectives, state.Kernel.Method) : null;
         ReadState();
         _prefetches = Sse.IsSupported && nodes.Length * (long)_nodeSize * sizeof(double) > SecondLevelCache && _nodeSize <= 512;
         int taken = _prefetches ? BatchesAhead * _batch : _batch;
@@ -318,14 +320,15 @@ internal sealed unsafe class Shard : IDisposable
         {
             Postpone(i, e.Time);
         }
+        else if (j < 0 && _started is not null)
+        {
+            StartOrEnd(i, first, e.Time);
+        }
         else if (j < 0)
         {
             double* rows = Settled(i);
             _kernel.Estimate(rows, first, _x);
-            _objectives[i].Gradient(new(_x, _padded), Slot(i)->Gradients++, new(_v, _padded));
-            _kernel.Step(rows, first, _v, e.Time);
-            if (_objectives[i] is Composite composite) _kernel.Prox(rows, composite.Term, _v, e.Time);
-            Gradients++;
+            Step(i, rows, first, e.Time);
         }
         else if (_ends?.Of(_id, e.Clock) is { } end)
         {
@@ -345,6 +348,36 @@ internal sealed unsafe class Shard : IDisposable
             else _kernel.Exchange(Settled(i), first, Settled(j), second);
             Exchanges++;
         }
+    }
+
+    /// <summary>Flows a node's rows to a time, and applies the gradient at <see cref="_x"/>.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Step(int node, double* rows, double* entries, double time)
+    {
+        _objectives[node].Gradient(new(_x, _padded), Slot(node)->Gradients++, new(_v, _padded));
+        _kernel.Step(rows, entries, _v, time);
+        if (_objectives[node] is Composite composite) _kernel.Prox(rows, composite.Term, _v, time);
+        Gradients++;
+    }
+
+    /// <summary>An event of <see cref="TimedGradients"/>: a start notes the node's x, and an end applies the gradient there.</summary>
+    private void StartOrEnd(int node, double* entries, double time)
+    {
+        double* rows = Settled(node);
+        Span<double> x = new(_x, _padded);
+        ref bool isBusy = ref _started!.IsBusy[node];
+        if (isBusy)
+        {
+            _started.PointOf(node).CopyTo(x);
+            Step(node, rows, entries, time);
+        }
+        else
+        {
+            _kernel.Estimate(rows, entries, _x);
+            _kernel.Flow(rows, entries, null);
+            x.CopyTo(_started.PointOf(node));
+        }
+        isBusy = !isBusy;
     }
 
     /// <summary>A gradient event that the node's device takes later, together with the next ones.</summary>

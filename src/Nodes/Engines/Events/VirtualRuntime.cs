@@ -11,6 +11,7 @@ public abstract class VirtualRuntime : IRuntime
             throw new ArgumentException($"{definition.Nodes} objectives, {state.Nodes} states and a graph on {definition.Schedule.Nodes} nodes do not match");
         Clocks = definition.Clocks();
         (Definition, OwnState) = (definition, state.On(Clocks));
+        if (definition.Machines is { TimesGradients: true }) state.Started = new(state.Nodes, state.Dimension);
     }
 
     /// <inheritdoc/>
@@ -54,6 +55,7 @@ public abstract class VirtualRuntime : IRuntime
         to.Write(Gradients);
         to.Write(Exchanges);
         State.Save(to);
+        OwnState.Started?.Save(to);
     }
 
     /// <inheritdoc/>
@@ -62,6 +64,7 @@ public abstract class VirtualRuntime : IRuntime
         if (Time > 0) throw new InvalidOperationException("a run that has started cannot resume another one");
         (Time, Gradients, Exchanges) = (from.ReadDouble(), from.ReadInt64(), from.ReadInt64());
         OwnState.Load(from);
+        OwnState.Started?.Load(from);
         SkipTo(Time);
     }
 

@@ -34,8 +34,24 @@ public sealed record Machines
     /// <summary>The root seed of times and absences.</summary>
     public required ulong Seed { get; init; }
 
+    /// <summary>
+    /// Whether gradients take time between events too, as on a real cluster: see <see cref="Clocks.TimedGradients"/> and <see cref="UnitRule"/>.
+    /// Else they take none, and a node's clock ticks at its speed. It needs <see cref="Overlap"/>.
+    /// </summary>
+    internal bool TimesGradients { get; init; }
+
     /// <summary>Whether it changes which events happen.</summary>
-    public bool ChangesEvents => AwayShare > 0 || Speeds.Any(s => s != 1);
+    public bool ChangesEvents => IsUneven || TimesGradients;
+
+    /// <summary>Whether some nodes are slow or away.</summary>
+    internal bool IsUneven => AwayShare > 0 || Speeds.Any(s => s != 1);
+
+    /// <summary>The units of time that a gradient takes on each node, with <see cref="TimesGradients"/>.</summary>
+    internal double[] Durations(TimeVaryingGraph schedule)
+    {
+        double unit = EventTimingModel.Overlapping(schedule, this);
+        return [.. Speeds.Select(speed => 1 / speed / unit)];
+    }
 
     /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>
     public double StableUnit(TimeVaryingGraph schedule)

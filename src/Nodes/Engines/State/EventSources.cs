@@ -7,7 +7,7 @@ internal static class EventSources
 {
     /// <summary>All events of a run in one source.</summary>
     public static IEventSource Whole(RunDefinition definition, ClockTable clocks) => definition.Recorded is null
-        ? Attended(new PoissonSource(clocks, [.. Enumerable.Range(0, clocks.Count)]), clocks, definition.Machines)
+        ? Drawn(clocks, [[.. Enumerable.Range(0, clocks.Count)]], definition.Machines)[0]
         : new RecordedSource(definition.Recorded.Bind(clocks));
 
     /// <summary>
@@ -17,7 +17,7 @@ internal static class EventSources
     public static IEventSource[] Split(ClockTable clocks, Event[]? recorded, int[] shardOf, int shards, Machines? machines = null)
     {
         if (recorded is null)
-            return [.. clocks.ByShard(shardOf, shards).Select(mine => Attended(new PoissonSource(clocks, mine), clocks, machines))];
+            return Drawn(clocks, clocks.ByShard(shardOf, shards), machines);
         List<Event>[] events = [.. Enumerable.Range(0, shards).Select(_ => new List<Event>())];
         foreach (Event e in recorded)
         {
@@ -27,6 +27,15 @@ internal static class EventSources
             if (j >= 0 && j != i) events[j].Add(e);
         }
         return [.. events.Select(list => new RecordedSource([.. list]))];
+    }
+
+    /// <summary>A source for each set of clocks: their ticks, and what the machines make of them.</summary>
+    private static IEventSource[] Drawn(ClockTable clocks, int[][] sets, Machines? machines)
+    {
+        IEnumerable<IEventSource> ticks = sets.Select(set => Attended(new PoissonSource(clocks, set), clocks, machines));
+        if (machines is not { TimesGradients: true }) return [.. ticks];
+        double[] durations = machines.Durations(clocks.Schedule);
+        return [.. ticks.Select(source => new TimedGradients(source, durations))];
     }
 
     private static IEventSource Attended(PoissonSource all, ClockTable clocks, Machines? machines) =>

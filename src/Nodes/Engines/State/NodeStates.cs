@@ -18,6 +18,9 @@ public sealed unsafe class NodeStates : StateVectors
     /// <summary>The method compiled for this dimension.</summary>
     public LinearKernel Kernel { get; }
 
+    /// <summary>The gradients under way; null where gradients take no time.</summary>
+    internal StartedGradients? Started { get; set; }
+
     /// <summary>
     /// The start of a run at time 0: rows = s ⊗ x₀, or with <paramref name="warm"/> rows = s ⊗ x₀ + u ⊗ ∇f(x₀).
     /// </summary>

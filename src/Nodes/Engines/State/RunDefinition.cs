@@ -38,5 +38,5 @@ public sealed record RunDefinition
     public int Dimension => Objectives[0].Dimension;
 
     /// <summary>All its clocks.</summary>
-    internal ClockTable Clocks() => new(Schedule, Seed, Method.TakesGradients, Machines?.Speeds);
+    internal ClockTable Clocks() => new(Schedule, Seed, Method.TakesGradients, Machines is { TimesGradients: false } ? Machines.Speeds : null);
 }

@@ -7,6 +7,7 @@ namespace Gossip.Nodes.Simulated;
 /// Methods without rounds wait for nobody: their time goes on as the wall's does, with every node's gradients at its own pace, unless
 /// links are slow. A unit then lasts ten messages over the slowest edge in use, as it does on a real cluster (<see cref="TimeScaleController"/>).
 /// Where nodes exchange less than once in a unit, the time between their exchanges lasts that long.
+/// With <see cref="Machines.TimesGradients"/>, a unit is also as long as <see cref="UnitRule"/> says.
 /// Without <see cref="Machines.Overlap"/>, a unit lasts a gradient and the exchanges of the busiest node, 1 + B.
 /// </summary>
 public sealed class EventTimingModel : TimingModel
@@ -15,16 +16,17 @@ public sealed class EventTimingModel : TimingModel
 
     /// <summary>The clock of a run without rounds.</summary>
     public EventTimingModel(RunDefinition definition, Machines machines) =>
-        _unit = machines.Overlap ? Overlapping(definition, machines) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
+        _unit = machines.Overlap ? Overlapping(definition.Schedule, machines) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
 
     /// <inheritdoc/>
     public override double At(double time) => _unit * time;
 
-    private static double Overlapping(RunDefinition definition, Machines machines)
+    /// <summary>The unit where nodes exchange while they compute.</summary>
+    internal static double Overlapping(TimeVaryingGraph schedule, Machines machines)
     {
-        Graph union = definition.Schedule.Union;
+        Graph union = schedule.Union;
         double slowest = 0;
-        foreach (RatedGraph graph in machines.Latency.Any(latency => latency > 0) ? definition.Schedule.Graphs : [])
+        foreach (RatedGraph graph in machines.Latency.Any(latency => latency > 0) ? schedule.Graphs : [])
             for (int i = 0; i < union.Nodes; i++)
             {
                 double rate = 0, latency = 0;
@@ -32,6 +34,7 @@ public sealed class EventTimingModel : TimingModel
                     if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, machines.Latency[union.IndexOf(i, other.Node)]));
                 slowest = Math.Max(slowest, latency * Math.Min(1, rate));
             }
-        return Math.Max(1, 2 * TimeScaleController.PerRoundTrip * slowest);
+        double ofGradients = machines.TimesGradients ? UnitRule.OfGradients(machines.Speeds.Select(speed => 1 / speed)) : 1;
+        return Math.Max(ofGradients, 2 * TimeScaleController.PerRoundTrip * slowest);
     }
 }

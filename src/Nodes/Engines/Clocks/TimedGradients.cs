@@ -1,0 +1,81 @@
+using System.Runtime.InteropServices;
+
+namespace Gossip.Nodes.Clocks;
+
+/// <summary>
+/// The events of another source, where gradients take time as on a real cluster. A tick of a free node starts a gradient.
+/// One tick waits while the node is busy, and further ticks are dropped. Exchanges go on meanwhile.
+/// The events of a node's gradient clock are thus a start, an end, a start, and so on.
+/// </summary>
+/// <param name="ticks">Ticks of gradient clocks, and exchanges.</param>
+/// <param name="durations">The units of time that a gradient takes, by node.</param>
+internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> durations) : IEventSource
+{
+    private const int Batch = 256;
+
+    private readonly PriorityQueue<int, (double Time, int Node)> _ends = new();
+    private readonly bool[] _isBusy = new bool[durations.Count];
+    private readonly bool[] _waits = new bool[durations.Count];
+    private readonly List<Event> _events = [];
+    private int _taken;
+
+    /// <inheritdoc/>
+    public ReadOnlySpan<Event> Next(double until, int most)
+    {
+        if (_taken == _events.Count)
+            Fill(until);
+        int count = Math.Min(most, _events.Count - _taken);
+        _taken += count;
+        return CollectionsMarshal.AsSpan(_events).Slice(_taken - count, count);
+    }
+
+    /// <summary>Lists the next events before a time; none if there are no more.</summary>
+    private void Fill(double until)
+    {
+        _events.Clear();
+        _taken = 0;
+        while (_events.Count == 0)
+        {
+            ReadOnlySpan<Event> batch = ticks.Next(until, Batch);
+            if (batch.IsEmpty)
+            {
+                EndUpTo(Math.BitDecrement(until));
+                return;
+            }
+            foreach (Event tick in batch)
+                Take(tick);
+        }
+    }
+
+    private void Take(Event tick)
+    {
+        EndUpTo(tick.Time);
+        // node i's gradient clock is clock i, and the clocks of edges follow
+        if (tick.Clock >= durations.Count)
+            _events.Add(tick);
+        else if (_isBusy[tick.Clock])
+            _waits[tick.Clock] = true;
+        else
+            Start(tick.Clock, tick.Time);
+    }
+
+    private void Start(int node, double time)
+    {
+        (_isBusy[node], _waits[node]) = (true, false);
+        _events.Add(new(time, node));
+        _ends.Enqueue(node, (time + durations[node], node));
+    }
+
+    /// <summary>Ends the gradients that are due at a time or earlier, and starts those whose tick has waited.</summary>
+    private void EndUpTo(double time)
+    {
+        while (_ends.TryPeek(out int node, out (double Time, int Node) end) && end.Time <= time)
+        {
+            _ends.Dequeue();
+            _events.Add(new(end.Time, node));
+            _isBusy[node] = false;
+            if (_waits[node])
+                Start(node, end.Time);
+        }
+    }
+}

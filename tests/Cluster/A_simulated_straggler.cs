@@ -1,0 +1,99 @@
+using System.Text.Json.Nodes;
+using Gossip.Experiments;
+using Gossip.Experiments.Outside;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Two nodes, of which one is five times slower. Real gradients sleep, and counts are per unit of time, so the machine's pace is not in them.</summary>
+public sealed class A_simulated_straggler : IDisposable
+{
+    private const string Secret = "slow and steady";
+    private const double Units = 100;
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    [FullFact]
+    public async Task Takes_as_many_gradients_as_a_real_one()
+    {
+        CancellationToken ended = TestContext.Current.CancellationToken;
+        (double fast, double slow) = Simulated();
+        _lab.Write(
+            "model.py",
+            """
+            import time, numpy as np, gossip
+            class Sleeper:
+                mu = l = 1
+                def __init__(self, node):
+                    self.node = node
+                def start(self):
+                    return np.ones(3)
+                def gradient(self, x, draw):
+                    time.sleep([0.15, 0.75][self.node])
+                    return x - self.node
+                def measure(self, x):
+                    return ((x - self.node) ** 2).sum() / 2
+            gossip.serve(Sleeper)
+            """
+        );
+        _lab.Write(
+            "real.yaml",
+            $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\nstop: {{ time: 1000000 }}"
+        );
+        string seed = JsonNode.Parse(Node("0").Prints("^{"))!["address"]!.GetValue<string>();
+        Node("1", "--seeds", seed).Tells("2 of 2 nodes");
+        PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
+        await using ClusterInspector visit = (
+            await ClusterInspector.Begin("test", seeds, new ClusterSecurity(Secret, null), Effort.Patience(30), ended)
+        ).ShouldNotBeNull();
+
+        // the unit settles once both nodes have timed some gradients
+        await Probes.Until(async () => await Nodes() is [_, { Gradients: > 5 }]);
+        double[] real = [double.NaN, double.NaN];
+        // ticks are random, and a busy machine lengthens the unit for a while
+        for (int attempt = 0; attempt < 8 && !(Math.Abs(real[0] - fast) < 0.1 && Math.Abs(real[1] - slow) < 0.04); attempt++)
+        {
+            NodeReport[] from = await Nodes();
+            NodeReport[] to = from;
+            while (to[0].Time < from[0].Time + Units)
+            {
+                await Task.Delay(500, ended);
+                to = await Nodes();
+            }
+            real = [.. from.Zip(to, (first, last) => (last.Gradients - first.Gradients) / (last.Time - first.Time))];
+            TestContext.Current.SendDiagnosticMessage("real {0:F3} and {1:F3}, simulated {2:F3} and {3:F3}", real[0], real[1], fast, slow);
+        }
+
+        real[0].ShouldBe(fast, 0.1);
+        real[1].ShouldBe(slow, 0.04);
+
+        async Task<NodeReport[]> Nodes() =>
+            [.. (await visit.Ask(false, ended)).SelectMany(report => report.Nodes).OrderBy(node => node.Node)];
+    }
+
+    /// <summary>The gradients per unit of time of both nodes, in virtual time.</summary>
+    private (double Fast, double Slow) Simulated()
+    {
+        const double Time = 20_000;
+        const string Text = """
+            problem: { loss: least-squares, data: shards/node-00.csv, l2: 1 }
+            graph: complete:2
+            nodes: { timed-gradients: true, speed: [1, 0.2] }
+            """;
+        using GossipSetup setup = GossipSetup.Of(Experiment.Parse(Text, _lab["simulated.yaml"]));
+        using IRuntime run = setup.Runtime();
+        run.Advance(Time);
+        return (run.State.GradientsOf(0) / Time, run.State.GradientsOf(1) / Time);
+    }
+
+    private Running Node(string nodes, params string[] more) =>
+        _lab.Start(
+            new Dictionary<string, string> { ["GOSSIP_SECRET"] = Secret },
+            ["node", "real.yaml", "--nodes", nodes, "--host", "127.0.0.1", "--port", "0", .. more]
+        );
+}
