@@ -8,6 +8,7 @@ problem:
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
 graph: exponential:8
+method: { name: dadao, constants: tuned }
 start: gradient
 runtime: { kind: cluster, processes: 4 }
 cluster: { min-time-scale: 0.005 }              # seconds; a unit of time is one expected gradient per node

@@ -6,6 +6,7 @@ problem:
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
 graph: exponential:8
+method: { name: dadao, constants: tuned }
 start: gradient
 stop: { error: 0.001, time: 2000 }   # only a job obeys it
 runtime: { kind: cluster }
