@@ -2,7 +2,6 @@ using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
-using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Topology;
@@ -67,7 +66,7 @@ internal static class Networks
     /// <summary>Equal rates. Simulated clocks on a large graph take them from bounds, unless only the exact values admit a given total.</summary>
     private static RatedGraph[] Uniform(Experiment experiment, Graph[] graphs, double kappa)
     {
-        bool mayBound = experiment is { Method: EventOptions, Runtime.IsReal: false, NeedsExactChi: false };
+        bool mayBound = experiment is { Profile: { IsOnGraph: true, IsInRounds: false }, Runtime.IsReal: false, NeedsExactChi: false };
         RatedGraph[]? bounded = mayBound ? UniformRates.ByBounds(graphs, kappa) : null;
         bool isTooLow = double.IsFinite(experiment.LargestChiProduct) && experiment.Rates.TotalFor(graphs[0].Nodes) < bounded?[0].TotalRate;
         return bounded is null || isTooLow ? UniformRates.Smallest(graphs, kappa) : bounded;

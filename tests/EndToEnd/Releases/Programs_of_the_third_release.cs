@@ -56,6 +56,19 @@ public sealed class Programs_of_the_third_release : IDisposable
         }
     }
 
+    /// <summary>A function may gain parameters at its end.</summary>
+    [Fact]
+    public void Python_keeps_its_names_parameters_and_defaults()
+    {
+        using Process script = Start(Python.With("numpy"), Repository.PathOf("tests/EndToEnd/python/signatures.py"));
+        Finished finished = Shell.Wait(script);
+        finished.Code.ShouldBe(0, finished.Error);
+        string[] present = finished.Out.Split('\n', StringSplitOptions.TrimEntries);
+        File.ReadLines(Repository.Data("api", "python.txt")).Where(frozen => !present.Any(now => Keeps(now, frozen))).ShouldBeEmpty();
+
+        static bool Keeps(string now, string frozen) => now == frozen || now.StartsWith($"{frozen[..^1]}, ", StringComparison.Ordinal);
+    }
+
     [FullFact]
     public void Data_frames_give_the_stored_fit()
     {
