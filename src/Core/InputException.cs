@@ -9,6 +9,12 @@ public sealed class InputException(string message) : Exception(ControlCharacters
     /// <summary>What <c>gossip install</c> would bring, if that is all that is missing.</summary>
     public string? Installable { get; init; }
 
+    /// <summary>The column of a table that the mistake is about; null for other mistakes.</summary>
+    internal string? Column { get; private init; }
+
+    /// <summary>The same mistake, known to be about a column.</summary>
+    internal InputException In(string? column) => new(Message) { Column = column };
+
     /// <summary>
     /// "{place}: found {found}, expected {expected}". Where no such key is expected, as in "no bias: networks have their own", it reads
     /// "{place} does not apply: networks have their own".

@@ -23,11 +23,13 @@ internal sealed record SiteRows(
         RowSums sums = RowSums.Of(options, file.Source, node, reading);
         foreach ((string column, ColumnSums each) in sums.Columns)
             if (each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
-                throw InputException.At(
-                    file.Source,
-                    $"{texts} different texts in column {column}",
-                    $"a few categories, since these leave the site; problem.drop: {column} removes the column"
-                );
+                throw InputException
+                    .At(
+                        file.Source,
+                        $"{texts} different texts in column {column}",
+                        $"a few categories, since these leave the site; problem.drop: {column} removes the column"
+                    )
+                    .In(column);
         IEnumerable<int> gapped = file.HasGaps
             ? Enumerable.Range(0, file.Width).Where(column => file.CellsOf(column).Any(double.IsNaN))
             : [];

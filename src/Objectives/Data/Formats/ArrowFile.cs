@@ -71,7 +71,7 @@ internal static class ArrowFile
         TimestampArray all => row => cells.AddTime(all.GetTimestamp(row)?.UtcDateTime),
         DictionaryArray all => Categories(all, Adder(all.Dictionary, cells, path, name), cells),
         NullArray => _ => cells.AddGap(),
-        _ => throw InputException.At(path, $"values of type {column.Data.DataType.Name} in column {name}", Cells.Expected),
+        _ => throw InputException.At(path, $"values of type {column.Data.DataType.Name} in column {name}", Cells.Expected).In(name),
     };
 
     private static Action<int> Numbers<T>(PrimitiveArray<T> all, Cells cells) where T : struct, INumberBase<T> => row =>

@@ -53,11 +53,9 @@ internal static class ColumnOrder
         if (names.SequenceEqual(order))
             return roles;
         if (order.Except(names).FirstOrDefault() is { } missing)
-            throw InputException.At(
-                file.Source,
-                $"no column '{missing}'",
-                $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}"
-            );
+            throw InputException
+                .At(file.Source, $"no column '{missing}'", $"the columns of {origin}{Nearest.Hint(missing, names.Except(order))}")
+                .In(missing);
         if (names.Except(order).FirstOrDefault() is { } extra)
             throw InputException.At(
                 file.Source,

@@ -65,7 +65,7 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
             else
             {
                 int[] fitting = [.. Enumerable.Range(0, data.Width).Where(k => data.Names is not null && FileSystemName.MatchesSimpleExpression(each, data.Names[k], ignoreCase: false))];
-                if (fitting.Length == 0) throw InputException.At(data.Source, $"no column '{each}'", $"a pattern of problem.{key} that matches a column");
+                if (fitting.Length == 0) throw InputException.At(data.Source, $"no column '{each}'", $"a pattern of problem.{key} that matches a column").In(each);
                 found.UnionWith(fitting);
             }
         }

@@ -10,7 +10,7 @@ internal static class ExcelFile
     {
         bool isOfSheet = FileKind.OfName(path) == FileKind.Excel && mistake.Message.StartsWith(path, StringComparison.Ordinal) && !mistake.Message.Contains("sheet '", StringComparison.Ordinal);
         // in a filter of exceptions, a workbook that fails again leaves the first mistake as it is
-        return isOfSheet && DataFile.ReadRaw(path, options).SheetChoice is { } choice ? new($"{mistake.Message}; {choice}") : null;
+        return isOfSheet && DataFile.ReadRaw(path, options).SheetChoice is { } choice ? new InputException($"{mistake.Message}; {choice}").In(mistake.Column) : null;
     }
 
     public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)

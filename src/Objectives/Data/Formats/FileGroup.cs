@@ -8,37 +8,14 @@ internal static class FileGroup
     /// <summary>The cells of all files; decisions that could have been meant otherwise go to <paramref name="notes"/>.</summary>
     public static RawData[] Read(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
     {
-        if (reading?.Cache is not { } cache || options is not { All: null, Order: null, IsPart: false })
-            return Parse(paths, options, reading, notes);
-        (RawData[] files, List<string> found) = cache.Get($"{string.Join('\n', paths)}\n{options} {options.IsLegacy}", ParseWithNotes);
-        notes.AddRange(found);
-        // Tables are prepared in place.
-        return Array.ConvertAll(files, Copy);
-
-        (RawData[], List<string>) ParseWithNotes()
-        {
-            List<string> own = [];
-            return (Parse(paths, options, reading, own), own);
-        }
-    }
-
-    private static RawData Copy(RawData file) =>
-        file with
-        {
-            Content = file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width),
-            Labels = file.Labels is { } labels ? Copy(labels) : null,
-        };
-
-    private static RawData[] Parse(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
-    {
         RefuseUnusedKeys(paths, options);
-        RawData[] files = [.. paths.Select(path => DataFile.ReadRaw(path, options, reading))];
+        RawData[] files = [.. paths.Select(path => Parse(path, options, reading))];
         int? firstIndex = files.Min(file => file.FirstIndex);
         bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);
         for (int k = 0; k < files.Length; k++)
         {
             if (files[k].FirstIndex > firstIndex)
-                files[k] = DataFile.ReadRaw(paths[k], options with { FirstIndex = 0 }, reading);
+                files[k] = Parse(paths[k], options with { FirstIndex = 0 }, reading);
             if (hasComma && !files[k].HasComma && FileKind.Of(paths[k]) == FileKind.Csv)
                 files[k] = ReadWithCommas(files[k], options, reading);
         }
@@ -54,10 +31,23 @@ internal static class FileGroup
         return files;
     }
 
+    /// <summary>The cells of one file. Tables are prepared in place, so a cache hands out copies.</summary>
+    private static RawData Parse(string path, ColumnOptions options, ReadOptions? reading) =>
+        reading?.Cache is { } cache
+            ? Copy(cache.Get($"{path}\n{options} {options.IsLegacy} {options.FirstIndex}", () => DataFile.ReadRaw(path, options, reading)))
+            : DataFile.ReadRaw(path, options, reading);
+
+    private static RawData Copy(RawData file) =>
+        file with
+        {
+            Content = file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width),
+            Labels = file.Labels is { } labels ? Copy(labels) : null,
+        };
+
     /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>
     private static RawData ReadWithCommas(RawData file, ColumnOptions options, ReadOptions? reading)
     {
-        RawData again = DataFile.ReadRaw(file.Source, options with { Decimal = DecimalMark.Comma }, reading);
+        RawData again = Parse(file.Source, options with { Decimal = DecimalMark.Comma }, reading);
         return !options.IsLegacy && again.Found.Count > file.Found.Count ? file : again;
     }
 

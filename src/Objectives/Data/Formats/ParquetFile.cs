@@ -59,7 +59,7 @@ internal static class ParquetFile
     {
         if (field is not DataField column || column.IsArray) throw InputException.At(path, $"a nested column {field.Name}", Cells.Expected);
         return IsNumber(column.ClrType) || IsText(column.ClrType) || column.ClrType == typeof(DateTime) ? column
-            : throw InputException.At(path, $"{Told(column.ClrType)} in column {column.Name}", Cells.Expected);
+            : throw InputException.At(path, $"{Told(column.ClrType)} in column {column.Name}", Cells.Expected).In(column.Name);
     }
 
     private static bool IsText(Type type) => type == typeof(string) || type == typeof(ReadOnlyMemory<char>);

@@ -33,7 +33,7 @@ internal sealed class TableMaker
             string name = files[0].FeatureOf(_roles[0].Features[p]);
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
             if (options is { Dates: DateColumns.Days, IsLegacy: false } && _features[p] is { } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
-                throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column");
+                throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
             if (_features[p] is { IsFlag: false, IsLeft: false } texts && !options.IsPart) texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit);
         }
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
@@ -162,6 +162,6 @@ internal sealed class TableMaker
         for (int r = 0; r < data.Rows; r++)
             foreach (int column in used)
                 if (double.IsNaN(values[r * data.Width + column]))
-                    throw InputException.At(data.Place(r), $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}", "a value; problem.missing: drop, mean, median or indicator accepts gaps");
+                    throw InputException.At(data.Place(r), $"{GapWords.Describe(data, values[r * data.Width + column])} in column {data.NameOf(column)}", "a value; problem.missing: drop, mean, median or indicator accepts gaps").In(data.NameOf(column));
     }
 }

@@ -41,7 +41,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
                 else hasValues = true;
             if (!hasValues || files[k].Words.ContainsKey(places[k])) continue;
             int other = Enumerable.Range(0, files.Count).FirstOrDefault(file => files[file].Words.ContainsKey(places[file]), -1);
-            if (other < 0) throw InputException.At(files[k].Source, $"numbers in column {files[k].NameOf(places[k])}", "text as at other nodes");
+            if (other < 0) throw InputException.At(files[k].Source, $"numbers in column {files[k].NameOf(places[k])}", "text as at other nodes").In(files[k].NameOf(places[k]));
             throw new InputException($"{files[other].Found[places[other]]} in column {files[other].NameOf(places[other])}, expected a number as in {Path.GetFileName(files[k].Source)}");
         }
         // one site writes True and another TRUE
@@ -58,7 +58,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     {
         if (limit is { } most ? Texts.Length > most : !AreKinds(Texts.Length, rows))
             throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; problem.drop: {Name} removes the column, " + (DateTexts.IsDate(Texts[0])
-                ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text"));
+                ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text")).In(Name);
     }
 
     /// <summary>Whether so many texts tell kinds of rows apart, and not single ones.</summary>

@@ -31,7 +31,7 @@ internal static class Gaps
             }
             if (!all.Any(table => HasGap(table, k))) continue;
             double[] values = [.. known.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table.At(r, k))).Where(value => !double.IsNaN(value))];
-            if (values.Length == 0) throw InputException.At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column");
+            if (values.Length == 0) throw InputException.At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column").In(name);
             gaps.Add((k, fills[name] = how == MissingValues.Median ? Median(values) : values.Average(), how == MissingValues.Indicator && known.Any(table => HasGap(table, k))));
         }
         tables = [.. tables.Select(table => Filled(table, gaps))];
@@ -82,8 +82,22 @@ internal static class Gaps
     private static Table Whole(Table table, bool isFeatureNeeded)
     {
         int[] rows = [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
-        return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Take(rows)
-            : throw InputException.At(table.Owner is { } owner ? $"{table.Source}, client {owner}" : table.Source, "a missing value in every row", "complete rows; problem.missing: mean, median or indicator fills them");
+        return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Take(rows) : throw NoRowLeft(table, isFeatureNeeded);
+    }
+
+    /// <summary>The mistake of a table without a complete row. It names the column with most gaps.</summary>
+    private static InputException NoRowLeft(Table table, bool isFeatureNeeded)
+    {
+        string place = table.Owner is { } owner ? $"{table.Source}, client {owner}" : table.Source;
+        IEnumerable<int> rows = Enumerable.Range(0, table.Rows);
+        if (!isFeatureNeeded || rows.All(r => HasNaN(table.Target(r))))
+        {
+            string? target = table.TargetNames is [var first, ..] ? first : null;
+            return InputException.At(place, $"a missing value in every row of the target {target}".TrimEnd(), "rows with a target").In(target);
+        }
+        int worst = (table.Sparse?.FullColumns ?? Enumerable.Range(0, table.Width)).MaxBy(k => rows.Count(r => double.IsNaN(table.At(r, k))));
+        string name = table.Columns[worst];
+        return InputException.At(place, $"a missing value in every row, most often in column {name}", $"complete rows; problem.missing: mean, median or indicator fills them, and problem.drop: {name} removes the column").In(name);
     }
 
     private static bool HasGap(Table table, int column)

@@ -88,7 +88,7 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         if (Number(column) is { } number) return number;
         throw Names is null
             ? InputException.At(Source, "no header", $"a header with the {what} '{column}', or its number from 1 to {Width}")
-            : InputException.At(Source, $"no column '{column}'", $"one of its {Width} columns{Nearest.Hint(column, Names)}");
+            : InputException.At(Source, $"no column '{column}'", $"one of its {Width} columns{Nearest.Hint(column, Names)}").In(column);
     }
 
     /// <summary>The column of a number from 1 on, or null; in files without names x1 is 1 as well.</summary>
@@ -99,14 +99,14 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     {
         int first = Array.IndexOf(Names!, name), last = Array.LastIndexOf(Names!, name);
         if (first < 0 && SameText.Normalise(name) is var plain && plain != name) return Find(plain);
-        return first == last ? first : throw InputException.At(Source, $"'{name}' as the name of columns {first + 1} and {last + 1}", "unique column names");
+        return first == last ? first : throw InputException.At(Source, $"'{name}' as the name of columns {first + 1} and {last + 1}", "unique column names").In(name);
     }
 
     /// <summary>Refuses texts and gaps in a column that has to have numbers.</summary>
     public void RequireNumbers(int column)
     {
         if (Found.TryGetValue(column, out string? found) && (Mixed.ContainsKey(column) || Words.ContainsKey(column)))
-            throw new InputException($"{found} in column {NameOf(column)}, expected a number" + (Words.ContainsKey(column) ? "" : $" as in other rows; problem.drop: {NameOf(column)} removes the column, problem.categories: N accepts up to N values as texts"));
+            throw new InputException($"{found} in column {NameOf(column)}, expected a number" + (Words.ContainsKey(column) ? "" : $" as in other rows; problem.drop: {NameOf(column)} removes the column, problem.categories: N accepts up to N values as texts")).In(NameOf(column));
         RequireValues(column);
     }
 
@@ -116,6 +116,6 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         if (!HasGaps) return;
         double[] values = Values;
         for (int row = 0; row < Rows; row++)
-            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"{Objectives.GapWords.Describe(this, values[row * Width + column])} in column {NameOf(column)}", "a value");
+            if (double.IsNaN(values[row * Width + column])) throw InputException.At(Place(row), $"{Objectives.GapWords.Describe(this, values[row * Width + column])} in column {NameOf(column)}", "a value").In(NameOf(column));
     }
 }
