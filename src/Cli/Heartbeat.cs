@@ -2,15 +2,16 @@ using System.Diagnostics;
 
 namespace Gossip.Cli;
 
-/// <summary>Says on plain lines what a command is busy with: first when it has computed for a second, or taken five, and then every five.</summary>
+/// <summary>Says on plain lines what a command is busy with: first when it has computed for a second, or taken five, and then every five. A line that stays the same comes ever more seldom, but once a minute.</summary>
 internal sealed class Heartbeat : IDisposable
 {
-    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(0.25), s_busy = TimeSpan.FromSeconds(1), s_every = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_look = TimeSpan.FromSeconds(0.25), s_busy = TimeSpan.FromSeconds(1), s_every = TimeSpan.FromSeconds(5), s_longest = TimeSpan.FromMinutes(1);
     private readonly string _name;
     private readonly TimeSpan _computed = Environment.CpuUsage.TotalTime;
     private readonly ITimer _timer;
     private long _toldAt = Stopwatch.GetTimestamp();
-    private bool _hasTold;
+    private TimeSpan _pause = s_every;
+    private string? _said;
     private volatile string _last;
 
     /// <summary>Begins with what the command named <paramref name="name"/> does first.</summary>
@@ -31,9 +32,11 @@ internal sealed class Heartbeat : IDisposable
     private void Look()
     {
         // a machine that is busy otherwise makes no command long
-        bool isLong = !_hasTold && Environment.CpuUsage.TotalTime - _computed >= s_busy;
-        if (!isLong && Stopwatch.GetElapsedTime(_toldAt) < s_every) return;
-        (_hasTold, _toldAt) = (true, Stopwatch.GetTimestamp());
-        Console.Error.WriteLine($"{_name}: {_last}");
+        bool isLong = _said is null && Environment.CpuUsage.TotalTime - _computed >= s_busy;
+        string line = _last;
+        if (!isLong && Stopwatch.GetElapsedTime(_toldAt) < (line == _said ? _pause : s_every)) return;
+        _pause = line != _said ? s_every : 2 * _pause < s_longest ? 2 * _pause : s_longest;
+        (_said, _toldAt) = (line, Stopwatch.GetTimestamp());
+        Console.Error.WriteLine($"{_name}: {line}");
     }
 }

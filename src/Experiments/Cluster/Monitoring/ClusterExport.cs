@@ -41,6 +41,7 @@ public static class ClusterExport
     {
         byte[] archive = await visit.FilesOf(model, epsilon, process.Lane!.Value, stop).ConfigureAwait(false)
             ?? throw new Core.RunFailedException($"{process.Name} has not sent the model's files; for a process of an earlier version, run 'gossip export FILE' beside all data");
+        if (archive.Length == 0) throw new Core.RunFailedException($"{process.Name} could not make the model's files; its log says why");
         await System.Formats.Tar.TarFile.ExtractToDirectoryAsync(new MemoryStream(archive), folder.Path, overwriteFiles: true, stop).ConfigureAwait(false);
     }
 

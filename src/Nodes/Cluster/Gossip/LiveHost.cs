@@ -110,7 +110,7 @@ public sealed class LiveHost : ProcessHost
         foreach (IActorRef actor in _actors) actor.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
         Clocks.Set(PoissonClocks(epoch), _actors);
         int nodes = epoch.Incarnations.Count(i => i != 0);
-        Notice(string.Create(CultureInfo.InvariantCulture, $"membership {epoch.Id:x16}: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit"));
+        Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership {epoch.Id:x16}: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit"));
         Resume();
     }
 

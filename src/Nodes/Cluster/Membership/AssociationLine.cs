@@ -23,8 +23,8 @@ internal sealed class AssociationLine : AssociationHandle
         : base(local, remote)
     {
         _line = line;
-        OwnThread.Run(Send);
-        OwnThread.Run(() => Receive(ended));
+        Background.Start("sending to a member", Send);
+        Background.Start("receiving from a member", () => Receive(ended));
     }
 
     /// <summary>Never blocks. After false, Akka tries again later.</summary>

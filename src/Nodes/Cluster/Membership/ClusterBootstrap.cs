@@ -12,11 +12,11 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class ClusterBootstrap : IMembership
 {
-    /// <summary>What is said of a process with another digest.</summary>
-    public const string OtherExperiment = "runs another experiment; start both from the same file, data and plug-ins";
-
     /// <summary>How often a process has to hang up before it is taken for an earlier release. One that ends does so once.</summary>
     private const int Persistent = 3;
+
+    /// <summary>Seconds without a relay that are worth a notice.</summary>
+    private const double RelayPatience = 8;
 
     private readonly ICandidate _host;
     private readonly Cluster _cluster;
@@ -27,7 +27,8 @@ internal sealed class ClusterBootstrap : IMembership
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly ConcurrentDictionary<PeerAddress, bool> _asking = [];
     private ClusterEvent.CurrentClusterState? _met;
-    private bool _hasComplained;
+    private bool _hasComplained, _hasLostRelays;
+    private double _relayedAt;
 
     /// <summary>1 while no other process has tried to dial this one's port.</summary>
     private int _isUntried;
@@ -76,10 +77,11 @@ internal sealed class ClusterBootstrap : IMembership
         TellSwitchboard();
         if (_host.Board.Holds.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
-        _ = Ask();
+        Background.Start("asking for the way into the cluster", Ask());
+        ExplainLostRelays();
         if (IsMember || _admission.HasHeard || Now < 15 || _hasComplained || _host.Options.Seeds.All(IsSelf)) return;
         _hasComplained = true;
-        _ = Complain();
+        Background.Start("looking up the seeds", Complain());
     }
 
     /// <summary>The cluster has given a member up for dead.</summary>
@@ -101,7 +103,20 @@ internal sealed class ClusterBootstrap : IMembership
     {
         foreach (PeerAddress seed in _host.Options.Seeds)
             if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) _host.Notice($"cannot resolve '{seed.Host}', the name of a seed; retrying");
-        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)} (do they run, and {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?); retrying");
+        // whoever was a member has the right secret
+        string doubt = _host.WasMember ? "" : $" (do they run, and {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?)";
+        _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)}{doubt}; retrying");
+    }
+
+    /// <summary>A member without a port that has lost all its relays cannot tell whether the other members are still there.</summary>
+    private void ExplainLostRelays()
+    {
+        if (!_host.Board.Address.IsHidden || _host.Board.Holds.Any) (_relayedAt, _hasLostRelays) = (Now, false);
+        else if (!_hasLostRelays && Now > _relayedAt + RelayPatience && (IsMember || _host.WasMember))
+        {
+            (_hasLostRelays, _hasComplained) = (true, true);
+            _host.Notice($"no relay answers at {string.Join(", ", _host.Options.Seeds)}, so this process cannot reach the others; retrying");
+        }
     }
 
     /// <summary>A line has come from another process.</summary>
@@ -123,7 +138,7 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
-            if (!greeting.IsQuestion) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {OtherExperiment}");
+            if (!greeting.IsQuestion) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.OtherDigest}");
             return;
         }
         _host.Remember(Akka.Actor.Address.Parse(greeting.Self));

@@ -28,6 +28,8 @@ internal static class ClusterConfig
           loglevel = WARNING
           loggers = ["Gossip.Nodes.Live.NoticeLogger, Gossip.Nodes"]
           stdout-loglevel = OFF
+          # a logger that starts late on a busy machine would be replaced by one that prints
+          logger-startup-timeout = 10m
           log-dead-letters = off
           log-dead-letters-during-shutdown = off
           scheduler.tick-duration = 100ms

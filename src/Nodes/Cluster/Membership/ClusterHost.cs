@@ -63,7 +63,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Site is not null, OnlyRelays = options.OnlyRelays };
         Wire.Refused += refusal =>
         {
-            if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Notice(refusal.Line);
+            if (refusal.Cause is RefusalCause.Silent or RefusalCause.Stalled) Notice(NoticeKind.Connection, refusal.Line);
+            else if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Notice(refusal.Line);
         };
     }
 
@@ -99,11 +100,16 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>What it says of itself to the members.</summary>
     private protected MemberRoles Roles { get; set; }
 
+    /// <summary>What is said of a process with another digest.</summary>
+    private protected virtual string OtherDigest => "runs another experiment; start both from the same file, data and plug-ins";
+
     private protected CancellationToken Stopped => _stopped.Token;
 
     string ICandidate.Name => Name;
 
     string ICandidate.Digest => _digest;
+
+    string ICandidate.OtherDigest => OtherDigest;
 
     Switchboard ICandidate.Board => Board;
 
@@ -204,6 +210,12 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     internal void Notice(string line) => Options.Notice(line);
 
+    internal void Notice(NoticeKind kind, string line)
+    {
+        if (Options.NoticeOfKind is { } notice) notice(kind, line);
+        else Notice(line);
+    }
+
     internal virtual void Fail(int code, string line) => _ended.TrySetResult(new(code, line));
 
     /// <summary>Ends, to go on with the nodes that another layout gives it.</summary>
@@ -229,7 +241,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Ends the actor system, makes a change, and starts another one.</summary>
     private void BeginAnew(Action change)
     {
-        _ = Task.Run(async () =>
+        Background.Start("rejoining the cluster", Task.Run(async () =>
         {
             await _turn.WaitAsync().ConfigureAwait(false);
             try
@@ -250,7 +262,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             {
                 _turn.Release();
             }
-        });
+        }));
     }
 
     internal static ActorSystem StartSystem(HostOptions options, MemberRoles roles, Switchboard board) =>
@@ -271,7 +283,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         }
     }
 
-    /// <summary>Makes the nodes' actors in a new actor system, and says what its eye on the members is.</summary>
+    /// <summary>Makes the nodes' actors in a new actor system, and returns the props of the actor that follows the membership.</summary>
     private protected abstract Props Populate(ActorSystem system);
 
     /// <summary>Whether the process may come back when the cluster has gone on without it, for the reason given.</summary>
@@ -307,7 +319,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         // also called when the system is terminated on purpose, and then it is not ours any more
         cluster.RegisterOnMemberRemoved(() =>
         {
-            if (_system == system) Rejoin("the cluster continued without this process; rejoining");
+            if (_system == system) Rejoin("this process has lost touch with the others; rejoining");
         });
     }
 

@@ -102,6 +102,9 @@ public sealed record HostOptions
     /// <summary>Told what a person should know, one line each.</summary>
     public Action<string> Notice { get; init; } = _ => { };
 
+    /// <summary>Told the notices of a kind, instead of <see cref="Notice"/>; null passes them on to that.</summary>
+    internal Action<NoticeKind, string>? NoticeOfKind { get; init; }
+
     /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
     internal TransportOptions Visitor(string identity) =>
         new() { Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate, Reach = Reach.Visitor, Relays = Seeds };

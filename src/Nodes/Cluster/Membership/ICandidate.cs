@@ -15,6 +15,9 @@ internal interface ICandidate
     /// <summary>The digest of its experiment.</summary>
     string Digest { get; }
 
+    /// <summary>What is said of a process with another digest.</summary>
+    string OtherDigest { get; }
+
     /// <summary>Its connections.</summary>
     Switchboard Board { get; }
 

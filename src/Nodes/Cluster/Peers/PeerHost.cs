@@ -13,8 +13,6 @@ namespace Gossip.Nodes.Peers;
 /// </summary>
 internal sealed class PeerHost : ClusterHost, IPeerLinks
 {
-    private const string OtherModel = "has another model; all peers need the same names, shapes and frozen weights";
-
     private readonly Lock _gate = new();
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly PeerNode _node;
@@ -70,8 +68,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
     }
 
     /// <summary>Peers have no experiment file, so another digest means another model.</summary>
-    internal override void Fail(int code, string line) =>
-        base.Fail(code, line.Replace(ClusterBootstrap.OtherExperiment, OtherModel, StringComparison.Ordinal));
+    private protected override string OtherDigest => "has another model; all peers need the same names, shapes and frozen weights";
 
     private protected override Props Populate(ActorSystem system) => Props.Create(() => new PeerActor(this));
 

@@ -5,7 +5,8 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// Lets a visitor without data send a model's numbers to a process, and get the model's files back. Only peers that the lane has let in
-/// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length. Other requests for files have channels of their own.
+/// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length. An empty answer says that the process has failed.
+/// Other requests for files have channels of their own.
 /// </summary>
 internal static class ExportDesk
 {
@@ -29,7 +30,10 @@ internal static class ExportDesk
             lock (conversations)
             {
                 if (!conversations.TryGetValue((from, packet.Attempt), out Conversation? conversation))
-                    _ = Serve(conversation = conversations[(from, packet.Attempt)] = new(host.Wire, channel, from, packet.Attempt));
+                {
+                    conversation = conversations[(from, packet.Attempt)] = new(host.Wire, channel, from, packet.Attempt);
+                    Background.Start("serving a request for files", Serve(conversation), host.Notice);
+                }
                 conversation.Receive(packet);
             }
         });
@@ -37,7 +41,12 @@ internal static class ExportDesk
         async Task Serve(Conversation conversation)
         {
             if (await conversation.Listen(s_memory, default).ConfigureAwait(false) is { } request)
-                conversation.Say(await Task.Run(() => answer(request)).ConfigureAwait(false));
+            {
+                Task<byte[]> answering = Task.Run(() => answer(request));
+                Background.Start("making the files of an export", answering, host.Notice);
+                await Task.WhenAny(answering).ConfigureAwait(false);
+                conversation.Say(answering.IsCompletedSuccessfully ? await answering.ConfigureAwait(false) : []);
+            }
             do await Task.Delay(s_memory).ConfigureAwait(false);
             while (conversation.Silence < s_memory);
             lock (conversations)

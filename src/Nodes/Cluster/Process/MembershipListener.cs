@@ -149,7 +149,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
         if (missing.Length == 0 || (most && Stopwatch.GetElapsedTime(_changedAt) > _host.Patience)) return _hasStarted = true;
         string waiting = MemberRoles.WaitingFor(missing);
-        if (waiting != _waitingFor) _host.Notice(_waitingFor = waiting);
+        if (waiting != _waitingFor) _host.Notice(NoticeKind.Membership, _waitingFor = waiting);
         _host.Standing = waiting;
         return false;
     }

@@ -120,12 +120,12 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Throws <see cref="InputException"/> where rates cannot be taken.</summary>
     private protected virtual void Try(RateOrder rates) => throw InputException.At("order", "rates", "none: this run has no edges with rates");
 
-    internal void Pause(string why)
+    internal void Pause(string why, NoticeKind kind = NoticeKind.Pause)
     {
         Clock.Pause();
         if (PausedBecause == why) return;
         PausedBecause = why;
-        Notice(why);
+        Notice(why == _heldBecause ? NoticeKind.General : kind, why);
     }
 
     internal void Resume()
@@ -134,12 +134,12 @@ public abstract class ProcessHost : ClusterHost
         if (Clock.IsRunning || !IsReady || IsStill) return;
         if (Options.Spending is { IsEstablished: false, Unknown: var unknown })
         {
-            if (unknown is [var node, ..]) Pause($"paused: no process here knows how much privacy {Options.NameOf(node)} has spent; waiting for all nodes");
+            if (unknown is [var node, ..]) Pause($"paused: no process here knows how much privacy {Options.NameOf(node)} has spent; waiting for all nodes", NoticeKind.General);
             return;
         }
         Clock.Run();
         Clocks.Wake();
-        if (PausedBecause?.Length > 0) Notice("continues");
+        if (PausedBecause?.Length > 0) Notice(NoticeKind.Pause, "continues");
         PausedBecause = null;
     }
 

@@ -35,7 +35,7 @@ internal sealed class SumLane : IDisposable
         Sums = new(new(host.Name, 0, [.. host.OwnNodes]), attempt, Send);
         _wire.Listen(ControlChannel.Sums, (_, bytes) => Take(bytes));
         host.Options.Site!.Watcher = See;
-        _timer = new(_ => _turns.StartNew(Beat), null, s_beat, s_beat);
+        _timer = new(_ => Post(Beat), null, s_beat, s_beat);
     }
 
     public MemberSums Sums { get; }
@@ -57,6 +57,8 @@ internal sealed class SumLane : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
+    private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work));
+
     private void See(Cluster cluster)
     {
         if (MemberOf(cluster.SelfMember) is not { } self)
@@ -69,13 +71,13 @@ internal sealed class SumLane : IDisposable
         foreach (Member member in present)
             _lanes[MemberOf(member)!.Name] = MemberRoles.LaneOf(member);
         SumMember[] members = isAmong ? [.. present.Select(member => MemberOf(member)!)] : [self];
-        _turns.StartNew(() => Sums.See(self, members));
+        Post(() => Sums.See(self, members));
     }
 
     private void Take(byte[] bytes)
     {
         if (SumPacket.Parse(bytes) is { } packet)
-            _turns.StartNew(() => Sums.Receive(packet));
+            Post(() => Sums.Receive(packet));
     }
 
     private void Send(SumMember to, byte[] packet)
@@ -93,7 +95,7 @@ internal sealed class SumLane : IDisposable
         );
         _unconnected = cutOff is null ? 0 : _unconnected + 1;
         if (_unconnected == UnconnectedBeats)
-            _notice($"no connection to {cutOff!.Name} at {_lanes[cutOff.Name]}, directly or through a relay; retrying");
+            _notice($"no connection to {cutOff!.Name}, directly or through a relay; retrying");
     }
 
     private static SumMember? MemberOf(Member member) =>

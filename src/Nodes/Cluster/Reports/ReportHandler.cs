@@ -27,7 +27,7 @@ internal sealed class ReportHandler
         {
             case { Ask: "report" } question:
                 if (question.Reached > 0) Reached(question.Reached);
-                _ = _reports.Answer(from, question);
+                Background.Start("sending a report", _reports.Answer(from, question));
                 break;
             case { Ask: "part" } question:
                 _reports.SendPart(from, question);
@@ -36,10 +36,10 @@ internal sealed class ReportHandler
                 _reports.Forget(from, question.Query);
                 break;
             case { Ask: "leave" }:
-                _ = _stop();
+                Background.Start("stopping", _stop());
                 break;
             case { Ask: "order", Order: { } order } question:
-                _ = Task.Run(() => Take(from, question, order));
+                Background.Start("obeying an order", Task.Run(() => Take(from, question, order)));
                 break;
         }
     }

@@ -101,7 +101,7 @@ public sealed class FederatedHost : ProcessHost
         _actor.Tell(roll, ActorRefs.NoSender);
         int staying = roll.Members.Count(m => !m.IsLeaving);
         string line = string.Create(CultureInfo.InvariantCulture, $"{roll.Members.Where(m => !m.IsLeaving).Sum(m => m.Clients.Except(roll.Excluded).Count())} of {AllNodes} clients take part, in {staying} {(staying == 1 ? "process" : "processes")}");
-        if (line != _members) Notice(_members = line);
+        if (line != _members) Notice(NoticeKind.Membership, _members = line);
     }
 
     /// <summary>Somebody holds the server: time begins with it, and goes on while there is none for a while.</summary>

@@ -25,7 +25,7 @@ internal sealed class HeldLine(Line line)
     /// <summary>Hands on all that is no beat, until the line breaks or is silent.</summary>
     public void Listen(Action<string> heard)
     {
-        OwnThread.Run(Beat);
+        Background.Start("keeping a connection open", Beat);
         try
         {
             while (true)

@@ -34,7 +34,7 @@ internal sealed class Holds(Switchboard board, Lines lines, TimeSpan patience)
             foreach (PeerAddress relay in relays.Except(_relays.Keys).ToArray())
             {
                 CancellationToken forgotten = (_relays[relay] = new()).Token;
-                OwnThread.Run(() => Stay(relay, forgotten));
+                Background.Start($"staying at the relay {relay}", () => Stay(relay, forgotten));
             }
         }
     }
@@ -69,7 +69,7 @@ internal sealed class Holds(Switchboard board, Lines lines, TimeSpan patience)
         Line line = Ask(relay, Service.Hold, board.Instance);
         using CancellationTokenRegistration forgetting = forgotten.Register(line.Cut);
         _held[relay] = true;
-        new HeldLine(line).Listen(ring => OwnThread.Run(() => Answer(relay, ring.Split(' '))));
+        new HeldLine(line).Listen(ring => Background.Start("answering a relayed call", () => Answer(relay, ring.Split(' '))));
         _held.TryRemove(relay, out _);
         lines.Cut(other => (other.Via ?? other.Peer) == relay);
     }

@@ -40,7 +40,8 @@ internal sealed class Switchboard : IDisposable
         Reception.Serve(Service.Hold, _relay.Hold);
         Reception.Serve(Service.Answer, _relay.Answer);
         Reception.Serve(Service.Call, (line, member) => _relay.Call(line, Whereabouts.AddressOf(member)));
-        _ = _listener?.Accept(socket => Take(socket, version));
+        if (_listener is not null)
+            Background.Start("accepting connections", _listener.Accept(socket => Take(socket, version)));
         if (options.Reach == Reach.OutboundOnly)
             Hide();
         Meet([]);
@@ -148,7 +149,7 @@ internal sealed class Switchboard : IDisposable
         Line line = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version);
         line.After(_ => socket.NoDelay = true);
         Reception.Queue(line);
-        OwnThread.Run(() => Reception.Greet(line));
+        Background.Start("greeting a caller", () => Reception.Greet(line));
     }
 
     /// <summary>In TLS 1.3 the dialler is done before its certificate is judged. Only the reply says that it is in.</summary>
@@ -189,16 +190,22 @@ internal sealed class Switchboard : IDisposable
         return new(Instance, Address, digest, [.. entries.Take(MostNamed)], [.. _routes.Relays.Take(MostNamed)]);
     }
 
+    /// <summary>Whether a process can be dialled. A port that accepts a connection and then answers too late is busy, and not behind a firewall.</summary>
     private bool IsAt(PeerAddress address, string instance)
     {
         using CancellationTokenSource patience = new(_options.HandshakeDeadline);
+        bool hasAccepted = false;
         try
         {
-            return address.Listens && Where(address, patience.Token).Instance == instance;
+            if (!address.Listens)
+                return false;
+            using Line line = _connector.Connect(address, patience.Token);
+            hasAccepted = true;
+            return Whereabouts.Parse(Request(line, Service.Where, "", patience.Token).Reply).Instance == instance;
         }
         catch (Exception cause) when (Line.IsFailure(cause))
         {
-            return false;
+            return hasAccepted && patience.IsCancellationRequested;
         }
     }
 }

@@ -21,7 +21,7 @@ internal sealed class RunCommandHandler(VirtualHost host, ITransport lane, uint 
     {
         if (order.Order is RunWire.Stop)
         {
-            _ = host.Stop();
+            Background.Start("stopping", host.Stop());
             return;
         }
         Driver = from;
@@ -51,7 +51,7 @@ internal sealed class RunCommandHandler(VirtualHost host, ITransport lane, uint 
             if (order.Number < _current.Number && from == _current.From) return;
             (_current, _answer) = ((from, order.Number), null);
         }
-        _ = Task.Run(() => CarryOut(from, order));
+        Background.Start("obeying an order", Task.Run(() => CarryOut(from, order)));
     }
 
     /// <summary>Tells the driver that the run has failed.</summary>

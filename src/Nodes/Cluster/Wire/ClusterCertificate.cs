@@ -106,6 +106,8 @@ public sealed class ClusterCertificate : IDisposable
             : Read(authority, "a certificate", () => X509CertificateLoader.LoadCertificateFromFile(authority));
         if (root is null) throw InputException.At(place, $"a certificate issued by {own.Issuer} without that authority", "the authority's certificate, in the same file or separately");
         ClusterCertificate made = new(own, root, others);
+        if (DateTime.Now < own.NotBefore || DateTime.Now > own.NotAfter)
+            throw InputException.At(place, $"that the certificate {(DateTime.Now < own.NotBefore ? "is not yet valid" : "has expired")}: it holds from {own.NotBefore.ToUniversalTime():u} to {own.NotAfter.ToUniversalTime():u}, and this machine's clock says {DateTime.UtcNow:u}", "a valid certificate, or a correct clock");
         using X509Chain chain = new() { ChainPolicy = made.Policy() };
         if (!chain.Build(own))
             throw InputException.At(place, string.Join(' ', chain.ChainStatus.Select(s => s.StatusInformation.Trim())), "a valid certificate, issued by the authority");

@@ -8,9 +8,11 @@ internal sealed class RefusalLog(Action<Refusal> tell)
     private readonly Dictionary<string, long> _told = [];
     private readonly Lock _gate = new();
 
-    public void Tell(WireException why, PeerAddress? peer, string remote)
+    public void Tell(WireException why, PeerAddress? peer, string remote, string? name = null)
     {
-        string line = why.ByPeer ? $"{remote} refuses this process: {why.Message}" : $"{remote} refused: {why.Message}";
+        string other = name is null ? remote : $"{name} at {remote}";
+        string line = why.Cause is RefusalCause.Silent or RefusalCause.Stalled ? $"lost the connection to {name ?? remote}: {why.Message}"
+            : why.ByPeer ? $"{other} refuses this process: {why.Message}" : $"{other} refused: {why.Message}";
         string key = $"{(peer is null ? remote[..Math.Max(remote.LastIndexOf(':'), 0)] : remote)} {why.Cause} {why.ByPeer}";
         long now = Environment.TickCount64;
         lock (_gate)

@@ -169,7 +169,7 @@ internal sealed class Transport : ITransport
             }
         }
         if (was) ConnectionChanged?.Invoke(peer.Address, false);
-        if (!good && why.Cause != RefusalCause.Lost) _log.Tell(why, peer.Address, peer.Address.ToString());
+        if (!good && why.Cause != RefusalCause.Lost) _log.Tell(why, peer.Address, peer.Address.ToString(), connection.Theirs.Identity);
     }
 
     private Peer? Reach(PeerAddress to)
@@ -201,7 +201,7 @@ internal sealed class Transport : ITransport
     {
         if (peer.Dialling || _stop.IsCancellationRequested) return;
         peer.Dialling = true;
-        _ = Task.Run(() => DialAsync(peer, pause));
+        Background.Start($"dialling {peer.Address}", Task.Run(() => DialAsync(peer, pause)));
     }
 
     private async Task DialAsync(Peer peer, bool pause)
