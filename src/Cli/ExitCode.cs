@@ -1,3 +1,6 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+
 namespace Gossip.Cli;
 
 /// <summary>What the process tells its caller.</summary>
@@ -7,4 +10,28 @@ internal static class ExitCode
     public const int Failed = 1;
     public const int BadInput = 2;
     public const int Interrupted = 130;
+
+    /// <summary>The code of a run that has ended, wherever it ran.</summary>
+    public static int Of(Summary summary) => summary.StopReason switch
+    {
+        StopReason.Diverged or StopReason.LostQuorum => Failed,
+        StopReason.Interrupted => Interrupted,
+        _ => summary.Privacy?.Audit is { Holds: false } ? Failed : Done,
+    };
+
+    /// <summary>Runs work, and undoes what it has written if it ends with <see cref="BadInput"/> or with the exception that stands for it.</summary>
+    public static T UndoingBadInput<T>(Func<T> work, Func<T, int> codeOf, Action undo)
+    {
+        try
+        {
+            T result = work();
+            if (codeOf(result) == BadInput) undo();
+            return result;
+        }
+        catch (InputException)
+        {
+            undo();
+            throw;
+        }
+    }
 }

@@ -30,6 +30,9 @@ internal static class ResultFiles
     public static void Copy(string folder, string target)
     {
         using FolderLock held = FolderLock.Take(target);
+        // The files of a script may have any names.
+        if (File.Exists(Path.Combine(folder, RunFolder.Experiment)))
+            RunFiles.RefuseToReplace(new(target), Of(folder));
         foreach (string file in Of(folder))
         {
             using FileStream from = File.OpenRead(Path.Combine(folder, file));

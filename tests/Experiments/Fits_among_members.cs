@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Fits;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 
@@ -86,7 +85,7 @@ public sealed class Fits_among_members : IDisposable
     }
 
     private SiteFit[] Members(params string[] changes) =>
-        [.. s_names.Select((_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), _ => { }))];
+        [.. s_names.Select((_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), () => { }, _ => { }))];
 
     /// <summary>One round of the present members. After so many packets, each finds itself alone.</summary>
     private Task<FitResult> Round(SiteFit[] fits, int[] present, int packets = int.MaxValue) =>
@@ -101,7 +100,9 @@ public sealed class Fits_among_members : IDisposable
                     sums[self.Name].See(self, members);
                 }
                 Presence presence = new(new(3, null), members, Minutes.Empty);
-                byte[][] results = await Task.WhenAll(members.Select(self => fits[self.Nodes[0]].Run(sums[self.Name].Round, presence)));
+                byte[][] results = await Task.WhenAll(
+                    members.Select(self => fits[self.Nodes[0]].Train(sums[self.Name].Round, presence, ends: true))
+                );
                 return FitResult.Parse(results[0]);
 
                 void Deliver(SumMember from, SumMember to, byte[] packet)

@@ -157,6 +157,22 @@ public partial class Folders_in_layers
         askers.Distinct().ShouldBe(["Setup", "NodeSetup"], ignoreOrder: true);
     }
 
+    /// <summary>The flags of a profile also name a family. This list may only get shorter.</summary>
+    [Fact]
+    public void Let_no_further_type_ask_the_flags_of_a_family()
+    {
+        const string Known =
+            "ClusterRunner Disclosure Experiment FarFromOptimum Invitations NetworkModels Networks NodeSetup OneProcess RunOutput "
+            + "RunTrials Runner SiteCluster SiteMeter SiteRecord SiteTable Terms Tuning Valuation";
+        Dictionary<string, string> folders = FoldersOfTypes("Experiments");
+        IEnumerable<string> askers =
+            from type in TypeUses.Readers(typeof(Support.MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")
+            let folder = folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")
+            where folder is not null && folder.Split('/')[0] is not ("Support" or "Families") && !NameOf(type).EndsWith("Rules")
+            select NameOf(type);
+        askers.Order(StringComparer.Ordinal).ShouldBe(Known.Split(' '));
+    }
+
     private static IEnumerable<(string User, string Used)> Pairs() =>
         from line in s_exceptions
         let parts = line.Split(": ")

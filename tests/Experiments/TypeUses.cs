@@ -34,6 +34,18 @@ internal static class TypeUses
             )
             .Distinct();
 
+    /// <summary>The types whose code reads one of some properties of a type.</summary>
+    public static IEnumerable<Type> Readers(Type owner, params string[] properties) =>
+        owner
+            .Assembly.GetTypes()
+            .SelectMany(Methods)
+            .Where(method =>
+                Operands(method)
+                    .Any(each => each.Member.DeclaringType == owner && properties.Any(name => each.Member.Name == $"get_{name}"))
+            )
+            .Select(method => Outermost(method.DeclaringType!))
+            .Distinct();
+
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 
     private static IEnumerable<MethodBase> Methods(Type type) => [.. type.GetMethods(Declared), .. type.GetConstructors(Declared)];

@@ -69,27 +69,33 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     public int Run()
     {
         string? kept = NodeOptions.Checkpoint.Of(parsed) ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
-        string? checkpoints = (kept ?? (Out is null ? null : Path.Combine(Out, RunFolder.Checkpoints))) is { } folder
-            ? Path.GetFullPath(folder)
+        StudyCheckpoints? checkpoints = (kept ?? (Out is null ? null : Path.Combine(Out, RunFolder.Checkpoints))) is { } folder
+            ? new(Path.GetFullPath(folder), name, Invitation, Data)
             : null;
         if (experiment.Profile.EndsByItself && Out is null && !(WithParent && checkpoints is not null))
             throw InputException.At("--out", "nothing", $"a folder for the results: {experiment.Method.Name} ends by itself");
         using Signals signals = new(ignoreInterrupt: WithParent);
         using ProgressView view = new();
-        (int code, Summary? summary) = Out is null
-            ? Live(checkpoints, signals, view, progress: null)
-            : view.Show(experiment.Name, "reading", told => Live(checkpoints, signals, view, told));
+        (int code, Summary? summary) = ExitCode.UndoingBadInput(
+            () =>
+                Out is null
+                    ? Live(checkpoints, signals, view, progress: null)
+                    : view.Show(experiment.Name, "reading", progress => Live(checkpoints, signals, view, progress)),
+            ended => ended.Code,
+            () => checkpoints?.DiscardUnused(isShared: kept is not null)
+        );
         if (Out is null)
             return code;
         if (summary is null)
             return Unfinished(code);
         if (kept is null && summary.StopReason != StopReason.Diverged)
-            NodeCheckpoints.Remove(checkpoints!);
+            NodeCheckpoints.Remove(checkpoints!.Folder);
         return Conclude(summary, new(Out));
     }
 
-    private (int Code, Summary? Summary) Live(string? checkpoints, Signals signals, ProgressView view, Action<string>? progress)
+    private (int Code, Summary? Summary) Live(StudyCheckpoints? study, Signals signals, ProgressView view, Action<string>? progress)
     {
+        string? checkpoints = study?.Folder;
         using Health health = new();
         SiteOptions? page = SiteSettings.Of(parsed);
         using Telemetry? telemetry = page is not null || Telemetry.IsWanted ? new(name, health) : null;
@@ -136,7 +142,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
                     {
                         Out = Out ?? (WithParent ? Path.Combine(checkpoints!, name) : null),
                         WithParent = WithParent,
-                        Checkpoints = checkpoints,
+                        Checkpoints = study,
+                        Ledger = ledger,
                         Invitation = Invitation,
                         Data = Data,
                     },
@@ -144,6 +151,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             Options = HostOptions(checkpoints, ledger) with
             {
                 Notice = Notice,
+                NoticeOfKind = NoticeOfKind,
                 Record = recorder is null ? null : recorder.Add,
                 Traces = telemetry?.Traces,
             },
@@ -162,16 +170,12 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
 
         void Tell(string line) => (progress is null ? Console.Error.WriteLine : (Action<string>)view.Line)(line);
 
-        void Notice(string line)
+        void Notice(string line) => NoticeOfKind(NoticeKind.General, line);
+
+        void NoticeOfKind(NoticeKind kind, string line)
         {
-            // A site's own words on who is there replace those of its nodes, which speak of memberships and clocks.
-            if (
-                Invitation is null
-                || !((string[])["membership ", "paused: ", "continues", "waiting for node"]).Any(start =>
-                    line.StartsWith(start, StringComparison.Ordinal)
-                )
-                || line.Contains("privacy", StringComparison.Ordinal)
-            )
+            // A site says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
+            if (Invitation is null || kind == NoticeKind.General)
                 Tell(line);
             board.Note(Invitation is null ? NodeOptions.Name.Of(parsed) ?? "" : name, line);
         }
@@ -245,6 +249,6 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         )
             Console.Out.WriteLine($"model: {Path.Combine(Out!, model)}");
         Console.Out.WriteLine($"report: {Path.Combine(Out!, RunFolder.Report)}");
-        return hasDiverged ? ExitCode.Failed : ExitCode.Done;
+        return ExitCode.Of(summary);
     }
 }

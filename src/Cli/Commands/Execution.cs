@@ -69,12 +69,7 @@ internal static class Execution
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
         Print(experiment, result.Summary, json);
-        return result.Summary.StopReason switch
-        {
-            StopReason.Diverged or StopReason.LostQuorum => ExitCode.Failed,
-            StopReason.Interrupted => ExitCode.Interrupted,
-            _ => result.Summary.Privacy?.Audit is { Holds: false } ? ExitCode.Failed : ExitCode.Done,
-        };
+        return ExitCode.Of(result.Summary);
     }
 
     /// <summary>What starts this program again: itself, or the runtime with its library.</summary>

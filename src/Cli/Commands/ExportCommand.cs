@@ -42,6 +42,7 @@ internal static class ExportCommand
             if (!status.Processes.IsEmpty)
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
+                RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients]);
                 try
                 {
                     using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, stop).ConfigureAwait(false);

@@ -60,6 +60,7 @@ internal static class InviteCommand
         string path = parsed.GetValue(s_out) ?? $"{experiment.Name}.gossip";
         if (File.Exists(path) && !Invitation.IsAt(path))
             throw InputException.At(s_out.Name, $"'{path}', which is another kind of file", "a new name, or an invitation to replace");
+        Invitations.TryOut(invitation, file);
         invitation.Write(path);
         foreach (string note in experiment.Choices)
             Console.Error.WriteLine($"note: {note}");

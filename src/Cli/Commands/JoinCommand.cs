@@ -12,9 +12,6 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip join</c>.</summary>
 internal static class JoinCommand
 {
-    /// <summary>The folder, within that of the run, for the files that an invitation carries.</summary>
-    private const string Unpacked = "invitation";
-
     private static readonly Argument<string> s_file = new("INVITATION") { Description = "The file that 'gossip invite' wrote." };
 
     private static readonly NodeOption s_data = new("data", "FILE", "This site's table. A program finds the path in OBJECTIVE_DATA.");
@@ -96,15 +93,26 @@ internal static class JoinCommand
             return Relay(parsed, invitation, name, security);
         string folder = parsed.GetValue(s_out) ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
         using FolderLock held = FolderLock.Take(folder);
-        Experiment experiment = Open(parsed, invitation, Path.Combine(folder, Unpacked), data);
-        return new ClusterProcess(parsed, experiment, name)
+        RunFolder.KeepApart(folder, RunFolder.Sweep, "a sweep");
+        string unpacked = InvitationFiles.FolderFor(invitation, folder);
+        bool wasThere = Path.Exists(unpacked);
+        return ExitCode.UndoingBadInput(Join, code => code, RemoveUnpacked);
+
+        int Join() =>
+            new ClusterProcess(parsed, Open(parsed, invitation, unpacked, data), name)
+            {
+                Address = AddressOf(parsed, invitation),
+                Security = security,
+                Out = folder,
+                Invitation = invitation.Id,
+                Data = data,
+            }.Run();
+
+        void RemoveUnpacked()
         {
-            Address = AddressOf(parsed, invitation),
-            Security = security,
-            Out = folder,
-            Invitation = invitation.Id,
-            Data = data,
-        }.Run();
+            if (!wasThere && Directory.Exists(unpacked))
+                Directory.Delete(unpacked, recursive: true);
+        }
     }
 
     private static SiteAddress AddressOf(ParseResult parsed, Invitation invitation) =>
@@ -134,16 +142,16 @@ internal static class JoinCommand
                 $"the port at which the sites call this relay, such as {invitation.Seeds[0].Port}"
             );
         // The digest of a study leaves out the name of the table.
-        byte[] digest = InScratch(folder => StudyDigest.Of(Open(parsed, invitation, folder, data: "none.csv")));
+        byte[] digest = InvitationFiles.InScratch(folder => StudyDigest.Of(Open(parsed, invitation, folder, data: "none.csv")));
         return RelayProcess.Run(name, address, security, digest).GetAwaiter().GetResult();
     }
 
     private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data) =>
-        InScratch(folder =>
+        InvitationFiles.InScratch(folder =>
         {
             Experiment experiment = Open(parsed, invitation, folder, data);
             var table = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
-                SiteTable.Describe(experiment, data, new(told, stop))
+                SiteTable.Describe(experiment, data, new(told, stop) { Cache = new() })
             );
             Console.Out.WriteLine($"This site would contact {string.Join(", ", invitation.Seeds)}. Nothing has been sent.");
             foreach (string line in SiteTable.Disclosure(experiment, name, table))
@@ -152,19 +160,6 @@ internal static class JoinCommand
                 Console.Error.WriteLine($"warning: {warning}");
             return ExitCode.Done;
         });
-
-    private static T InScratch<T>(Func<string, T> work)
-    {
-        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-join-");
-        try
-        {
-            return work(scratch.FullName);
-        }
-        finally
-        {
-            scratch.Delete(recursive: true);
-        }
-    }
 
     private static Experiment Open(ParseResult parsed, Invitation invitation, string folder, string? data) =>
         NodeOptions.OnDevice(parsed, more =>

@@ -14,7 +14,7 @@ namespace Gossip.Cli.Commands;
 internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, NodeSetup.OwnOf>? nodes, SetupOptions options)
 {
     /// <summary>How long a site whose table does not fit tries to tell the others.</summary>
-    private static readonly TimeSpan s_telling = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_telling = TimeSpan.FromSeconds(20);
 
     /// <summary>Runs work, and shows what it tells.</summary>
     public required Func<Func<Action<string>, NodeSetup>, NodeSetup> Show { get; init; }
@@ -32,22 +32,33 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
                 ? $"there are {experiment.Clients.Count} clients"
                 : null;
             Gathering? others = site?.Others(given is null ? null : all => given(all, said), enter, options.Stop);
-            SetupOptions setup = options with { Told = told, Sites = others };
+            ReadCache parsed = new();
+            SetupOptions setup = options with { Told = told, Sites = others, Parsed = others is { IsInvited: true } ? parsed : null };
+            bool isChecked = false;
             try
             {
                 // A site finds the mistakes of its own table before it waits for anybody.
                 if (others is { IsInvited: true })
                     _ = SiteTable.Describe(experiment, others.OwnData, setup.Reading);
+                isChecked = true;
                 NodeSetup built = NodeSetup.Of(experiment, given ?? ((_, _) => others!.Own), setup);
-                if (built.StaysInLobby && !site!.WasOver)
-                    site.Join();
+                parsed.Clear();
+                site?.Prepare(built);
                 return built;
             }
             catch (InputException mistake)
-                when (others is { IsInvited: true } && SiteTable.TroubleOf(mistake, experiment, others.OwnData) is { } trouble)
+                when (others is { IsInvited: true }
+                    && !site!.WasOver
+                    && File.Exists(others.OwnData)
+                    && (!isChecked || mistake.Column is not null)
+                )
             {
+                // The others hear the column, and none of its values.
+                string trouble = mistake.Column is { } column
+                    ? $"its table has a problem with column '{column}'"
+                    : "its table cannot be used";
                 told($"{trouble}; telling the other sites");
-                site!.Withdraw(trouble).Wait(s_telling, options.Stop);
+                site.Withdraw(trouble).Wait(s_telling, options.Stop);
                 throw;
             }
         });

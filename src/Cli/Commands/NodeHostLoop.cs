@@ -83,13 +83,14 @@ internal sealed class NodeHostLoop
             if (isFirst)
                 foreach (string warning in setup!.Warnings.Where(note => !WithParent || Experiments.Running.DeviceChoice.IsOfDevice(note))) Tell($"note: {warning}");
             if (isFirst && Request is { Out: null }) Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
-            site?.Prepare(setup!);
-            if (site is { WasOver: true }) return await WriteAgain(site, setup!).ConfigureAwait(false);
+            if (site is { WasOver: true }) Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
+            if (site is { WasOver: true } && lobby is null) return await WriteAgain(site, setup!).ConfigureAwait(false);
+            bool staysInLobby = setup!.InLobby is not null || site is { WasOver: true };
             Memory?.Require(setup!);
             CheckpointDesk? desk = CheckpointDesk.Of(options, setup!.Live?.Digest ?? setup.Federated?.Digest, setup.OwnNodes, setup.Model?.Dimension ?? 0);
             if (desk is not null) await desk.FetchOwn().ConfigureAwait(false);
-            Handover? place = lobby is null || setup!.StaysInLobby ? null : await lobby.Yield().ConfigureAwait(false);
-            ClusterHost host = setup!.StaysInLobby ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
+            Handover? place = lobby is null || staysInLobby ? null : await lobby.Yield().ConfigureAwait(false);
+            ClusterHost host = staysInLobby ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
             if (host is ProcessHost live)
             {
                 setup.ForgetStarts();
@@ -152,7 +153,6 @@ internal sealed class NodeHostLoop
 
     private async Task<int> WriteAgain(Site site, NodeSetup setup)
     {
-        Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
         await site.WriteAgain().ConfigureAwait(false);
         setup.Release();
         Summary = site.Summary;
@@ -182,7 +182,7 @@ internal sealed class NodeHostLoop
         return code;
     }
 
-    /// <summary>What the system frees when the process ends is left to it.</summary>
+    /// <summary>Starts the host for the nodes' kind of run. The process ends with it, so nobody disposes of it.</summary>
     private async Task<ClusterHost> Begin(NodeSetup setup, HostOptions options) =>
         setup.Federated is { Federation.Graph: not null } servers ? await NeighbourhoodHost.Start(servers, setup.OwnNodes, options).ConfigureAwait(false)
         : setup.Federated is { } federation ? await FederatedHost.Start(federation, setup.OwnNodes, options, Updates).ConfigureAwait(false)

@@ -7,8 +7,8 @@ using Gossip.Objectives.Models;
 namespace Gossip.Experiments.Running;
 
 /// <summary>
-/// The folder of a run and the names of its files. A new run in the folder of an earlier one replaces the files of these
-/// names and touches no others.
+/// The folder of a run and the names of its files. A new run in the folder of an earlier one replaces that run's files,
+/// and touches no others.
 /// </summary>
 /// <param name="path">The folder.</param>
 /// <param name="stop">Ends the writing of files with an <see cref="OperationCanceledException"/>; they are not there then.</param>
@@ -89,6 +89,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The key of model.json and summary.json that names the sites whose data the model lacks.</summary>
     internal const string Lacks = "lacks_data_of";
 
+    /// <summary>The key of a site's summary.json that names the sites which were present at the end.</summary>
+    internal const string Sites = "sites";
+
     private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Dispatch, Coefficients, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
 
     /// <summary>The folder.</summary>
@@ -126,13 +129,16 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     }
 
     /// <summary>The names of the files that a run has left here.</summary>
-    internal IEnumerable<string> Files() => s_files.Where(file => File.Exists(this[file]))
+    internal IEnumerable<string> Files() => Named().Where(file => RunFiles.IsOwn(this, file));
+
+    /// <summary>The files here that have the name of a run's file, whoever wrote them.</summary>
+    internal IEnumerable<string> Named() => s_files.Where(file => File.Exists(this[file]))
         .Concat(Directory.EnumerateFiles(Path, "plan*.json").Select(plan => System.IO.Path.GetFileName(plan)).Where(plan => PlanName().IsMatch(plan)));
 
     /// <summary>Has the system write the run's files to the disk, so that they survive a power cut. Their writers may keep them open.</summary>
     internal void FlushToDisk()
     {
-        foreach (string name in Files().Except([Checkpoint, PreviousCheckpoint]))
+        foreach (string name in Named().Except([Checkpoint, PreviousCheckpoint]))
         {
             // Windows flushes only files that are open for writing
             FileAccess access = OperatingSystem.IsWindows() ? FileAccess.Write : FileAccess.Read;

@@ -3,7 +3,7 @@ using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Running;
 
-/// <summary>Keeps a run that can be resumed when a new run begins in its folder.</summary>
+/// <summary>Keeps a run that can be resumed, or the result of a study, when a new run begins in its folder.</summary>
 internal static partial class UnfinishedRun
 {
     private const string Name = "unfinished";
@@ -15,13 +15,18 @@ internal static partial class UnfinishedRun
         || NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]);
 
     /// <summary>Moves the run into a new subfolder, and returns that subfolder's name.</summary>
-    public static string SetAside(RunFolder folder)
+    public static string SetAside(RunFolder folder) => SetAside(folder, Name, withNodes: true);
+
+    /// <summary>Moves the files of any run into a new subfolder, but not the nodes' checkpoints. Returns that subfolder's name.</summary>
+    public static string SetResultAside(RunFolder folder) => SetAside(folder, "earlier", withNodes: false);
+
+    private static string SetAside(RunFolder folder, string stem, bool withNodes)
     {
-        string name = Names().First(each => !Path.Exists(folder[each]));
+        string name = Names(stem).First(each => !Path.Exists(folder[each]));
         RunFolder aside = new(Directory.CreateDirectory(folder[name]).FullName);
         foreach (string file in folder.Files().ToArray())
             File.Move(folder[file], aside[file]);
-        if (NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]))
+        if (withNodes && NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]))
             Directory.Move(folder[RunFolder.Checkpoints], aside[RunFolder.Checkpoints]);
         if (File.Exists(aside[RunFolder.Experiment]))
         {
@@ -36,10 +41,10 @@ internal static partial class UnfinishedRun
 
     /// <summary>The folder of the last run that was set aside and can still be resumed; null for none.</summary>
     public static string? LastSetAside(RunFolder folder) =>
-        Names().Select(name => folder[name]).TakeWhile(Path.Exists).LastOrDefault(path => IsIn(new(path)));
+        Names(Name).Select(name => folder[name]).TakeWhile(Path.Exists).LastOrDefault(path => IsIn(new(path)));
 
-    private static IEnumerable<string> Names() =>
-        Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? Name : $"{Name}-{number}");
+    private static IEnumerable<string> Names(string stem) =>
+        Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? stem : $"{stem}-{number}");
 
     [GeneratedRegex("""^folder: (?>["']?)(?!/|[A-Za-z]:)""", RegexOptions.Multiline)]
     private static partial Regex RelativeFolder();

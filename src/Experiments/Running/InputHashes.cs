@@ -19,6 +19,9 @@ internal static class InputHashes
         return hashes;
     }
 
+    /// <summary>The SHA-256 of one file; null for a pipe, a folder or no file.</summary>
+    public static string? OfFile(string path) => IsRegular(path) ? Convert.ToHexStringLower(Hash(path)) : null;
+
     private static IEnumerable<string> FilesOf(Experiment experiment, string key, string value)
     {
         if (key != "problem.data")

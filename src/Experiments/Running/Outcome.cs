@@ -38,6 +38,9 @@ internal sealed record Outcome
     /// <summary>Bytes that went from process to process, in real time.</summary>
     public long? BytesSent { get; init; }
 
+    /// <summary>The privacy that sites have spent; null where the setup's account knows all nodes.</summary>
+    public Trust.PrivacyFacts? Privacy { get; init; }
+
     /// <summary>Why it could not go on; empty where it could.</summary>
     public string Why { get; init; } = "";
 
@@ -49,4 +52,16 @@ internal sealed record Outcome
 
     /// <summary>What the reader should know before trusting the numbers, beside what was known before the run.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The outcome of processes that have measured their run themselves.</summary>
+    public static Outcome Agreed(IWitness witness, StopReason reason, IReadOnlyList<Row> rows, double seconds) => new()
+    {
+        Witness = witness,
+        Runtime = Settings.RuntimeSettings.Cluster,
+        Reason = reason,
+        Last = rows[^1],
+        Points = rows,
+        Seconds = seconds,
+        EventsPerSecond = rows[^1]["gradients"] / seconds,
+    };
 }

@@ -12,23 +12,34 @@ internal static class RunOutput
     /// <summary>Begins the folder of a run with the experiment, and tells what should be known before the numbers are.</summary>
     public static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew, bool keepsNodes = false)
     {
-        RefuseToReplaceInputs(setup.Experiment, folder);
-        if (isNew && !keepsNodes && UnfinishedRun.IsIn(folder))
-        {
-            string kept = Path.Combine(options.Folder, UnfinishedRun.SetAside(folder));
-            options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {kept}");
-        }
+        Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
         if (isNew)
-            folder.Clear();
-        string resolved = setup.Experiment.ResolvedFor(folder.Path);
-        folder.Write(RunFolder.Experiment, text => text.Write(resolved));
+            MakeRoom(setup, folder, options, keepsNodes);
+        string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
+        folder.Write(RunFolder.Experiment, text => text.Write(stamp + setup.Experiment.ResolvedFor(folder.Path)));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
-        foreach (string note in setup.Warnings)
+        // A site has given its warnings before it waited for the others.
+        foreach (string note in setup.Study is null ? setup.Warnings : [])
             options.Notice?.Invoke(note);
         if (isNew && options.Notice is { } notice && FarFromOptimum.Before(setup) is { } expected)
             notice(expected);
         foreach ((int k, Plan plan) in setup.Plans.Index())
             PlanFile.Write(folder[RunFolder.PlanOf(k, setup.Plans.Count)], plan);
+    }
+
+    /// <summary>Refuses a folder in which the run would replace one of its inputs, or another file of the user.</summary>
+    public static void Check(Experiment experiment, RunFolder folder, bool isNew, bool atSite)
+    {
+        RefuseToReplaceInputs(experiment, folder);
+        if (isNew && Directory.Exists(folder.Path))
+            RunFiles.RefuseToReplace(folder, folder.Named().Where(file => Writes(experiment, file, atSite)));
+    }
+
+    /// <summary>Writes the measurements of a result that processes have agreed on, and then all that <see cref="Conclude"/> writes.</summary>
+    public static Summary ConcludeAgreed(Setup setup, Outcome run, RunFolder folder, RunOptions options)
+    {
+        folder.Write(RunFolder.Metrics, text => WriteLines(text, run.Last.Columns.Lines(run.Points)));
+        return Conclude(setup, run, folder, options);
     }
 
     /// <summary>Writes the model, then the summary and the report.</summary>
@@ -44,10 +55,10 @@ internal static class RunOutput
         }
         if (Summaries.Worse(setup, run) is { } worse)
             options.Notice?.Invoke(worse);
-        PrivacyFacts? privacy = PrivacyFacts.Of(setup, stop);
+        PrivacyFacts? privacy = run.Privacy ?? PrivacyFacts.Of(setup, stop);
         run.Witness.Leave(privacy is null ? folder : ModelStamp.Of(setup.Experiment, privacy, setup.KeyFromRows, run.Reason).On(folder));
         Summary summary = Write(setup, run, Summaries.Of(setup, run, folder.Path, privacy, stop), folder);
-        OneProcess? alone = OneProcess.After(setup, summary, options);
+        OneProcess? alone = setup.Study is null ? OneProcess.After(setup, summary, options) : null;
         string? price = Price.Of(setup, summary, options);
         if (alone is null && price is null)
             return summary;
@@ -79,18 +90,47 @@ internal static class RunOutput
     }
 
     /// <summary>Writes the picture, the page and the summary.</summary>
-    public static void Write(RunReport report, Summary summary, RunFolder folder)
+    private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder)
     {
+        RunReport report = Summaries.Report(setup, run, summary);
         folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
         ReportPage.Write(folder[RunFolder.Report], report);
         folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
-    }
-
-    private static Summary Write(Setup setup, Outcome run, Summary summary, RunFolder folder)
-    {
-        Write(Summaries.Report(setup, run, summary), summary, folder);
         return summary;
     }
+
+    /// <summary>Removes an earlier run. One that can be resumed is moved aside instead, and so is whatever a study leaves or finds.</summary>
+    private static void MakeRoom(Setup setup, RunFolder folder, RunOptions options, bool keepsNodes)
+    {
+        if (!keepsNodes && UnfinishedRun.IsIn(folder))
+        {
+            string kept = Path.Combine(options.Folder, UnfinishedRun.SetAside(folder));
+            options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {kept}");
+        }
+        else if ((setup.Study ?? RunFiles.StudyOf(folder)) is not null && folder.Files().Any())
+        {
+            string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder));
+            options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");
+        }
+        folder.Clear();
+    }
+
+    /// <summary>Whether a run of an experiment may write a file.</summary>
+    private static bool Writes(Experiment e, string file, bool atSite) =>
+        file switch
+        {
+            RunFolder.Experiment or RunFolder.Summary or RunFolder.Metrics or RunFolder.Model or RunFolder.Plot or RunFolder.Report => true,
+            RunFolder.Cluster => e.Runtime.IsReal && !atSite,
+            RunFolder.Events => e.Record.Events && !atSite,
+            RunFolder.State => e.Record.State == true || (atSite && e.Problem.Program is not null),
+            RunFolder.Parameters => e.Problem.Network is not null || e.Problem.Program is not null,
+            RunFolder.Dispatch => e.Problem.IsDispatch,
+            RunFolder.Coefficients => e.Profile.IsFit || Constraints.Terms.KeyOf(e) is not null,
+            RunFolder.Predictions => e.Record.Predictions ?? e.Problem.Stream is { Input: not null },
+            RunFolder.ParquetMetrics or RunFolder.TensorBoard => e.Record.Formats?.Any(format => format != "csv") == true,
+            RunFolder.PngPlot => e.Record.Pictures?.Contains(Settings.RecordSettings.Png) == true,
+            _ => file.StartsWith("plan", StringComparison.Ordinal) && e.Rates.Plan is not null,
+        };
 
     private static void WriteLines(TextWriter text, IEnumerable<string> lines)
     {

@@ -18,6 +18,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     private const double SliceSeconds = 0.2;
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, end ?? run.End);
+    private readonly StopRule _rule = new(setup.Experiment);
     private readonly KeptMoment _kept = new();
     private readonly SliceGuard _guard = new();
     private CancellationToken _late;
@@ -203,12 +204,8 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     private StopReason? Judge()
     {
         Row now = Points[^1];
-        double size = _experiment.HasSecretNoise ? Divergence.Of(run.Model) : Divergence.Of(Points[0], now);
-        if (!(size <= Divergence.Above)) return StopReason.Diverged;
-        if (now["relative_squared_distance"] <= _experiment.Stop.Error) return StopReason.Error;
-        if (_experiment.Stop.IsReached(now)) return StopReason.Goal;
-        if (IsSpent) return StopReason.Budget;
-        return run.Time >= _agenda.End ? run.AtEnd : run.IsOver ? run.WhenOver : null;
+        StopReason? reason = _rule.Reached(now) ?? (IsSpent ? StopReason.Budget : run.Time >= _agenda.End ? run.AtEnd : run.IsOver ? run.WhenOver : null);
+        return _rule.Verdict(Points[0], now, () => Divergence.Of(run.Model), reason);
     }
 
     /// <summary>How far it is.</summary>

@@ -83,7 +83,7 @@ public abstract class Setup : IDisposable
     internal virtual double Every => Experiment.Record.Every;
 
     /// <summary>What processes of a cluster agree on.</summary>
-    internal abstract ReadOnlyMemory<byte> Digest { get; }
+    internal virtual ReadOnlyMemory<byte> Digest => throw NotMeasured();
 
     /// <summary>Its privacy; null for none.</summary>
     internal PrivacyAccount? Account { get; init; }
@@ -96,6 +96,9 @@ public abstract class Setup : IDisposable
 
     /// <summary>Where it runs; null where nothing is written.</summary>
     internal RunFolder? Folder { get; set; }
+
+    /// <summary>The id of the study of which this process is one site; null where it has the rows of all nodes.</summary>
+    internal string? Study { get; set; }
 
     /// <summary>Told once in words: what the user should know while it runs.</summary>
     internal Action<string>? Notice { get; set; }
@@ -152,7 +155,13 @@ public abstract class Setup : IDisposable
     }
 
     /// <summary>What measures it on a cluster in real time.</summary>
-    internal abstract ClusterMeter Meter();
+    internal virtual ClusterMeter Meter() => throw NotMeasured();
+
+    /// <summary>Its training at one site of a study.</summary>
+    internal virtual ISiteRun AtSite(ISiteContext site) => throw new NotSupportedException();
+
+    /// <summary>What the run came to, from the result that its sites have agreed on.</summary>
+    internal virtual Outcome OutcomeOf(byte[] result) => throw new NotSupportedException();
 
     /// <summary>The sentences and pictures of its report.</summary>
     internal abstract RunDescription Description { get; }
@@ -183,4 +192,7 @@ public abstract class Setup : IDisposable
 
     /// <inheritdoc/>
     public virtual void Dispose() => GC.SuppressFinalize(this);
+
+    private Core.InputException NotMeasured() =>
+        Experiment.Refusal("method.name", $"a method that keeps running: the processes of {Experiment.Method.Name} measure and write the model themselves");
 }

@@ -65,7 +65,7 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop);
-        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = FarFromOptimum.After(setup, run, summary, stop) };
+        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop) };
     }
 
     /// <summary>The page of a run.</summary>
@@ -79,14 +79,14 @@ internal static class Summaries
         Facts =
         [
             .. setup.Description.Facts(run, summary),
-            .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
+            .. (summary.Measures ?? []).Keys.Except([RunFolder.Lacks, RunFolder.Sites]).Select(name => new ReportEntry(Column.Of(name).Title, Display.Number(summary.MeasureOf(name) ?? double.NaN))),
             .. OfCluster(summary.Cluster, setup),
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
         Figures = setup.Description.Figures(run, summary).With(setup.Measures),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
-        Command = $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
+        Command = setup.Study is not null ? "" : $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
         Privacy = summary.Privacy,
         Fit = summary.Fit,

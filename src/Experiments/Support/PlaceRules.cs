@@ -82,33 +82,6 @@ internal static class PlaceRules
                         }
                         : null,
             },
-            new Rule<MethodOptions>("sites-without-rows", Reason.NoEffect)
-            {
-                Where = RunsOn.Sites,
-                Example = Example.Graph("problem={ loss: quadratic, data: terms.csv }"),
-                Check = (e, _) =>
-                    e.Problem.IsOfNodes
-                        ? new("problem.loss", "a loss of rows, a network or a program: each site brings its own rows")
-                        : null,
-            },
-            new Rule<MethodOptions>("client-column-at-sites", Reason.NoEffect)
-            {
-                Where = RunsOn.Sites,
-                Example = Example.Graph("problem.client-column=site"),
-                Check = (e, _) =>
-                    e.Problem.ClientColumn is { } column
-                        ? new("problem.client-column", $"none: each site has its own table; problem.drop: {column} ignores the column")
-                        : null,
-            },
-            new Rule<MethodOptions>("suboptimality-at-sites", Reason.NoEffect)
-            {
-                Where = RunsOn.Sites,
-                Example = Example.Graph("stop.suboptimality=0.1"),
-                Check = (e, _) =>
-                    e.Stop.Asks("suboptimality")
-                        ? new("stop.suboptimality", "stop.error or stop.gradient-norm: no site knows the optimum")
-                        : null,
-            },
         ];
 
     private static string KeyOfMachines(Experiment e) => e.Source.Has("links") ? "links" : "nodes";

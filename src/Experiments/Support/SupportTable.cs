@@ -25,6 +25,7 @@ internal static class SupportTable
         .. RobustnessRules.All,
         .. SecureSumRules.All,
         .. PlaceRules.All,
+        .. SiteRules.All,
         .. ProtocolRules.All,
     ];
 

@@ -61,6 +61,7 @@ public sealed class LearnerComparison
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
         using LineSource source = OnlineSetup.LinesOf(_whole.Problem.Stream!);
         RunFolder folder = new(options.Folder);
+        if (!options.Resume) RunFiles.RefuseToReplace(folder, [RunFolder.Experiment, RunFolder.Learners, RunFolder.Plot]);
         if (!options.Resume) folder.Clear();
         string resolved = _whole.ResolvedFor(folder.Path);
         folder.Write(RunFolder.Experiment, text => text.Write(resolved));

@@ -25,8 +25,7 @@ public static class Runner
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");
-        RunResult result = experiment is { Profile.IsFit: true, Runtime.Kind: Settings.RuntimeSettings.Cluster } ? FitCluster.Run(experiment, options)
-            : experiment is { Profile.IsOfPeers: true, Runtime.IsReal: true } ? PeerCluster.Run(experiment, options)
+        RunResult result = experiment is { Profile.IsFit: true, Runtime.Kind: RuntimeSettings.Cluster } or { Profile.IsOfPeers: true, Runtime.IsReal: true } ? SiteCluster.Run(experiment, options)
             : experiment.Runtime.IsReal ? ClusterRunner.Run(experiment, options)
             : RunInVirtualTime(experiment, options);
         RunExports.Write(experiment.Record, new(options.Folder));

@@ -53,7 +53,7 @@ internal sealed class ThreeSites : IDisposable
         Running invite = Start("invite", "run.yaml", "--seeds", Seed, "--out", "study.gossip");
         invite.Code().ShouldBe(0, invite.Said);
         foreach (string name in Names)
-            File.Copy(_lab["study.gossip"], _lab[$"{name}/study.gossip"]);
+            File.Copy(_lab["study.gossip"], _lab[$"{name}/study.gossip"], overwrite: true);
     }
 
     public Running Join(string name, params string[] more)
@@ -64,6 +64,27 @@ internal sealed class ThreeSites : IDisposable
         string[] inside = _spaces is null ? [] : ["ip", "netns", "exec", $"{_spaces}-{name}", "sh", "-c", CoverOthers, _lab[name]];
         _started.Add(new(_lab[name], new Dictionary<string, string>(), join, inside));
         return _started[^1];
+    }
+
+    /// <summary>Waits until a site has its first measurement.</summary>
+    public void WaitForTraining(string name)
+    {
+        string metrics = _lab[$"{name}/out/metrics.csv"];
+        Wait.Until(() => File.Exists(metrics) && File.ReadAllLines(metrics).Length > 1, 60, Said);
+    }
+
+    public void ShouldAllEndWell(params Running[] processes)
+    {
+        Wait.Until(() => processes.All(each => each.HasEnded) || processes.Any(each => each.HasEnded && each.Code() != 0), 60, Said);
+        foreach (Running process in processes.Where(each => each.HasEnded))
+            process.Code().ShouldBe(0, Said());
+    }
+
+    /// <summary>Sets the cables of a site in a network of its own "up" or "down".</summary>
+    public void SetCables(string name, string state)
+    {
+        foreach (int other in Enumerable.Range(0, Names.Length).Where(site => Names[site] != name))
+            Spaces.Ip($"-n {_spaces}-{name} link set to{other} {state}");
     }
 
     public JsonNode Json(string file) => JsonNode.Parse(File.ReadAllText(_lab[file]))!;
@@ -98,6 +119,8 @@ internal sealed class ThreeSites : IDisposable
         listener.Start();
         return ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
     }
+
+    private string Said() => string.Join("\n\n", _started.Select(site => site.Said));
 
     private static string AddressOf(int site) => $"10.77.0.{site + 1}";
 

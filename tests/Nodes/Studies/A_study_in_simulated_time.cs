@@ -40,6 +40,22 @@ public class A_study_in_simulated_time
         });
 
     [Fact]
+    public void One_finished_site_hands_the_result_to_a_latecomer() => Effort.Seeds(Schedules, seed =>
+        {
+            (SimulatedNetwork network, SimulatedSite[] sites) = Begin(seed, 5);
+            (SimulatedSite late, SimulatedSite finished) = (sites[seed % 5], sites[(seed + 1) % 5]);
+            late.KillIn(Phase.Training, network.Random.Next(6), () => { });
+            network.RunUntil(() => sites.Count(site => site.IsOver) == 4, 1000);
+
+            network.After(30, late.Start);
+            network.After(60, finished.Start);
+            network.RunUntil(() => late.IsOver, 2000);
+
+            late.Told.ShouldContain(line => line.Contains("may have finished"));
+            TheOne(sites, site => site.Results).ShouldContain($"without [{late.Name}]");
+        });
+
+    [Fact]
     public void Sites_never_differ_whatever_crashes_or_parts() => Effort.Seeds(Schedules, seed =>
         {
             (SimulatedNetwork network, SimulatedSite[] sites) = Begin(seed, 5, waitForReturn: 5);

@@ -14,14 +14,14 @@ namespace Gossip.Experiments.Processes;
 internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervisor supervisor, ClusterClient client, int processes, ClusterLaunch launch, RunOptions options)
 {
     public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
-    private const double FarForSeconds = 30;
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90), ReturnPatience = TimeSpan.FromSeconds(60);
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
     private readonly HashSet<int> _excluded = [];
+    private readonly StopRule _rule = new(setup.Experiment, StopRule.RealTimePatience);
     private readonly RunCounters _counters = new();
-    private long _movedAt = Stopwatch.GetTimestamp(), _nearAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
+    private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
     private double _movedTo;
     private bool _isPaused;
     private string _told = "", _why = "";
@@ -122,11 +122,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private StopReason? Judge(Measurement reading)
     {
         Row point = reading.Point;
-        return HasDiverged(reading) ? StopReason.Diverged
-            : meter.Judge(reading, holds => Lasts(holds, reading)) is { } own ? own
-            : Lasts(reading.IsWhole && point["relative_squared_distance"] <= _experiment.Stop.Error, reading) ? StopReason.Error
+        StopReason? reached = reading.IsWhole ? _rule.Reached(point) : null;
+        StopReason? reason = meter.Judge(reading, holds => Lasts(holds, reading)) is { } own ? own
+            : Lasts(reached == StopReason.Error, reading) ? StopReason.Error
             : reading.IsWhole && _experiment.Stop.IsReached(point) ? StopReason.Goal
             : point.Time >= _experiment.Stop.Time ? StopReason.Time : null;
+        return _rule.Verdict(_points[0], point, () => reading.Largest, reason, Seconds);
     }
 
     /// <summary>Whether what ends the run holds. Whoever is on the way back is waited for, for a while.</summary>
@@ -225,14 +226,6 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     private ClusterSnapshot Sight(ClusterPoller watch, IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = watch.Tell };
-
-    /// <summary>A cluster that was too fast for a moment slows down and comes back, so only one that stays away has diverged.</summary>
-    private bool HasDiverged(Measurement reading)
-    {
-        double size = _experiment.HasSecretNoise ? reading.Largest : Divergence.Of(_points[0], reading.Point);
-        if (size <= Divergence.Above) _nearAt = Stopwatch.GetTimestamp();
-        return !double.IsFinite(size) || Stopwatch.GetElapsedTime(_nearAt).TotalSeconds > FarForSeconds;
-    }
 
     /// <summary>Why nothing goes on any more, if so.</summary>
     private string? Stuck(IReadOnlyList<ProcessReport> reports)

@@ -37,9 +37,9 @@ public sealed class NodeSetup
     private NodeSetup(LiveFederation federated, IReadOnlyList<int> own, IReadOnlyList<string> warnings) =>
         (Federated, Own, OwnNodes, Warnings) = (federated, [], own, warnings);
 
-    private NodeSetup(Fits.FitSetup fit) => (Fit, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
+    private NodeSetup(Fits.FitSetup fit) => (InLobby, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
 
-    private NodeSetup(Peers.PeerSetup peers) => (Peers, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
+    private NodeSetup(Peers.PeerSetup peers) => (InLobby, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
 
     /// <summary>What all processes of a gossip run agree on in real time; else null.</summary>
     public LiveRun? Live { get; }
@@ -62,14 +62,8 @@ public sealed class NodeSetup
     /// <summary>What the process measures and writes the common model by; null in virtual time.</summary>
     internal SiteModel? Model { get; private init; }
 
-    /// <summary>The process's part of a fit, which needs sums and no host of nodes; else null.</summary>
-    internal Fits.FitSetup? Fit { get; }
-
-    /// <summary>The process's peers, which need no host of nodes either; else null.</summary>
-    internal Peers.PeerSetup? Peers { get; }
-
-    /// <summary>Whether the lobby is the process's place in the cluster for the whole run.</summary>
-    internal bool StaysInLobby => Fit is not null || Peers is not null;
+    /// <summary>The setup of a fit or of peers, which need no host of nodes and stay in the lobby; else null.</summary>
+    internal Setup? InLobby { get; }
 
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
@@ -132,7 +126,7 @@ public sealed class NodeSetup
             ServerOptions => OfFederated(experiment, ownOf, options),
             LearnerOptions => OfLearners(experiment, ownOf, options),
             Methods.Fits.FitOptions => new(Fits.FitSetup.Of(experiment, options, all => ownOf(all, null))),
-            Methods.Peers.PeerMethod => new(Gossip.Experiments.Peers.PeerSetup.Of(experiment, options, all => ownOf(all, null))),
+            Methods.Peers.PeerMethod => new(Peers.PeerSetup.Of(experiment, options, all => ownOf(all, null))),
             _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
         };
     }

@@ -92,6 +92,29 @@ internal static class InvitationFiles
         }
     }
 
+    /// <summary>The folder for an invitation's files within a site's output folder. It is never one that has other files of these names.</summary>
+    public static string FolderFor(Invitation invitation, string output)
+    {
+        string usual = Path.Combine(output, "invitation");
+        return !Path.Exists(usual) || invitation.Files.All(file => HasContent(Path.Combine(usual, file.Key), file.Value))
+            ? usual
+            : $"{usual}-{invitation.Id[..16]}";
+    }
+
+    /// <summary>Does some work in a temporary folder for an invitation's files.</summary>
+    public static T InScratch<T>(Func<string, T> work)
+    {
+        DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-join-");
+        try
+        {
+            return work(scratch.FullName);
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
+        }
+    }
+
     /// <summary>Writes an invitation's files into a folder, and lets its commands call them by their paths.</summary>
     /// <remarks>A program that the site has in its own folder with the same content runs from there, and finds what lies beside it.</remarks>
     public static void Unpack(Invitation invitation, YamlMappingNode tree, string folder)
@@ -105,10 +128,13 @@ internal static class InvitationFiles
             string carried = Path.Combine(folder, word.Value!);
             if (!OperatingSystem.IsWindows())
                 File.SetUnixFileMode(carried, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
-            bool isHere = File.Exists(word.Value) && InputFile.Bytes(word.Value!, "a program").AsSpan().SequenceEqual(content);
+            bool isHere = HasContent(word.Value!, content);
             word.Value = $"./{Path.GetRelativePath(".", isHere ? word.Value! : carried)}";
         }
     }
+
+    private static bool HasContent(string path, byte[] content) =>
+        File.Exists(path) && InputFile.Bytes(path, "a file").AsSpan().SequenceEqual(content);
 
     private static bool IsCommand(string key) => key.EndsWith(".command", StringComparison.Ordinal);
 

@@ -73,6 +73,10 @@ internal static class Invitations
         return experiment;
     }
 
+    /// <summary>Opens an invitation as a site will, so that its sender hears first what every site would refuse.</summary>
+    public static void TryOut(Invitation invitation, string place) =>
+        InvitationFiles.InScratch(folder => Open(invitation, folder, Invitation.OwnTable, [], place));
+
     /// <summary>The name of an invitation's run, which names its folder.</summary>
     public static string NameOf(Invitation invitation, string place) =>
         invitation.Experiment.Children.TryGetValue("name", out YamlNode? name) && InvitationFiles.IsPlainName($"{name}")
@@ -113,6 +117,15 @@ internal static class Invitations
             _ = SimulatedMachines.Speeds(experiment, graph);
         if (experiment.Profile.IsOnGraph && experiment.Rates.Plan is null)
             _ = Networks.Rate(experiment, Networks.Graphs(experiment), experiment.LargestChiProduct, null);
+        if (experiment.Exchange.Secure == true && experiment.Profile.IsFit && SiteCount.Of(experiment) < 3)
+            throw experiment.Refusal("exchange.secure", "false, or at least 3 sites: each of two could subtract its own share");
+        if (experiment is { Privacy: not null, Problem.Stream.File: not null, Stop.Rounds: null })
+            throw experiment.Refusal("stop.rounds", "a number: with privacy, sites do not tell each other how many rows they have");
+        if (experiment is { Privacy: not null, Problem.Network: not null } && Training.Tuning.LeavesScaleOpen(experiment))
+            throw experiment.Refusal("problem.scale", "a number: with privacy, no extreme of the rows leaves a site");
+        // A method that needs strong convexity refuses such a loss, whatever the rows are.
+        if (SiteRules.IsNeverStronglyConvex(experiment) && experiment.Method is Methods.Linear.Dadao)
+            _ = GossipSetup.Method(experiment, new(0, 1), 1, () => 0.5);
     }
 
     private static string CertificateText(string path)

@@ -11,7 +11,21 @@ internal sealed class NotebookFile(string folder, string site, string study)
 {
     private const string Mark = "gossip study 1";
 
-    private readonly string _path = Path.Combine(folder, $"{Uri.EscapeDataString(site)}.study");
+    private readonly string _path = PathOf(folder, site);
+
+    /// <summary>Whether a folder has a notebook of a site, of any study.</summary>
+    public static bool IsIn(string folder, string site) => Copies(folder, site).Any(File.Exists);
+
+    /// <summary>Whether the site's notebook in a folder is intact, and belongs to another invitation.</summary>
+    public static bool IsOfOther(string folder, string site, string invitation)
+    {
+        if (ChecksummedFile.Newest(Copies(folder, site)) is not { } whole)
+            return false;
+        using BinaryReader from = ChecksummedFile.Open(whole);
+        return from.ReadString() == Mark && !from.ReadString().Split(' ').Contains(invitation);
+    }
+
+    public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), File.Delete);
 
     /// <summary>The notebook of this study; null where there is none, or only one of another study with nothing to lose.</summary>
     /// <exception cref="InputException">The file is damaged, or belongs to another study that has not finished.</exception>
@@ -26,6 +40,9 @@ internal sealed class NotebookFile(string folder, string site, string study)
             throw InputException.At(_path, "a checkpoint of another version", $"a '{Mark}'");
         string owner = from.ReadString();
         Notebook notebook = new(IsOver: from.ReadBoolean(), Attempt: from.ReadInt64(), Minutes: Minutes.Read(from));
+        // Earlier releases end here.
+        if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes)
+            notebook = notebook with { Informed = [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => from.ReadString())] };
         if (owner == study)
             return notebook;
         return notebook.IsOver || notebook.Minutes.Decisions.IsEmpty
@@ -47,8 +64,17 @@ internal sealed class NotebookFile(string folder, string site, string study)
             to.Write(notebook.IsOver);
             to.Write(notebook.Attempt);
             notebook.Minutes.Write(to);
+            if (notebook.Informed is not { } informed)
+                return;
+            to.Write(informed.Count);
+            foreach (string member in informed)
+                to.Write(member);
         });
         if (notebook.IsOver)
             File.Delete($"{_path}.previous");
     }
+
+    private static string PathOf(string folder, string site) => Path.Combine(folder, $"{Uri.EscapeDataString(site)}.study");
+
+    private static string[] Copies(string folder, string site) => [PathOf(folder, site), $"{PathOf(folder, site)}.previous"];
 }

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Experiments.Measures;
+using Gossip.Experiments.Exports;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
@@ -10,35 +10,49 @@ using Gossip.Nodes.Sums;
 namespace Gossip.Experiments.Studies;
 
 /// <summary>A real process as a member of a <see cref="Study"/>: its clock, its disk, its nodes and the person who watches it.</summary>
-internal sealed class Site : ISite, IDisposable
+internal sealed class Site : ISite, ISiteContext, IDisposable
 {
+    /// <summary>Seconds that processes on one machine wait for each other, and the least that a finished site waits for a latecomer.</summary>
+    private const double ShortWait = 60;
+
+    /// <summary>Seconds for which a site that is alone looks for the others, before it says that they are missing.</summary>
+    private const double FirstContact = 4;
+
     private readonly Experiment _experiment;
     private readonly SiteRequest _request;
     private readonly RunFolder? _folder;
     private readonly NotebookFile? _file;
     private readonly Notebook? _earlier;
+    private readonly string _id;
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<string> _told = [];
     private Gathering? _gathering;
     private SumLane? _lane;
     private Study? _study;
-    private NodeSetup? _setup;
-    private SiteRecord? _record;
-    private SiteTraining? _training;
-    private SiteFit? _fit;
-    private SitePeers? _peers;
+    private ProcessHost? _host;
+    private Setup? _setup;
+    private ISiteRun? _run;
+    private bool _hasBegun;
     private volatile string? _terms;
     private string _standing = "";
 
-    /// <exception cref="InputException">The folder of checkpoints belongs to another run that has not finished.</exception>
+    /// <exception cref="InputException">The checkpoints belong to other data or keys, or the results would replace a file of the user.</exception>
     public Site(Experiment experiment, SiteRequest request)
     {
         (_experiment, _request, Digest) = (experiment, request, StudyDigest.Of(experiment));
         _folder = request.Out is null ? null : new(request.Out);
         string id = $"{Convert.ToHexStringLower(Digest)} {request.Invitation} {(request.Out is null ? "" : StudyDigest.OfEnd(experiment))}";
-        _file = request.Checkpoints is null ? null : new(request.Checkpoints, request.Name, id);
+        _file = request.Checkpoints is null ? null : new(request.Checkpoints.Folder, request.Name, id);
         _earlier = _file?.Read();
+        _id = StudyDigest.OfEnd(experiment, request.Invitation ?? Convert.ToHexStringLower(Digest));
+        Continues = _folder is not null && HasOwnFiles(_folder);
+        if (_folder is not null && !request.WithParent)
+        {
+            RunOutput.Check(experiment, _folder, isNew: !Continues, atSite: true);
+            RunExports.Check(experiment);
+        }
+        request.Checkpoints?.RequireSameData();
         State = new() { EndsWithResult = request.Out is not null, Pause = request.Out is null ? null : SiteWords.Starting };
     }
 
@@ -56,6 +70,14 @@ internal sealed class Site : ISite, IDisposable
 
     /// <summary>The summary that was written; null before the end, and where the site has no folder.</summary>
     public Summary? Summary { get; private set; }
+
+    public bool Continues { get; }
+
+    public RunFolder? Folder => _folder;
+
+    public SumLane Lane => _lane!;
+
+    public ProcessHost Host => _host!;
 
     public double Now => Stopwatch.GetElapsedTime(_began).TotalSeconds;
 
@@ -80,7 +102,7 @@ internal sealed class Site : ISite, IDisposable
         {
             if (WasOver)
                 return Decided(question.Topic)
-                    ?? throw InputException.At(_request.Checkpoints!, "a finished run on other data", "another --out");
+                    ?? throw InputException.At(_request.Checkpoints!.Folder, "a finished run on other data", "another --out");
             if (_study is null)
                 Enter();
             return _lane!.Run(() => _study!.Ask(question)).WaitAsync(stop).GetAwaiter().GetResult();
@@ -94,48 +116,55 @@ internal sealed class Site : ISite, IDisposable
         return _lane!.Run(() => _study!.Withdraw(trouble));
     }
 
-    /// <summary>Makes the process a member, unless a question has done so.</summary>
-    public void Join()
-    {
-        if (_study is null)
-            Enter!();
-    }
-
-    /// <summary>The process has built its nodes; their host is about to start.</summary>
+    /// <summary>
+    /// The process has built its nodes. It becomes a member now if it will need no host for them: for a fit, for peers, or to hand the
+    /// result of a finished study to latecomers.
+    /// </summary>
     public void Prepare(NodeSetup setup)
     {
-        (_setup, State.Roster) = (setup, _gathering?.Seats);
-        if (setup.Peers is { } peers)
-        {
-            _peers = new(peers, State, _request.Progress, _request.Notice);
-            _terms = StudyDigest.OfEnd(_experiment, _peers.Terms);
-        }
-        if (setup.Fit is not { } fit)
+        State.Roster = _gathering?.Seats;
+        _setup = setup.InLobby ?? new SiteSetup(setup.Model!, setup.Warnings, _request.Ledger);
+        (_setup.Study, _run) = (_id, _setup.AtSite(this));
+        if (setup.InLobby is null && !WasOver)
             return;
-        _fit = new(fit, line => _request.Progress(State.Standing = line));
-        _terms = StudyDigest.OfEnd(_experiment, _fit.Terms);
+        _terms = StudyDigest.OfEnd(_experiment, _run.Terms);
+        if (!WasOver)
+        {
+            Join();
+        }
+        else if (_earlier!.Latecomers is [_, ..] late && Enter is not null && !_request.WithParent)
+        {
+            string wait = SiteWords.Duration(PlanOf(_setup.Nodes).WaitForReturn);
+            Notice($"the result has not reached {WordList.Of(late, 8)}; this site offers it for {wait}, or until Ctrl-C");
+            Join();
+        }
     }
 
     /// <summary>The nodes have their host, and can train.</summary>
     public void Begin(ProcessHost host)
     {
-        SiteModel model = _setup!.Model!;
+        _host = host;
         if (_study is null)
-            Attend(host, model.Nodes, keepsNotes: _folder is not null);
-        SiteMeter meter = new(model);
-        _record = new(model, meter.ProgramMeasures, _folder);
-        _training = new(model, host, _lane!, meter, _record, Show);
-        IEnumerable<string> features = model.Features?.Columns ?? [];
-        _terms = StudyDigest.OfEnd(_experiment, [$"{model.Dimension}", .. features, .. meter.ProgramMeasures]);
+            Attend(host, _setup!.Nodes, keepsNotes: _folder is not null);
+        _terms = StudyDigest.OfEnd(_experiment, _run!.Terms);
     }
 
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
-    public Task WriteAgain()
+    public Task WriteAgain() => Write(Decided(Decision.Result)!.Value);
+
+    public void BeginOutput()
     {
-        if (_setup!.Model is { } model)
-            _record = new(model, new SiteMeter(model).ProgramMeasures, _folder);
-        return Write(Decided(Decision.Result)!.Value);
+        if (_hasBegun || _folder is null)
+            return;
+        _hasBegun = true;
+        _request.Checkpoints?.BindToData();
+        if (!_request.WithParent)
+            RunOutput.Prepare(_setup!, _folder, Output(), isNew: !Continues, keepsNodes: true);
     }
+
+    public void Notice(string line) => _request.Notice(line);
+
+    public void Progress(string line) => _request.Progress(line);
 
     public Task Delay(double seconds, CancellationToken stop) => Task.Delay(TimeSpan.FromSeconds(seconds), stop);
 
@@ -149,9 +178,14 @@ internal sealed class Site : ISite, IDisposable
     {
         string standing = State.Standing = SiteWords.Waiting(presence);
         if (ends)
-            _training?.Pause($"paused: {standing}");
-        else if (_training is not null)
+            (_host is null ? null : _run)?.Pause($"paused: {standing}");
+        else if (_host is not null)
             return;
+        if (_standing.Length == 0 && presence is { IsAlone: true, IsComplete: false } && Now < FirstContact)
+        {
+            _request.Progress("looking for the other sites");
+            return;
+        }
         _request.Progress(standing + SiteWords.Patience(presence, patience));
         if (standing != _standing)
             _request.Notice(standing + SiteWords.Patience(presence, patience));
@@ -164,35 +198,28 @@ internal sealed class Site : ISite, IDisposable
             _request.Notice(line);
     }
 
-    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public Task<byte[]> Train(SumRound round, Presence presence, bool ends)
     {
         if (ends && !presence.IsComplete)
             Tell($"going on without {string.Join(", ", presence.Missing)}");
-        if (_peers is not null)
-            return await _peers.Run(round, presence, _lane!);
-        return _fit is null ? (await _training!.Run(round, presence, ends)).ToBytes() : await _fit.Run(round, presence);
+        return _run!.Train(round, presence, ends);
     }
 
     public async Task Write(byte[] result)
     {
         _request.Progress("writing the results");
+        BeginOutput();
         if (_request.WithParent)
             AtomicFile.WriteBytes(_folder![SiteRequest.ResultFile], to => to.Write(result));
-        else if (_fit is not null)
-            Summary = await Task.Run(() => _fit.Write(_folder!, result));
-        else if (_peers is not null)
-            Summary = await Task.Run(() => _peers.Write(_folder!, result));
         else if (_folder is not null)
-            Summary = await Task.Run(() => SiteOutput.Write(_folder, _setup!.Model!, SiteResult.Parse(result), _record!, _setup.Warnings));
+            Summary = await Task.Run(() => Conclude(_folder, result));
         _request.Progress("waiting until the other sites have their results");
     }
 
     public void Dispose()
     {
         _lane?.Dispose();
-        _peers?.Dispose();
-        _training?.Dispose();
-        _record?.Dispose();
+        _run?.Dispose();
     }
 
     private Action? Enter { get; set; }
@@ -204,25 +231,50 @@ internal sealed class Site : ISite, IDisposable
     private StudyPlan PlanOf(int nodes)
     {
         StudyPlan usual = new(nodes, SiteCount.GraphOf(_experiment)) { WantsResult = _folder is not null };
+        if (_request.WithParent)
+            usual = usual with { WaitToStart = ShortWait, WaitForReturn = ShortWait };
+        double waitForReturn = _experiment.Cluster.WaitForReturn ?? usual.WaitForReturn;
         return usual with
         {
-            WaitToStart = _experiment.Cluster.WaitToStart ?? (_request.WithParent ? usual.WaitForReturn : usual.WaitToStart),
-            WaitForReturn = _experiment.Cluster.WaitForReturn ?? usual.WaitForReturn,
+            WaitToStart = _experiment.Cluster.WaitToStart ?? usual.WaitToStart,
+            WaitForReturn = WasOver ? Math.Max(ShortWait, waitForReturn) : waitForReturn,
         };
+    }
+
+    /// <summary>Whether the files in the output folder are this study's. Earlier releases did not stamp them.</summary>
+    private bool HasOwnFiles(RunFolder folder)
+    {
+        if (_earlier is null || !Directory.Exists(folder.Path))
+            return false;
+        if (RunFiles.StudyOf(folder) is { } study)
+            return study == _id;
+        bool hasResult = _earlier.Minutes.On(Decision.Result) is not null;
+        return RunFiles.IsOwn(folder, RunFolder.Metrics) && (hasResult || !File.Exists(folder[RunFolder.Experiment]));
+    }
+
+    /// <summary>Writes all files of the result, and has them on the disk before the others hear of that.</summary>
+    private Summary Conclude(RunFolder folder, byte[] result)
+    {
+        Summary summary = RunOutput.ConcludeAgreed(_setup!, _setup!.OutcomeOf(result), folder, Output());
+        RunExports.Write(_experiment.Record, folder);
+        folder.FlushToDisk();
+        return summary;
+    }
+
+    private RunOptions Output() => new() { Folder = _request.Out!, Notice = note => Notice($"note: {note}") };
+
+    /// <summary>Makes the process a member, unless a question has done so.</summary>
+    private void Join()
+    {
+        if (_study is null)
+            Enter!();
     }
 
     private void Attend(ClusterHost host, int nodes, bool keepsNotes)
     {
         KeepsNotes = keepsNotes;
-        if (_earlier is null && _folder is not null)
-        {
-            Directory.CreateDirectory(_folder.Path);
-            _folder.Clear();
-        }
         Notebook notebook = _earlier ?? Notebook.Blank;
         (_lane, _study) = (new(host, notebook.Attempt), new(PlanOf(nodes), notebook, this));
         _running.SetResult(_lane.Run(() => _study.Run(_lane.Sums)));
     }
-
-    private void Show(Row now, Row? measured) => _request.Progress(SiteWords.Progress(now, measured, _experiment.Stop.Time));
 }

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
@@ -14,9 +15,6 @@ namespace Gossip.Experiments.Studies;
 /// </summary>
 internal sealed class SiteMeter
 {
-    /// <summary>The column of the bound that stands for the error where nobody knows the optimum.</summary>
-    public const string ErrorBound = "error_bound";
-
     private readonly SiteModel _model;
     private readonly Experiment _experiment;
     private readonly SiteScore? _score;
@@ -76,7 +74,7 @@ internal sealed class SiteMeter
         List<(string, double)> measures = [.. _score?.Measures(sums, x) ?? []];
         measures.Add(("consensus_distance", IsServer ? double.NaN : sums["spread"] / sums["models"]));
         measures.Add(("gradient_norm", length));
-        measures.Add((ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, Pooled(-total.Maxima[0], sums))));
+        measures.Add((StopRule.ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, Pooled(-total.Maxima[0], sums))));
         if (_model.Learner is not null)
             measures.Add(("loss", sums["paid"] / sums["played"]));
         return new(x[.._model.Dimension], measures, SiteScore.Confusion(sums));
@@ -209,3 +207,9 @@ internal sealed class SiteMeter
 
     private double[] Zeros() => new double[Padding.Of(_model.Dimension)];
 }
+
+/// <summary>The common model at one moment, the same at all members.</summary>
+/// <param name="Model">Its d numbers.</param>
+/// <param name="Measures">What was measured of it, by the names of columns.</param>
+/// <param name="Confusion">Its confusion matrix; null where none was asked for, or it has no classes.</param>
+internal sealed record SiteMeasurement(double[] Model, IReadOnlyList<(string Column, double Value)> Measures, long[][]? Confusion);

@@ -1,6 +1,5 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Methods.Federated;
 
 namespace Gossip.Experiments.Studies;
 
@@ -8,13 +7,13 @@ namespace Gossip.Experiments.Studies;
 internal sealed class SiteRecord : IDisposable
 {
     private readonly List<Row> _rows;
-    private readonly RowFile? _file;
+    private readonly ISiteContext _site;
+    private RowFile? _file;
 
-    public SiteRecord(SiteModel model, IEnumerable<string> programMeasures, RunFolder? folder)
+    public SiteRecord(SiteModel model, IEnumerable<string> programMeasures, ISiteContext site)
     {
-        Columns = new(Names(model).Union(programMeasures));
-        _rows = folder is null ? [] : Earlier(folder[RunFolder.Metrics]);
-        _file = folder is null ? null : new(folder[RunFolder.Metrics], Columns, _rows);
+        (_site, Columns) = (site, new(Names(model).Union(programMeasures)));
+        _rows = site.Continues ? Earlier(site.Folder![RunFolder.Metrics]) : [];
         Count = _rows.Count;
     }
 
@@ -28,7 +27,10 @@ internal sealed class SiteRecord : IDisposable
 
     public void Add(Row row)
     {
-        if (_file is null)
+        _site.BeginOutput();
+        if (_site.Folder is { } folder)
+            _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
+        else
             _rows.Clear();
         _rows.Add(row);
         Count++;
@@ -36,9 +38,15 @@ internal sealed class SiteRecord : IDisposable
         _file?.Flush();
     }
 
-    /// <summary>The known numbers of a row, by the names of their columns.</summary>
-    public static Dictionary<string, double> Cells(Row row) =>
-        row.Columns.Names.Zip(row.Values).Where(cell => !double.IsNaN(cell.Second)).ToDictionary();
+    /// <summary>Closes the file. Returns all measurements, with those of the agreed result as the last.</summary>
+    public Row[] Close(IReadOnlyDictionary<string, double> result)
+    {
+        _file?.Dispose();
+        Row last = Columns.Row(result.Select(cell => (cell.Key, cell.Value)));
+        // Several measurements may have the time of the result.
+        int before = _rows.Count(row => row.Time <= last.Time) - (_rows.Exists(row => row.Time == last.Time) ? 1 : 0);
+        return [.. _rows.Take(before), last];
+    }
 
     /// <summary>The latest measurement that one of some processes has seen; null where none has.</summary>
     public static IReadOnlyDictionary<string, double>? Latest(IEnumerable<Nodes.Live.ProcessReport> reports) =>
@@ -57,7 +65,7 @@ internal sealed class SiteRecord : IDisposable
             : model.Learner is null ? "gradients exchanges consensus_distance"
             : "rounds gradients exchanges consensus_distance model_loss";
         string[] asked = ["accuracy-least", "accuracy-median", "epsilon"];
-        return $"time {counts} loss accuracy r2 test_loss test_accuracy gradient_norm {SiteMeter.ErrorBound} bytes"
+        return $"time {counts} loss accuracy r2 test_loss test_accuracy gradient_norm {StopRule.ErrorBound} bytes"
             .Split(' ')
             .Concat(asked.Where(experiment.Records).Select(name => name.Replace('-', '_')));
     }

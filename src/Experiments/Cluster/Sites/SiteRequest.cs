@@ -15,8 +15,11 @@ internal sealed record SiteRequest(string Name, Action<string> Notice, Action<st
     /// <summary>The folder for the results; null for a process that runs beyond <c>stop</c>.</summary>
     public string? Out { get; init; }
 
-    /// <summary>The folder of checkpoints; null keeps none.</summary>
-    public string? Checkpoints { get; init; }
+    /// <summary>The site's checkpoints; null keeps none.</summary>
+    public StudyCheckpoints? Checkpoints { get; init; }
+
+    /// <summary>The privacy that the site's nodes have spent; null without checkpoints.</summary>
+    public Trust.Ledger? Ledger { get; init; }
 
     /// <summary>What tells its invitation from others; null for a process that was given its nodes.</summary>
     public string? Invitation { get; init; }

@@ -1,5 +1,5 @@
-using System.Text.Json;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
 using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Studies;
@@ -28,18 +28,42 @@ internal sealed record SiteResult(
     /// <summary>The seconds of training, without the time in which a site was awaited.</summary>
     public double Seconds { get; init; }
 
-    public byte[] ToBytes()
+    /// <summary>The privacy that each node has spent; empty without privacy, and in results of earlier releases.</summary>
+    public IReadOnlyList<SitePrivacy> Privacy { get; init; } = [];
+
+    public byte[] ToBytes() => AgreedResult.Pack(this, new Tally { Vector = Model }.ToBytes());
+
+    public static SiteResult Parse(byte[] bytes) =>
+        AgreedResult.Unpack<SiteResult>(bytes, out ReadOnlySpan<byte> x) with
+        {
+            Model = Tally.Parse(x.ToArray()).Vector,
+        };
+}
+
+/// <summary>The privacy that one node has spent. Its sampling rate and its noise stay at its site, since they tell the number of its rows.</summary>
+internal sealed record SitePrivacy(int Node, string Name, double Epsilon, double Releases, double RenyiBound)
+{
+    /// <summary>What a node of this site has spent by the last measurement.</summary>
+    public static SitePrivacy Of(Ledger ledger, int node, string name, Measures.Row last)
     {
-        byte[] head = JsonSerializer.SerializeToUtf8Bytes(this, Folds.Json);
-        return [.. head, (byte)'\n', .. new Tally { Vector = Model }.ToBytes()];
+        PrivacyAccount account = ledger.Account!;
+        double releases = Math.Min(account.Settings.IsOfRows ? ledger.Releases(node) : last["rounds"], account.Limit(node));
+        double epsilon = account.Settings.IsOfRows ? account.Epsilon(node, releases) : last["epsilon"];
+        return new(node, name, epsilon, releases, account[node].RenyiBound(releases));
     }
 
-    public static SiteResult Parse(byte[] bytes)
+    /// <summary>The privacy of a study. Its worst node may be one that was absent at the end.</summary>
+    public static PrivacyFacts Facts(PrivacyAccount account, SiteResult result)
     {
-        int end = Array.IndexOf(bytes, (byte)'\n');
-        return JsonSerializer.Deserialize<SiteResult>(bytes.AsSpan(0, end), Folds.Json)! with
-        {
-            Model = Tally.Parse(bytes[(end + 1)..]).Vector,
-        };
+        double epsilon = result.Last.GetValueOrDefault("epsilon", double.NaN);
+        SitePrivacy unknown = new(-1, "unknown", epsilon, double.NaN, double.NaN);
+        SitePrivacy worst = result.Privacy.FirstOrDefault(node => node.Epsilon >= epsilon) ?? unknown;
+        Settings.PrivacySettings keys = account.Settings;
+        return new(keys.Protects, Whole(worst), worst.RenyiBound, keys.Delta, keys.Clip, false, [.. result.Privacy.Select(Whole)]);
+
+        NodePrivacy Whole(SitePrivacy node) =>
+            account.Opened.Contains(node.Node)
+                ? new(node.Name, node.Epsilon, node.Releases, account[node.Node].SamplingRate, account[node.Node].Sigma)
+                : new(node.Name, node.Epsilon, node.Releases, double.NaN, double.NaN);
     }
 }

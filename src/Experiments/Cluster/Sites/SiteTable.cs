@@ -30,25 +30,6 @@ internal static class SiteTable
         return (columns, null);
     }
 
-    /// <summary>What the others may hear of a mistake in this site's table: the column, and none of its values.</summary>
-    public static string? TroubleOf(InputException mistake, Experiment experiment, string? data)
-    {
-        if (OptionsOf(experiment) is not { } options || !File.Exists(data))
-            return null;
-        IEnumerable<string> wanted =
-        [
-            .. options.Table.Target?.Names ?? [],
-            .. options.Table.Columns?.Names ?? [],
-            .. options.Table.Drop?.Names ?? [],
-        ];
-        if (wanted.FirstOrDefault(name => mistake.Message.Contains($"no column '{name}'", StringComparison.Ordinal)) is { } missing)
-            return $"its table has no column '{missing}'";
-        string? column = HeaderOf(data, options)
-            .Where(name => name.Length > 0 && mistake.Message.Contains($"in column {name}", StringComparison.Ordinal))
-            .MaxBy(name => name.Length);
-        return column is null ? null : $"its table does not fit in column '{column}'";
-    }
-
     /// <summary>All that would leave the site, as lines for a person.</summary>
     public static IEnumerable<string> Disclosure(Experiment experiment, string name, (SiteColumns Columns, SiteRows? Rows)? table)
     {
@@ -123,18 +104,6 @@ internal static class SiteTable
                     CultureInfo.InvariantCulture,
                     $"{column}: {sums.Count} values, mean {sums.Mean:G6}, sum of squared deviations {sums.Squares:G6}"
                 );
-    }
-
-    private static string[] HeaderOf(string data, ProblemOptions options)
-    {
-        try
-        {
-            return SiteProblem.Read(options, data, null).Names ?? [];
-        }
-        catch (InputException)
-        {
-            return [];
-        }
     }
 
     private static ProblemOptions? OptionsOf(Experiment experiment) =>

@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
@@ -11,19 +13,21 @@ namespace Gossip.Experiments.Studies;
 /// Lets a process's nodes train, and follows the run by sums until it ends. The run's time counts only between two pulses of the same
 /// members, so a site that crashes and returns loses none of its share.
 /// </summary>
-internal sealed class SiteTraining : IDisposable
+internal sealed class SiteTraining : ISiteRun
 {
     private const string AtEnd = "paused: the sites agree on the result";
 
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
     private readonly SiteModel _model;
-    private readonly ProcessHost _host;
-    private readonly SumLane _lane;
+    private readonly ISiteContext _site;
     private readonly SiteMeter _meter;
     private readonly SiteRecord _record;
-    private readonly Action<Row, Row?> _progress;
+    private readonly Ledger? _ledger;
     private readonly Timer _limiter;
+    private StopRule _rule;
+    private double _startLoss = double.NaN;
+    private double _agreedSeconds;
     private RunCounts _counts;
     private RunCounts _told;
     private double _time;
@@ -31,25 +35,29 @@ internal sealed class SiteTraining : IDisposable
     private double _measuringSeconds;
     private double _limit = double.PositiveInfinity;
 
-    public SiteTraining(SiteModel model, ProcessHost host, SumLane lane, SiteMeter meter, SiteRecord record, Action<Row, Row?> progress)
+    public SiteTraining(SiteModel model, ISiteContext site, SiteMeter meter, SiteRecord record, Ledger? ledger)
     {
-        (_model, _host, _lane, _meter, _record, _progress) = (model, host, lane, meter, record, progress);
+        (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
         if (record.Rows is [.., var last])
             (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0));
+        _rule = new(Experiment);
         _limiter = new(_ => StopAtLimit());
     }
 
+    public IEnumerable<string> Terms => [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures];
+
     private Experiment Experiment => _model.Experiment;
 
-    /// <summary>Keeps the clocks still.</summary>
+    private ProcessHost Host => _site.Host;
+
     public void Pause(string why)
     {
-        _host.Options.Site!.Pause = why;
-        _host.Pause(why);
+        _site.State.Pause = why;
+        Host.Pause(why);
     }
 
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
-    public async Task<SiteResult> Run(SumRound round, Presence presence, bool ends)
+    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
     {
         (double measuredAt, double measurements) = await Recall(round);
         double[]? origin = await _meter.Origin(round);
@@ -59,26 +67,27 @@ internal sealed class SiteTraining : IDisposable
         {
             ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, round);
             Pulse pulse = await TakePulse(round, report);
+            _agreedSeconds += before is null ? 0 : Math.Max(0, pulse.Clock - before.Clock) * pulse.Unit;
             _time = ends ? _time + (before is null ? 0 : Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time))) : pulse.Clock;
             _seconds += Stopwatch.GetElapsedTime(began).TotalSeconds;
             (before, began) = (pulse, Stopwatch.GetTimestamp());
             Row now = Counted(pulse);
-            StopReason? reason = ends ? SiteEnding.ByCounts(_model, now, pulse) : null;
+            StopReason? reason = ends ? ByCounts(now, pulse) : null;
             if (reason is not null || measurements == 0 || _time >= agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse))
             {
                 if (await Measure(round, pulse, origin, ends, reason) is var (measured, row, end))
                 {
                     (measuredAt, measurements) = (_time, measurements + 1);
                     if (end is { } why)
-                        return Result(why, measured, row, presence, report);
+                        return (await Result(round, why, measured, row, presence, report)).ToBytes();
                 }
             }
-            _progress(now, _record.Rows is [.., var last] ? last : null);
+            _site.Progress(SiteWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
             double next = Math.Min(
                 agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse),
                 ends ? agenda.NextGoal(now, _model.Rounds) : double.MaxValue
             );
-            await Train(
+            await RunClocks(
                 round,
                 Math.Max(0, pulse.Clock - _time),
                 next,
@@ -88,14 +97,23 @@ internal sealed class SiteTraining : IDisposable
         }
     }
 
-    public void Dispose() => _limiter.Dispose();
+    public void Dispose()
+    {
+        _limiter.Dispose();
+        _record.Dispose();
+    }
 
     /// <summary>All members take the furthest counts that one of them has; returns the time and the number of the measurements so far.</summary>
     private async Task<(double MeasuredAt, double Measurements)> Recall(SumRound round)
     {
         double measuredAt = _record.Rows is [.., var last] ? last.Time : 0;
-        Tally total = await round.Sum(new() { Maxima = [measuredAt, _record.Count, _time, _seconds, .. _counts.ToArray()] });
-        (_time, _seconds, _counts) = (total.Maxima[2], total.Maxima[3], RunCounts.Of(total.Maxima[4..]));
+        double startLoss = _record.Rows is [{ Time: 0 } first, ..] ? first["loss"] : _startLoss;
+        // A member that has not seen the start must not hide the loss that the others know.
+        double[] own = [measuredAt, _record.Count, _time, _seconds, double.IsNaN(startLoss) ? double.NegativeInfinity : startLoss];
+        Tally total = await round.Sum(new() { Maxima = [.. own, .. _counts.ToArray()] });
+        (_time, _seconds, _counts) = (total.Maxima[2], total.Maxima[3], RunCounts.Of(total.Maxima[5..]));
+        _startLoss = double.IsNegativeInfinity(total.Maxima[4]) ? double.NaN : total.Maxima[4];
+        (_rule, _agreedSeconds) = (new(Experiment, StopRule.RealTimePatience), 0);
         return (total.Maxima[0], total.Maxima[1]);
     }
 
@@ -105,7 +123,7 @@ internal sealed class SiteTraining : IDisposable
             report.Nodes.Sum(node => node.Gradients - node.EarlierGradients),
             report.Nodes.Sum(node => node.Exchanges / 2.0 + node.Updates),
             report.BytesSent,
-            _lane.BytesSent
+            _site.Lane.BytesSent
         );
         // The set-up is no part of the training.
         if (_told == default)
@@ -132,10 +150,10 @@ internal sealed class SiteTraining : IDisposable
             return null;
         Row row = RowOf(measured, pulse);
         _measuringSeconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-        if (ends)
-            SiteEnding.RequireEnd(Experiment, row, _model);
-        StopReason? byMeasures = ends ? SiteEnding.ByMeasures(Experiment, row, measured.Model) : null;
-        if (reason is null && byMeasures is not null)
+        if (row.Time == 0)
+            _startLoss = row["loss"];
+        StopReason? verdict = ends ? Judge(row, measured.Model, reason) : null;
+        if (reason is null && verdict is not null)
         {
             Pause(AtEnd);
             // The report of the result has more than a measurement on the way. The same estimates give the same model.
@@ -143,33 +161,64 @@ internal sealed class SiteTraining : IDisposable
             row = RowOf(measured, pulse);
         }
         _record.Add(row);
-        _host.Options.Site!.Measured = SiteRecord.Cells(row);
-        return (measured, row, byMeasures ?? reason);
+        _site.State.Measured = row.Cells();
+        return (measured, row, verdict);
+    }
+
+    /// <summary>Why the run ends by its time, its counts, its budget or an order; null where it does not.</summary>
+    private StopReason? ByCounts(Row now, Pulse pulse) =>
+        now.Time >= Experiment.Stop.Time * (1 - 1e-12) ? StopReason.Time
+        : pulse.Rounds >= _model.Rounds ? StopReason.Rounds
+        : Experiment.Stop.IsReached(now) ? StopReason.Goal
+        : pulse.IsBudgetSpent ? StopReason.Budget
+        : pulse.IsStopping ? StopReason.StoppedByOperator
+        : null;
+
+    /// <summary>Whether a measurement ends the run. All members judge the same numbers, so they agree.</summary>
+    private StopReason? Judge(Row row, double[] model, StopReason? byCounts)
+    {
+        RequireEnd(row);
+        Row start = _record.Columns.Row(("loss", _startLoss));
+        return _rule.Verdict(start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts, _agreedSeconds);
+    }
+
+    /// <summary>Refuses, at its first measurement, a run that asks for a measure which sites do not have, or that nothing would end.</summary>
+    private void RequireEnd(Row row)
+    {
+        if (Experiment.Privacy is not null || !double.IsFinite(row["loss"]) || (row.Time > 0 && !double.IsNaN(_startLoss)))
+            return;
+        if (Experiment.Stop.Goals?.Keys.FirstOrDefault(name => double.IsNaN(row[name])) is { } unknown)
+        {
+            IEnumerable<string> keys = row.Cells().Keys.Select(Column.Of).Where(column => column.IsGoal).Select(column => column.Key);
+            throw Experiment.Refusal($"stop.{Column.Of(unknown).Key}", $"a measure that these sites have: {string.Join(", ", keys)}");
+        }
+        if (_model.Learner is null && Experiment.Stop is { Time: null, Goals: null } && double.IsNaN(row[StopRule.ErrorBound]))
+            throw InputException.At(Experiment.Place("stop", "time"), "nothing", Support.SiteRules.NeedsTime);
     }
 
     /// <summary>Lets the clocks run until the next measurement or pulse is due, and never beyond the end of the run.</summary>
     /// <remarks><paramref name="ahead"/> is how far the clocks are ahead of the run's time.</remarks>
-    private async Task Train(SumRound round, double ahead, double next, double? end, double seconds)
+    private async Task RunClocks(SumRound round, double ahead, double next, double? end, double seconds)
     {
         Volatile.Write(ref _limit, end + ahead ?? double.PositiveInfinity);
-        if (_host.Options.Site!.Pause is not null)
+        if (_site.State.Pause is not null)
         {
-            _host.Options.Site.Pause = null;
-            _host.Resume();
+            _site.State.Pause = null;
+            Host.Resume();
         }
         // A process that has just started takes up the others' clock, which step sizes may follow.
-        _host.Clock.Hear(_time + ahead);
+        Host.Clock.Hear(_time + ahead);
         if (end is not null)
             _limiter.Change(s_glance, s_glance);
         long began = Stopwatch.GetTimestamp();
         do await Task.Delay(s_glance, round.Over);
-        while (_host.Clock.Now < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
+        while (Host.Clock.Now < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
     }
 
     /// <summary>Called by a timer, so that the clocks also stop while a sum waits for a member that has crashed.</summary>
     private void StopAtLimit()
     {
-        if (_host.Clock.Now >= Volatile.Read(ref _limit) && _host.Options.Site!.Pause is null)
+        if (Host.Clock.Now >= Volatile.Read(ref _limit) && _site.State.Pause is null)
             Pause(AtEnd);
     }
 
@@ -179,7 +228,7 @@ internal sealed class SiteTraining : IDisposable
         {
             try
             {
-                return await _host.Report(detail).WaitAsync(round.Over);
+                return await Host.Report(detail).WaitAsync(round.Over);
             }
             catch (TimeoutException)
             {
@@ -203,12 +252,32 @@ internal sealed class SiteTraining : IDisposable
             ("epsilon", pulse.Epsilon),
         ]);
 
-    private SiteResult Result(StopReason reason, SiteMeasurement measured, Row last, Presence presence, ProcessReport report) =>
-        new(reason, SiteRecord.Cells(last), [.. presence.Names], [.. presence.Missing.Union(report.Excluded.Select(presence.NameOf))])
+    private async Task<SiteResult> Result(
+        SumRound round,
+        StopReason reason,
+        SiteMeasurement measured,
+        Row last,
+        Presence presence,
+        ProcessReport report
+    )
+    {
+        SitePrivacy[] spent = [];
+        if (_ledger?.Account is { } account)
         {
+            IEnumerable<int> own = _model.Own.Intersect(account.Opened);
+            spent = await round.Union(own.Select(node => SitePrivacy.Of(_ledger, node, presence.NameOf(node), last)).ToArray());
+        }
+        // Nodes may have gone on since the last pulse.
+        Dictionary<string, double> cells = last.Cells();
+        foreach (SitePrivacy node in spent)
+            cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
+        return new(reason, cells, [.. presence.Names], [.. presence.Missing.Union(report.Excluded.Select(presence.NameOf))])
+        {
+            Privacy = [.. spent.OrderBy(node => node.Node)],
             Model = measured.Model,
             Confusion = measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,
             Seconds = _seconds,
         };
+    }
 }

@@ -20,9 +20,9 @@ internal static class SiteWords
 
     /// <summary>When the present sites would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>
     public static string Patience(Presence presence, double seconds) =>
-        presence.IsComplete || !presence.IsMajority || seconds <= 0 ? ""
-        : seconds < 100 ? $"; these go on alone in {seconds:0} s"
-        : $"; these go on alone in {seconds / 60:0} min";
+        presence.IsComplete || !presence.IsMajority || seconds <= 0 ? "" : $"; these go on alone in {Duration(seconds)}";
+
+    public static string Duration(double seconds) => seconds < 100 ? $"{seconds:0} s" : $"{seconds / 60:0} min";
 
     /// <summary>How far the training is, and the last measurement with its own time.</summary>
     public static string Progress(Row now, Row? measured, double? end)
@@ -34,6 +34,7 @@ internal static class SiteWords
         return $"{present}; at time {NumberFormat.Number(measured.Time)}: {string.Join(", ", measures)}";
     }
 
-    private static string[] Named(Row row, params string[] columns) =>
+    /// <summary>The measures that a row has of some columns, each with its name.</summary>
+    public static string[] Named(Row row, params string[] columns) =>
         [.. columns.Where(name => double.IsFinite(row[name])).Select(name => $"{Column.Of(name).Title} {NumberFormat.Number(row[name])}")];
 }

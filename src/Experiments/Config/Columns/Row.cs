@@ -36,6 +36,9 @@ public sealed class Row(Columns columns, double[] values) : IEquatable<Row>
         return new(columns, changed);
     }
 
+    /// <summary>The known numbers, by the names of their columns.</summary>
+    internal Dictionary<string, double> Cells() => columns.Names.Zip(values).Where(cell => !double.IsNaN(cell.Second)).ToDictionary();
+
     /// <inheritdoc/>
     public bool Equals(Row? other) => other is not null && values.AsSpan().SequenceEqual([.. other.Values]);
 

@@ -1,8 +1,6 @@
 using System.Runtime.InteropServices;
-using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Fits;
 
@@ -23,12 +21,11 @@ internal sealed record FitResult(StopReason Reason, FitProgress Progress, FitFac
     /// <summary>The seconds of all passes of the last attempt.</summary>
     public double Seconds { get; init; }
 
-    public byte[] ToBytes() => [.. JsonSerializer.SerializeToUtf8Bytes(this, Folds.Json), (byte)'\n', .. MemoryMarshal.AsBytes(X.AsSpan())];
+    public byte[] ToBytes() => AgreedResult.Pack(this, MemoryMarshal.AsBytes(X.AsSpan()));
 
-    public static FitResult Parse(byte[] bytes)
-    {
-        int end = Array.IndexOf(bytes, (byte)'\n');
-        FitResult head = JsonSerializer.Deserialize<FitResult>(bytes.AsSpan(0, end), Folds.Json)!;
-        return head with { X = [.. MemoryMarshal.Cast<byte, double>(bytes.AsSpan(end + 1))] };
-    }
+    public static FitResult Parse(byte[] bytes) =>
+        AgreedResult.Unpack<FitResult>(bytes, out ReadOnlySpan<byte> x) with
+        {
+            X = MemoryMarshal.Cast<byte, double>(x).ToArray(),
+        };
 }

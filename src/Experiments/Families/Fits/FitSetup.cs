@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
-using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
@@ -71,26 +70,18 @@ internal sealed class FitSetup : Setup
 
     internal override int Dimension => Parts.Problem.Shape.Dimension;
 
-    internal override ReadOnlyMemory<byte> Digest => throw NotMeasured();
-
     /// <inheritdoc cref="FitParts.Of"/>
     public static FitSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? ownOf = null) =>
         new(experiment, FitParts.Of(experiment, options ?? new(), ownOf));
 
-    /// <summary>What a fit on several processes came to.</summary>
-    public Outcome OutcomeOf(FitResult result)
+    internal override ISiteRun AtSite(ISiteContext site) =>
+        new SiteFit(this, site.BeginOutput, line => site.Progress(site.State.Standing = line));
+
+    internal override Outcome OutcomeOf(byte[] result)
     {
-        Measures.Row[] rows = [.. result.Progress.Rows.Select(values => new Measures.Row(Columns, values))];
-        return new()
-        {
-            Witness = new FitWitness(this, result),
-            Runtime = Settings.RuntimeSettings.Cluster,
-            Reason = result.Reason,
-            Last = rows[^1],
-            Points = rows,
-            Seconds = result.Seconds,
-            EventsPerSecond = rows[^1]["gradients"] / result.Seconds,
-        };
+        FitResult fit = FitResult.Parse(result);
+        Measures.Row[] rows = [.. fit.Progress.Rows.Select(values => new Measures.Row(Columns, values))];
+        return Outcome.Agreed(new FitWitness(this, fit), fit.Reason, rows, fit.Seconds);
     }
 
     internal override Runnable Begin(IProcesses? processes = null) => new FitRun(this);
@@ -105,14 +96,6 @@ internal sealed class FitSetup : Setup
         return [.. all.Where((_, k) => k % width != columns.Offset && k % width != columns.RowWeights)];
     }
 
-    internal override ClusterMeter Meter() => throw NotMeasured();
-
     private string NameOfNode(int node) =>
         Parts.Graph.Names.IsEmpty ? Parts.Owners.ElementAtOrDefault(node) ?? $"node {node}" : Parts.Graph.NameOf(node);
-
-    private InputException NotMeasured() =>
-        Experiment.Refusal(
-            "method.name",
-            $"a method that keeps running: the processes of {Method.Name} measure and write the model themselves"
-        );
 }

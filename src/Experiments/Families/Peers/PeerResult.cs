@@ -3,7 +3,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Peers;
 
@@ -20,35 +19,19 @@ internal sealed record PeerResult(StopReason Reason, IReadOnlyList<double[]> Row
 
     public long[][]? Confusion { get; init; }
 
-    public static PeerResult Parse(byte[] bytes)
-    {
-        int end = Array.IndexOf(bytes, (byte)'\n');
-        PeerResult head = JsonSerializer.Deserialize<PeerResult>(bytes.AsSpan(0, end), Folds.Json)!;
-        return head with { Model = MemoryMarshal.Cast<byte, float>(bytes.AsSpan(end + 1)).ToArray() };
-    }
-
-    public byte[] ToBytes() =>
-        [.. JsonSerializer.SerializeToUtf8Bytes(this, Folds.Json), (byte)'\n', .. MemoryMarshal.AsBytes(Model.AsSpan())];
-
-    /// <summary>Writes the measurements, the model, the summary and the report.</summary>
-    public RunResult Conclude(PeerSetup setup, RunFolder folder, RunOptions options, ClusterFacts? cluster = null)
-    {
-        Row[] rows = [.. Rows.Select(values => new Row(setup.Columns, values))];
-        folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(rows))));
-        Outcome outcome = new()
+    public static PeerResult Parse(byte[] bytes) =>
+        AgreedResult.Unpack<PeerResult>(bytes, out ReadOnlySpan<byte> x) with
         {
-            Witness = new Witness(setup, this),
-            Runtime = Settings.RuntimeSettings.Cluster,
-            Reason = Reason,
-            Last = rows[^1],
-            Points = rows,
-            Seconds = Seconds,
-            EventsPerSecond = rows[^1]["gradients"] / Seconds,
-            Cluster = cluster,
+            Model = MemoryMarshal.Cast<byte, float>(x).ToArray(),
+        };
+
+    public byte[] ToBytes() => AgreedResult.Pack(this, MemoryMarshal.AsBytes(Model.AsSpan()));
+
+    public Outcome OutcomeOf(PeerSetup setup) =>
+        Outcome.Agreed(new Witness(setup, this), Reason, [.. Rows.Select(values => new Row(setup.Columns, values))], Seconds) with
+        {
             Missing = Lacking.Count == 0 ? "" : $"the final mean lacks {string.Join(", ", Lacking)}",
         };
-        return new(RunOutput.Conclude(setup, outcome, folder, options), rows);
-    }
 
     private sealed class Witness(PeerSetup setup, PeerResult result) : IWitness
     {

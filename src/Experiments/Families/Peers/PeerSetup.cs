@@ -75,17 +75,12 @@ internal sealed class PeerSetup : Setup
 
     internal override RunDescription Description => new PeerDescription(this);
 
-    internal override ReadOnlyMemory<byte> Digest => throw NotMeasured();
-
     /// <inheritdoc cref="GraphParts.Of"/>
     public static PeerSetup Of(Experiment experiment, SetupOptions? options, Func<int, IReadOnlyList<int>>? own = null)
     {
         SupportTable.RequireAnywhere(experiment);
         return new(experiment, GraphParts.Of(experiment, options ?? new(), own));
     }
-
-    /// <summary>The setup of all nodes, with what the file leaves to the data.</summary>
-    public static PeerSetup Tuned(Experiment experiment, SetupOptions options) => (PeerSetup)Setup.Of(experiment, options);
 
     public static string DigestOf(ReadOnlySpan<float> model) => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(model)));
 
@@ -126,8 +121,7 @@ internal sealed class PeerSetup : Setup
 
     internal override Runnable Begin(IProcesses? processes = null) => new PeerRun(this);
 
-    internal override ClusterMeter Meter() => throw NotMeasured();
+    internal override ISiteRun AtSite(ISiteContext site) => new SitePeers(this, site);
 
-    private InputException NotMeasured() =>
-        Experiment.Refusal("method.name", "a method that keeps running: peers measure and write their model themselves");
+    internal override Outcome OutcomeOf(byte[] result) => PeerResult.Parse(result).OutcomeOf(this);
 }

@@ -40,8 +40,11 @@ public sealed class Ledger(string folder)
         double remembered = _shared?.Epsilon ?? 0;
         lock (account)
             return !account.Settings.IsOfRows ? account.Epsilon(0, ofServer)
-                : Math.Max(remembered, account.Opened.Max(node => account.Epsilon(node, _written.TryGetValue(node, out long count) ? count : account.Planned(node))));
+                : Math.Max(remembered, account.Opened.Max(node => account.Epsilon(node, Releases(node))));
     }
+
+    /// <summary>At least the releases of a node that runs here.</summary>
+    internal double Releases(int node) => _written.TryGetValue(node, out long count) ? count : Account!.Planned(node);
 
     /// <summary>At least the releases that a node has made in all its lives.</summary>
     internal long Of(int node) => All().GetValueOrDefault(node).Releases;

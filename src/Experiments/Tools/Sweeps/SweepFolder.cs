@@ -59,6 +59,9 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>Makes the folder of the cells.</summary>
     public void Open() => Directory.CreateDirectory(_folder[Cells]);
 
+    /// <summary>Refuses a folder without a sweep that has files of a sweep's names: these are the user's.</summary>
+    internal void RefuseToReplace() => RunFiles.RefuseToReplace(_folder, HasSweep ? [] : s_files.Except([Inputs]));
+
     /// <summary>Removes what an earlier sweep left.</summary>
     public void Clear()
     {

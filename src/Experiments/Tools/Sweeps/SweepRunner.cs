@@ -25,6 +25,7 @@ public static class SweepRunner
         if (options.Resume && !folder.HasSweep) throw InputException.At("--resume", $"no sweep in {options.Folder}", "the folder of one");
         bool goesOn = folder.HasSweep && !options.Fresh;
         if (goesOn) SweepResumeGuard.Require(sweep, inputs, folder);
+        folder.RefuseToReplace();
         folder.Open();
         if (!goesOn) folder.Clear();
         string resolved = sweep.ResolvedFor(folder.Path);

@@ -31,6 +31,11 @@ internal sealed class Presence
 
     public bool IsMajority => 2 * Count > All;
 
+    /// <summary>Whether the missing nodes are enough to finish the study without those that are present.</summary>
+    public bool IsMinority => 2 * Count < All;
+
+    public bool IsAlone => _members.Count == 1;
+
     /// <summary>The names of the members of the round.</summary>
     public IEnumerable<string> Names => _members.Select(member => member.Name);
 

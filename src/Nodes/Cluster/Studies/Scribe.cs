@@ -34,8 +34,8 @@ internal sealed class Scribe(StudyPlan plan, Notebook notebook, Action<Notebook>
         return Confirm(round, Minutes with { Decisions = Minutes.Decisions.Add(decision) });
     }
 
-    /// <summary>Notes that the member may leave for good.</summary>
-    public void Close() => Store(Notebook with { IsOver = true });
+    /// <summary>Notes that the member may leave, and which members have the result.</summary>
+    public void Close(IEnumerable<string> informed) => Store(Notebook with { IsOver = true, Informed = [.. informed] });
 
     private async Task Confirm(SumRound round, Minutes minutes)
     {

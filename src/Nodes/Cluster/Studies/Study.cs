@@ -14,16 +14,28 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     private const double Soon = 0.1,
         Later = 0.5;
 
+    /// <summary>Seconds that a member spends in a minority before it says that the others may have finished.</summary>
+    private const double Doubt = 5;
+
+    private const string MayHaveFinished =
+        "the other sites may have finished without this one; then it gets the model when one of them, a seed if possible, starts its command again";
+
     private readonly Scribe _scribe = new(plan, notebook, site.Store);
     private readonly Patience _patience = new(plan);
-    private readonly HashSet<string> _written = [];
+    private readonly HashSet<string> _written =
+    [
+        .. notebook.Informed ?? notebook.Minutes.On(Decision.Result)?.Members.Where(_ => notebook.IsOver) ?? [],
+    ];
     private readonly TaskCompletionSource _troubleTold = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private (Question Question, TaskCompletionSource<Decision> Answer)? _asked;
     private string? _trouble;
     private bool _hasTrained;
     private bool _hasWritten;
+    private bool _mayLeave;
 
     public Notebook Notebook => _scribe.Notebook;
+
+    private bool HasBegun => _hasTrained || _scribe.Minutes.Confirmed > 0;
 
     /// <summary>The decision on a topic, when there is one.</summary>
     /// <exception cref="InputException">This member's share does not fit the others.</exception>
@@ -42,11 +54,11 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
         return _troubleTold.Task;
     }
 
-    /// <summary>Takes part until the result is written and no other member needs this one.</summary>
+    /// <summary>Takes part until the result is written and no other member needs this one. A member that has left before serves latecomers.</summary>
     /// <exception cref="RunFailedException">Too few members were present for too long.</exception>
     public async Task Run(MemberSums sums)
     {
-        while (!Notebook.IsOver)
+        while (!_mayLeave)
         {
             SumRound round = sums.Round;
             try
@@ -60,12 +72,12 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     private async Task Attend(SumRound round)
     {
         await _scribe.Recall(round);
-        while (!Notebook.IsOver)
+        while (!_mayLeave)
         {
             Answer();
             Presence presence = new(plan, round.Members, _scribe.Minutes);
             round.Tree = presence.Tree;
-            _patience.See(presence, _hasTrained || _scribe.Minutes.Confirmed > 0, site.Now);
+            _patience.See(presence, HasBegun, site.Now);
             Attendance[] all = await round.Union(OwnAttendance(round));
             bool hasAdvanced = _scribe.Minutes.On(Decision.Result) is { } result
                 ? await Part(result, all)
@@ -87,10 +99,14 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
             return await Settle(round, _asked!.Value.Question);
         if ((mayDecide || !ends) && AreReady(all, ends))
             return await Train(round, presence, ends);
+        bool mayBeLate = plan.WantsResult && HasBegun && presence.IsMinority;
+        if (mayBeLate && _patience.Waited(site.Now) > Doubt)
+            site.Tell(MayHaveFinished);
         if (plan.WantsResult && !presence.IsMajority && _patience.Waited(site.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
             throw new RunFailedException(
                 $"only {presence.Count} of {presence.All} sites are present after {_patience.Waited(site.Now):0} s, and a run needs more than half; "
                     + "start the same command again when the others are ready"
+                    + (mayBeLate ? ", or have finished and start theirs again" : "")
             );
         return false;
     }
@@ -126,11 +142,13 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     private async Task<bool> Part(Decision result, Attendance[] all)
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
-        bool hasWaited = _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
+        bool hasWaited = notebook.IsOver
+            ? _written.IsSupersetOf(notebook.Latecomers) || _patience.Left(site.Now) <= 0
+            : _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {
-            _scribe.Close();
-            return true;
+            _scribe.Close(_written);
+            return _mayLeave = true;
         }
         if (_hasWritten || site.Terms is null)
             return false;

@@ -13,8 +13,8 @@ internal sealed record StudyPlan(int Nodes, Graph? Graph)
     /// <summary>Seconds to wait for members that have not arrived yet.</summary>
     public double WaitToStart { get; init; } = 3600;
 
-    /// <summary>Seconds to wait for members that have gone.</summary>
-    public double WaitForReturn { get; init; } = 60;
+    /// <summary>Seconds to wait for members that have gone: long enough for a reboot.</summary>
+    public double WaitForReturn { get; init; } = 600;
 
     /// <summary>The names of the graph's nodes; empty where they have none.</summary>
     public IReadOnlyList<string> NodeNames => Graph?.Names ?? [];

@@ -1,26 +1,23 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Gossip.Core;
-using Gossip.Experiments.Exports;
-using Gossip.Experiments.Fits;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives.Likelihoods;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Fits;
 
 /// <summary>
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
 /// </summary>
-internal sealed class SiteFit(FitSetup setup, Action<string> progress)
+internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progress) : ISiteRun
 {
     private FitProgress _progress = new();
     private double[] _best = [];
 
-    /// <summary>What all members must agree on beside the experiment.</summary>
     public IEnumerable<string> Terms => [$"{setup.Dimension}", .. setup.Parts.Columns.Features.Columns];
 
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
@@ -29,9 +26,10 @@ internal sealed class SiteFit(FitSetup setup, Action<string> progress)
     private bool IsMasked => setup.Experiment.Exchange.Secure == true;
 
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
-    public async Task<byte[]> Run(SumRound round, Presence presence)
+    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
     {
         RequireCover(round, presence);
+        begin();
         long began = Stopwatch.GetTimestamp();
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
         FitLeader? leader = null;
@@ -61,17 +59,7 @@ internal sealed class SiteFit(FitSetup setup, Action<string> progress)
         }
     }
 
-    /// <summary>Writes all files of a result, and has them on the disk before it returns.</summary>
-    public Summary Write(RunFolder folder, byte[] result)
-    {
-        Outcome outcome = setup.OutcomeOf(FitResult.Parse(result));
-        folder.Write(RunFolder.Experiment, text => text.Write(setup.Experiment.ResolvedFor(folder.Path)));
-        folder.Write(RunFolder.Metrics, text => text.WriteLine(string.Join('\n', setup.Columns.Lines(outcome.Points))));
-        Summary summary = RunOutput.Conclude(setup, outcome, folder, new() { Folder = folder.Path });
-        RunExports.Write(setup.Experiment.Record, folder);
-        folder.FlushToDisk();
-        return summary;
-    }
+    public void Dispose() { }
 
     private static byte[] Further(byte[] a, byte[] b) => FitMessage.Parse(b).Progress.Passes > FitMessage.Parse(a).Progress.Passes ? b : a;
 

@@ -1,20 +1,18 @@
 using System.Diagnostics;
 using Gossip.Core;
-using Gossip.Experiments.Exports;
-using Gossip.Experiments.Peers;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Peers;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Peers;
 
 /// <summary>
 /// A process's part in a run of peers. The loops train and take their final mean by themselves, whatever happens to the study's rounds.
 /// Small sums follow them, and in the end score the mean on the rows of all members.
 /// </summary>
-internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string> progress, Action<string> notice) : IDisposable
+internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
 
@@ -25,20 +23,20 @@ internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string>
     private FinalMean? _mean;
     private volatile bool _isStopping;
 
-    /// <summary>What all members must agree on beside the experiment.</summary>
     public IEnumerable<string> Terms => [$"{Models[0].Fragments.Length}", .. setup.Features?.Columns ?? []];
 
     private PeerModel[] Models => _models ??= [.. Enumerable.Range(0, setup.Own.Count).Select(setup.ModelOf)];
 
     /// <summary>Follows the loops with the members of a round, until all have ended. The root returns the result, and the others nothing.</summary>
-    public async Task<byte[]> Run(SumRound round, Presence presence, SumLane lane)
+    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
     {
+        site.BeginOutput();
         await _log.Recall(round);
         if (_log.IsEmpty)
             _log.Begin(await Score(round));
         PeerPulse pulse = await TakePulse(round);
         if (!pulse.HasAnyEnded)
-            Start(presence, lane);
+            Start(presence, site.Lane);
         for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round))
             await Task.Delay(s_pause, round.Over);
         _watch.Stop();
@@ -48,16 +46,6 @@ internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string>
             Models[0].Write(_mean.Model);
         PeerScore? score = _mean is null ? null : await Score(round);
         return round.Self == MemberTree.Root ? Result(score, pulse, presence).ToBytes() : [];
-    }
-
-    /// <summary>Writes all files of a result, and has them on the disk before it returns.</summary>
-    public Summary Write(RunFolder folder, byte[] result)
-    {
-        folder.Write(RunFolder.Experiment, text => text.Write(setup.Experiment.ResolvedFor(folder.Path)));
-        Summary summary = PeerResult.Parse(result).Conclude(setup, folder, new() { Folder = folder.Path }).Summary;
-        RunExports.Write(setup.Experiment.Record, folder);
-        folder.FlushToDisk();
-        return summary;
     }
 
     /// <summary>A process that ends leaves the models to the system: a sum that was given up may still score one.</summary>
@@ -72,9 +60,9 @@ internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string>
                 (node, k) => (node, PeerSettings.OnGraph(setup.Rated, node, presence.NameOf(node), since), (IPeerModel)Models[k])
             );
             LongVectors.Release(setup.Dimension);
-            _group = new(lane.Wire, own, setup.Experiment.Stop.Time!.Value, notice);
-            state.Describe = report => PeerProgress.Describe(report, [.. _group.Loops.Select(loop => loop.Progress)], setup.Nodes);
-            state.Finish = () => _isStopping = true;
+            _group = new(lane.Wire, own, setup.Experiment.Stop.Time!.Value, site.Notice);
+            site.State.Describe = report => PeerProgress.Describe(report, [.. _group.Loops.Select(loop => loop.Progress)], setup.Nodes);
+            site.State.Finish = () => _isStopping = true;
             _watch.Start();
         }
         _group.See(
@@ -91,8 +79,8 @@ internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string>
         bool hasEnded = _mean is not null || _group?.HaveEnded() == true;
         PeerPulse pulse = await _log.Take(round, _group?.Loops ?? [], hasEnded, _isStopping);
         _group?.IsFinishing = pulse.IsStopping;
-        state.Measured = SiteRecord.Cells(_log.Last);
-        progress(state.Standing = _log.Words());
+        site.State.Measured = _log.Last.Cells();
+        site.Progress(site.State.Standing = _log.Words());
         return pulse;
     }
 
@@ -116,14 +104,15 @@ internal sealed class SitePeers(PeerSetup setup, SiteState state, Action<string>
 
     private PeerResult Result(PeerScore? score, PeerPulse pulse, Presence presence)
     {
-        StopReason reason =
-            _mean is null ? StopReason.Diverged
-            : pulse.IsStopping ? StopReason.StoppedByOperator
-            : StopReason.Time;
+        double[][] rows = _log.Close(score);
+        StopReason planned = pulse.IsStopping ? StopReason.StoppedByOperator : StopReason.Time;
+        StopReason reason = _mean is null
+            ? StopReason.Diverged
+            : new StopRule(setup.Experiment).Verdict(new(setup.Columns, rows[0]), new(setup.Columns, rows[^1]), () => 0, planned)!.Value;
         IEnumerable<int> lacking = _mean is null ? [] : Enumerable.Range(0, setup.Nodes).Except(_mean.Nodes);
-        return new(reason, _log.Close(score), [.. lacking.Select(presence.NameOf)], _watch.Elapsed.TotalSeconds)
+        return new(reason, rows, [.. lacking.Select(presence.NameOf)], _watch.Elapsed.TotalSeconds)
         {
-            Model = _mean?.Model ?? [],
+            Model = reason == StopReason.Diverged ? [] : _mean!.Model,
             Confusion = score?.Confusion,
         };
     }

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Peers;
 
 /// <summary>The model that peers have ended with. Groups that could not reach each other have one each.</summary>
 /// <param name="Nodes">The nodes whose models are in it.</param>

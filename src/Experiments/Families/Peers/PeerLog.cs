@@ -1,11 +1,10 @@
 using System.Text.Json;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Peers;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Peers;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Peers;
 
 /// <summary>The measurements of peers in real time. Every member keeps them all, so any of them can finish the run.</summary>
 internal sealed class PeerLog(PeerSetup setup)
@@ -87,3 +86,9 @@ internal sealed class PeerLog(PeerSetup setup)
         public bool IsAfter(Kept other) => (Rows.Count, Counts.Steps).CompareTo((other.Rows.Count, other.Counts.Steps)) > 0;
     }
 }
+
+/// <summary>Where the loops of all members stand.</summary>
+/// <param name="IsAnyRunning">Whether some member's loops still train.</param>
+/// <param name="HasAnyEnded">Whether some member's loops have taken their final mean.</param>
+/// <param name="IsStopping">Whether some member has the order to stop.</param>
+internal sealed record PeerPulse(bool IsAnyRunning, bool HasAnyEnded, bool IsStopping);

@@ -1,9 +1,8 @@
 using System.Text.Json;
-using Gossip.Experiments.Fits;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives.Likelihoods;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Fits;
 
 /// <summary>The root's next request, or a member's best parameters at the start of a round; each with the progress so far.</summary>
 internal sealed record FitMessage(FitProgress Progress, SumRequest Request)

@@ -1,0 +1,129 @@
+using System.Text.Json;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Measures;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
+using Gossip.Nodes;
+using Gossip.Objectives.Models;
+using Gossip.Sdp;
+using Gossip.Topology;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>The setup of a site whose nodes have clocks: on a graph, with a server, or online. It knows only its own rows.</summary>
+internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings, Ledger? ledger) : Setup(model.Experiment, "time")
+{
+    private SiteRecord? _record;
+
+    public override IReadOnlyList<string> Warnings => warnings;
+
+    public override IReadOnlyList<Plan> Plans => model.Plans;
+
+    public override Fingerprint Fingerprint => throw new NotSupportedException("a site has the checkpoints of its nodes");
+
+    internal override FeatureMap? Features => model.Features;
+
+    internal override IReadOnlyList<string>? Classes => Features?.Classes is [_, ..] known ? known : null;
+
+    internal override RunWords Words => new("time", "loss", "events", "site");
+
+    internal override int Nodes => model.Nodes;
+
+    internal override int Dimension => model.Dimension;
+
+    internal override RatedGraph? Drawn => model.Schedule?.Shown;
+
+    internal override SiteDescription Description => new(model);
+
+    internal override Runnable Begin(IProcesses? processes = null) => throw new NotSupportedException("a site runs with other sites");
+
+    internal override ISiteRun AtSite(ISiteContext site)
+    {
+        SiteMeter meter = new(model);
+        _record = new(model, meter.ProgramMeasures, site);
+        return new SiteTraining(model, site, meter, _record, ledger);
+    }
+
+    internal override Outcome OutcomeOf(byte[] result)
+    {
+        SiteResult agreed = SiteResult.Parse(result);
+        return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, _record!.Close(agreed.Last), agreed.Seconds) with
+        {
+            Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
+            Privacy = ledger?.Account is { } account ? SitePrivacy.Facts(account, agreed) : null,
+        };
+    }
+
+    internal override void WriteModel(RunFolder folder, ReadOnlySpan<double> x)
+    {
+        double[] numbers = [.. x];
+        model.Write(folder, numbers);
+        if (CoefficientsOf(numbers) is [_, ..] coefficients)
+            folder.Write(RunFolder.Coefficients, Coefficient.Writer(coefficients, each => each));
+        bool hasNames = File.Exists(folder[RunFolder.Model]) || File.Exists(folder[RunFolder.Parameters]);
+        if (hasNames && Experiment.Record.State != true)
+            return;
+        folder.Write(RunFolder.State, text =>
+        {
+            StateFile.WriteHead(text, numbers.Length);
+            StateFile.WriteRow(text, "all", 0, "x", numbers);
+        });
+    }
+
+    /// <summary>The coefficients of a model with a penalty or a domain; none for other models.</summary>
+    internal override Coefficient[] CoefficientsOf(double[] x) => model.Problem is { Term: not null } own ? Coefficient.Of(own, x) : [];
+
+    private sealed class Witness(SiteSetup setup, SiteModel model, SiteResult result) : IWitness
+    {
+        /// <summary>The columns that a summary has properties for.</summary>
+        private static readonly string[] s_usual =
+            "time gradients exchanges rounds updates bytes consensus_distance loss accuracy r2 test_loss test_accuracy".Split(' ');
+
+        public string Digest
+        {
+            get
+            {
+                using StateDigest digest = new();
+                digest.Add(result.Model);
+                return digest.ToString();
+            }
+        }
+
+        private bool HasModel => result.Reason != StopReason.Diverged;
+
+        public void Leave(RunFolder folder)
+        {
+            if (HasModel)
+                setup.WriteModel(folder.Lacking(result.Lacking), result.Model);
+        }
+
+        public Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+            summary with
+            {
+                Edges = model.Schedule?.Union.Edges.Length ?? model.Nodes,
+                Events = summary.Gradients + summary.Communications,
+                EventsPerSecond = (summary.Gradients + summary.Communications) / result.Seconds,
+                Threads = result.Sites.Count,
+                Mu = model.Problem?.Mu ?? double.NaN,
+                L = model.Problem?.L ?? double.NaN,
+                Chi1 = model.Schedule?.Chi1 ?? double.NaN,
+                Chi2 = model.Schedule?.Chi2 ?? double.NaN,
+                TotalRate = model.Schedule?.Graphs[0].TotalRate ?? double.NaN,
+                Rounds = (long?)Summary.Known(run.Last["rounds"]),
+                Updates = (long?)Summary.Known(run.Last["updates"]),
+                R2 = Summary.Known(run.Last["r2"]),
+                ConfusionMatrix = result.Confusion,
+                Sparsity = HasModel && setup.CoefficientsOf(result.Model) is [_, ..] all ? Sparsity.Of(all) : null,
+                Advice = setup.Description.Advice(run),
+                Measures = new(result.Last.ExceptBy(s_usual, cell => cell.Key).ToDictionary(cell => cell.Key, cell => Json(cell.Value)))
+                {
+                    [RunFolder.Sites] = Json(result.Sites),
+                    [RunFolder.Lacks] = Json(result.Lacking),
+                    ["measuring_bytes"] = Json(result.MeasuringBytes),
+                },
+            };
+
+        private static JsonElement Json<T>(T value) => JsonSerializer.SerializeToElement(value, Summary.Options);
+    }
+}

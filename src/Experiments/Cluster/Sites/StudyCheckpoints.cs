@@ -1,0 +1,72 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Studies;
+
+/// <summary>
+/// The checkpoints of one site in one study, on one table. The first study uses the given folder. A study that finds the files of another
+/// one there takes a subfolder with the id of its invitation.
+/// </summary>
+internal sealed class StudyCheckpoints
+{
+    private readonly string _site;
+    private readonly string? _data;
+    private readonly Lazy<string?> _dataHash;
+    private bool _isUnused;
+
+    /// <param name="root">The folder that the user has named.</param>
+    /// <param name="site">The site's name.</param>
+    /// <param name="invitation">The id of the invitation; null for a process that was given its nodes.</param>
+    /// <param name="data">The site's table; null for none.</param>
+    public StudyCheckpoints(string root, string site, string? invitation, string? data)
+    {
+        (_site, _data, _dataHash) = (site, data, new(() => data is null ? null : InputHashes.OfFile(data)));
+        Folder = invitation is null ? root : FolderOf(root, invitation);
+        _isUnused = invitation is not null && !NotebookFile.IsIn(Folder, site);
+    }
+
+    public string Folder { get; }
+
+    private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
+
+    /// <exception cref="InputException">The site has trained on another table in this study.</exception>
+    public void RequireSameData()
+    {
+        if (_dataHash.Value is { } now && File.Exists(HashFile) && File.ReadAllText(HashFile).Trim() != now)
+            throw InputException.At(
+                _data!,
+                "another table than this site had when the study began",
+                "the same table; a study on changed data needs a new invitation"
+            );
+    }
+
+    /// <summary>The training begins, so the checkpoints now depend on the table.</summary>
+    public void BindToData()
+    {
+        _isUnused = false;
+        if (_dataHash.Value is { } hash && !File.Exists(HashFile))
+            AtomicFile.Write(HashFile, hash + "\n");
+    }
+
+    /// <summary>Removes what a site has stored that was refused before it ever trained.</summary>
+    /// <param name="isShared">Whether other sites may keep their nodes' checkpoints in the same folder.</param>
+    public void DiscardUnused(bool isShared)
+    {
+        if (!_isUnused || !Directory.Exists(Folder))
+            return;
+        NotebookFile.Remove(Folder, _site);
+        if (!isShared || !Directory.EnumerateFiles(Folder, "*.study").Any())
+            NodeCheckpoints.Remove(Folder);
+    }
+
+    private string FolderOf(string root, string invitation)
+    {
+        string own = Path.Combine(root, $"study-{invitation[..16]}");
+        if (NotebookFile.IsIn(own, _site))
+            return own;
+        if (NotebookFile.IsIn(root, _site))
+            return NotebookFile.IsOfOther(root, _site, invitation) ? own : root;
+        bool isTaken = Directory.Exists(root) && Directory.EnumerateFiles(root, "*-*.checkpoint*").Any();
+        return isTaken ? own : root;
+    }
+}

@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Studies;
+using Gossip.Nodes.Sums;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>How a family of methods trains at one site of a study. <see cref="Setup.OutcomeOf"/> reads its result.</summary>
+internal interface ISiteRun : IDisposable
+{
+    /// <summary>What all sites must agree on beside the experiment, such as the names of the features.</summary>
+    IEnumerable<string> Terms { get; }
+
+    /// <inheritdoc cref="ISite.Train"/>
+    Task<byte[]> Train(SumRound round, Presence presence, bool ends);
+
+    /// <summary>Keeps the clocks still, where the method has clocks.</summary>
+    void Pause(string why) { }
+}
+
+/// <summary>What a site offers to its <see cref="ISiteRun"/>.</summary>
+internal interface ISiteContext
+{
+    /// <summary>What the site's hosts show to visitors.</summary>
+    SiteState State { get; }
+
+    /// <summary>The sums over the members; known before the training.</summary>
+    SumLane Lane { get; }
+
+    /// <summary>The host of the nodes, for methods that have one; known before the training.</summary>
+    ProcessHost Host { get; }
+
+    /// <summary>The output folder; null for a process that runs beyond <c>stop</c>.</summary>
+    RunFolder? Folder { get; }
+
+    /// <summary>Whether the files in <see cref="Folder"/> are those of an earlier start of this study.</summary>
+    bool Continues { get; }
+
+    /// <summary>Takes the output folder over. A run calls this when it trains, and when no mistake in the input can end it any more.</summary>
+    void BeginOutput();
+
+    /// <summary>Says a line that stays.</summary>
+    void Notice(string line);
+
+    /// <summary>Says what the site is doing now.</summary>
+    void Progress(string line);
+}
+
+/// <summary>A result as sites send and store it: its facts as one line of JSON, then the bytes of its model.</summary>
+internal static class AgreedResult
+{
+    public static byte[] Pack<T>(T facts, ReadOnlySpan<byte> model) =>
+        [.. JsonSerializer.SerializeToUtf8Bytes(facts, Folds.Json), (byte)'\n', .. model];
+
+    public static T Unpack<T>(byte[] bytes, out ReadOnlySpan<byte> model)
+    {
+        int end = Array.IndexOf(bytes, (byte)'\n');
+        model = bytes.AsSpan(end + 1);
+        return JsonSerializer.Deserialize<T>(bytes.AsSpan(0, end), Folds.Json)!;
+    }
+}

@@ -1,0 +1,92 @@
+using System.Runtime.InteropServices;
+using System.Text.Json.Nodes;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>One experiment by <c>gossip run</c> and by real sites leaves the same files and keys, and ends in the same way.</summary>
+public class Sites_beside_one_process
+{
+    private const string Table = "data: tables, target: benign, standardise: true, bias: true";
+    private const string Graph = "graph: complete:3\n";
+
+    private static readonly Dictionary<string, string> s_experiments = new()
+    {
+        ["plain"] = $"problem: {{ {Table}, loss: logistic, l2: 1 }}\n{Graph}method: dadao\nedge-rates: optimal\nstop: {{ time: 20 }}",
+        ["diverging"] =
+            $"problem: {{ {Table}, loss: least-squares }}\n{Graph}method: {{ name: ad-psgd, step-size: 1 }}\nstop: {{ time: 30 }}",
+        ["lasso"] =
+            $"problem: {{ {Table}, loss: least-squares, l2: 1, regulariser: {{ l1: 0.2 }} }}\n{Graph}method: dadao\nstop: {{ time: 20 }}",
+        ["private"] =
+            $"problem: {{ data: tables, target: benign, loss: logistic, l2: 1, batch: 10 }}\n{Graph}"
+            + "method: { name: ad-psgd, step-size: 0.01 }\nprivacy: { epsilon: 3, clip: 1 }\nstop: { time: 10 }",
+        ["server"] = $"problem: {{ {Table}, loss: logistic, l2: 1 }}\nmethod: fedavg\nclients: {{ count: 3 }}\nstop: {{ error: 1.0e-3 }}",
+        ["learner"] =
+            $"problem: {{ stream: {{ file: tables, loss: logistic }}, target: benign, standardise: true, bias: true }}\n{Graph}"
+            + "method: { name: sea-omd, schedule: asynchronous }\nstop: { rounds: 30 }",
+        ["newton"] = $"problem: {{ {Table}, loss: logistic }}\n{Graph}method: newton",
+        ["peers"] =
+            $"problem: {{ data: tables, target: benign, loss: torch, model: mlp, hidden: [8] }}\n{Graph}"
+            + "method: { name: peers, step-size: 0.01 }\nstop: { time: 50 }",
+    };
+
+    /// <summary>Keys that need the optimum, the rows of all nodes or a simulated machine. docs/how-to/train-across-sites.md says so.</summary>
+    private static readonly string[] s_ofOneProcess =
+    [
+        .. "node_errors forecast_rate expected_rate slowdown_causes held_back busiest_node busiest_node_id one_process".Split(' '),
+        .. "effective_client_weights surrogate_optimum_distance rounds_per_second bound gradient_variance gradient_variation".Split(' '),
+        .. "surrogate_weights mean_rounds".Split(' '),
+    ];
+
+    /// <summary>Sums over rows without noise, which do not leave a private site.</summary>
+    private static readonly string[] s_notPrivate = ["loss", "accuracy", "confusion_matrix"];
+
+    [Fact]
+    public void Agree_on_a_plain_run() => Compare("plain");
+
+    [FullTheory]
+    [InlineData("diverging"), InlineData("lasso"), InlineData("private"), InlineData("server")]
+    [InlineData("learner"), InlineData("newton"), InlineData("peers")]
+    public void Agree_on_files_keys_and_the_end(string kind) => Compare(kind);
+
+    private static void Compare(string kind)
+    {
+        bool hasTorch = OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64;
+        Assert.SkipWhen(kind == "peers" && !hasTorch, "no libtorch for this machine");
+        using ThreeSites sites = new(apart: false);
+        sites.Invite(s_experiments[kind]);
+        Running[] all = [sites.Start("run", "run.yaml", "--out", "whole"), .. ThreeSites.Names.Select(name => sites.Join(name))];
+
+        foreach (Running process in all)
+            process.Code(40).ShouldBe(kind == "diverging" ? 1 : 0, process.Said);
+
+        JsonObject whole = sites.Json("whole/summary.json").AsObject();
+        string[] keys = [.. whole.Select(pair => pair.Key).Except(s_ofOneProcess).Where(key => !key.Contains("regret"))];
+        // Sites keep no model that has diverged.
+        string[] files = [.. FilesOf("whole").Where(file => kind != "diverging" || file != "model.json")];
+        foreach (string name in ThreeSites.Names)
+        {
+            JsonObject own = sites.Json($"{name}/out/summary.json").AsObject();
+            FilesOf($"{name}/out").ShouldBe(files, ignoreOrder: true);
+            keys.Except(own.Select(pair => pair.Key)).ShouldBe(kind == "private" ? s_notPrivate : []);
+            ((string?)own["stop_reason"]).ShouldBe((string?)whole["stop_reason"]);
+            ((string?)own["digest"]).ShouldBe((string?)sites.Json("bern/out/summary.json")["digest"]);
+            File.ReadAllText(sites[$"{name}/out/report.html"]).ShouldNotContain("To reproduce");
+        }
+        if (kind == "private")
+            ShouldShowThePrivacyOfAll(sites);
+
+        IEnumerable<string> FilesOf(string folder) => Directory.EnumerateFiles(sites[folder]).Select(file => Path.GetFileName(file));
+    }
+
+    private static void ShouldShowThePrivacyOfAll(ThreeSites sites)
+    {
+        JsonNode privacy = sites.Json("graz/out/summary.json")["privacy"]!;
+        JsonNode[] nodes = [.. privacy["nodes"]!.AsArray().Select(node => node!)];
+        double epsilon = (double)JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["privacy"]!["epsilon"]!;
+        epsilon.ShouldBeInRange(1e-3, 3);
+        ((double)privacy["epsilon"]!).ShouldBe(epsilon);
+        nodes.Max(node => (double)node["epsilon"]!).ShouldBe(epsilon);
+        nodes.Select(node => (string?)node["name"]).ShouldBe(ThreeSites.Names);
+        nodes.Select(node => node["sampling_rate"] is not null).ShouldBe([false, true, false], "a rate tells the number of rows");
+    }
+}

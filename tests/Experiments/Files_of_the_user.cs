@@ -1,0 +1,49 @@
+using Gossip.Core;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>A user's file may have the name of a file that runs write.</summary>
+public sealed class Files_of_the_user : IDisposable
+{
+    private const string Own = "time,patient\n1,2\n";
+
+    private readonly Bench _bench = new("problem: { data: rows.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:3\nstop: { time: 2 }");
+
+    public Files_of_the_user() => _bench.Write("rows.csv", Enumerable.Range(1, 9).Select(row => (double[])[Math.Sin(row), row]));
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData("predictions.csv"), InlineData("events.csv"), InlineData("state.csv"), InlineData("coefficients.csv")]
+    public void Stay_through_runs_that_do_not_write_them(string name)
+    {
+        _bench.Write($"out/{name}", Own);
+
+        _bench.Run();
+        _bench.Run();
+
+        File.ReadAllText(_bench[$"out/{name}"]).ShouldBe(Own);
+    }
+
+    [Theory]
+    [InlineData("events.csv"), InlineData("metrics.csv"), InlineData("model.json"), InlineData("report.html")]
+    [InlineData("experiment.yaml")]
+    public void Refuse_a_run_that_would_replace_them(string name)
+    {
+        _bench.Write($"out/{name}", Own);
+
+        Should.Throw<InputException>(() => _bench.Run("record.events=true")).Message.ShouldContain($"{name}: found a file that no run");
+
+        File.ReadAllText(Directory.GetFileSystemEntries(_bench["out"]).ShouldHaveSingleItem()).ShouldBe(Own);
+    }
+
+    [Fact]
+    public void Are_not_those_of_an_earlier_run()
+    {
+        _bench.Run("record={ events: true, state: true }", "problem.regulariser={ l1: 0.1 }");
+
+        _bench.Run();
+
+        Directory.GetFiles(_bench["out"], "*.csv").Select(Path.GetFileName).ShouldBe(["metrics.csv"]);
+    }
+}
