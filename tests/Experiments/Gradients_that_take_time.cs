@@ -34,7 +34,7 @@ public sealed class Gradients_that_take_time : IDisposable
     [InlineData("nodes.speed={ 3: 0.2 }", 1.25, 5)]
     [InlineData("nodes.speed={ 3: 0.1 }", 2.5, 10)]
     [InlineData("links.latency=0.5", 5, 1)]
-    public void Are_as_many_as_a_queue_with_one_waiting_place_serves(string machines, double unit, double slowest)
+    public void Are_as_many_as_a_queue_with_four_waiting_places_serves(string machines, double unit, double slowest)
     {
         const double Time = 20_000;
         using GossipSetup setup = GossipSetup.Of(_bench.Read(machines, "edge-rates.total=8"));
@@ -136,6 +136,16 @@ public sealed class Gradients_that_take_time : IDisposable
     public void Make_a_round_last_as_long_as_its_slowest() =>
         _bench.Run(Slow, "method=allreduce-nesterov").SimulatedTime!.Value.ShouldBe(50 * 5, 1e-9);
 
-    /// <summary>Gradients per unit, if each takes d units. After a gradient without a tick, which has the chance e^(−d), the node waits one unit on average.</summary>
-    private static double Served(double d) => 1 / (d + Math.Exp(-d));
+    /// <summary>
+    /// Gradients per unit, if each takes d units: the queue M/D/1/5. Let πₖ be the chance that a gradient ends with k ticks waiting, and aₖ that of
+    /// k ticks during a gradient. Then πₖ = π₀aₖ + Σ πⱼaₖ₊₁₋ⱼ over j = 1 to k + 1, and a node without a waiting tick rests for one unit on average.
+    /// </summary>
+    private static double Served(double d)
+    {
+        double[] a = [.. new[] { 1, 1, 2, 6 }.Select((factorial, k) => Math.Exp(-d) * Math.Pow(d, k) / factorial)];
+        double[] π = [1, 0, 0, 0, 0];
+        for (int k = 0; k < 4; k++)
+            π[k + 1] = (π[k] - π[0] * a[k] - Enumerable.Range(1, k).Sum(j => π[j] * a[k + 1 - j])) / a[0];
+        return 1 / (d + π[0] / π.Sum());
+    }
 }

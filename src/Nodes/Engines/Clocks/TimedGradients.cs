@@ -1,10 +1,11 @@
 using System.Runtime.InteropServices;
+using Gossip.Nodes.Simulated;
 
 namespace Gossip.Nodes.Clocks;
 
 /// <summary>
 /// The events of another source, where gradients take time as on a real cluster. A tick of a free node starts a gradient.
-/// One tick waits while the node is busy, and further ticks are dropped. Exchanges go on meanwhile.
+/// Up to <see cref="UnitRule.MostWaitingTicks"/> ticks wait while the node is busy, and further ones are dropped. Exchanges go on meanwhile.
 /// The events of a node's gradient clock are thus a start, an end, a start, and so on.
 /// </summary>
 /// <param name="ticks">Ticks of gradient clocks, and exchanges.</param>
@@ -15,7 +16,7 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
 
     private readonly PriorityQueue<int, (double Time, int Node)> _ends = new();
     private readonly bool[] _isBusy = new bool[durations.Count];
-    private readonly bool[] _waits = new bool[durations.Count];
+    private readonly int[] _waiting = new int[durations.Count];
     private readonly List<Event> _events = [];
     private int _taken;
 
@@ -54,14 +55,14 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
         if (tick.Clock >= durations.Count)
             _events.Add(tick);
         else if (_isBusy[tick.Clock])
-            _waits[tick.Clock] = true;
+            _waiting[tick.Clock] = Math.Min(UnitRule.MostWaitingTicks, _waiting[tick.Clock] + 1);
         else
             Start(tick.Clock, tick.Time);
     }
 
     private void Start(int node, double time)
     {
-        (_isBusy[node], _waits[node]) = (true, false);
+        _isBusy[node] = true;
         _events.Add(new(time, node));
         _ends.Enqueue(node, (time + durations[node], node));
     }
@@ -74,8 +75,10 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
             _ends.Dequeue();
             _events.Add(new(end.Time, node));
             _isBusy[node] = false;
-            if (_waits[node])
-                Start(node, end.Time);
+            if (_waiting[node] == 0)
+                continue;
+            _waiting[node]--;
+            Start(node, end.Time);
         }
     }
 }

@@ -9,14 +9,22 @@ internal static class UnitRule
     /// <summary>No gradient lasts more than so many units: with older gradients, accelerated methods diverge.</summary>
     public const double LongestGradient = 4;
 
+    /// <summary>So many ticks wait while a node is busy; further ticks are dropped.</summary>
+    public const int MostWaitingTicks = 4;
+
     /// <summary>The unit that gradient work asks for: 1.25 times the lower median, or a quarter of the slowest. It is 0 without durations.</summary>
     /// <param name="durations">How long a gradient takes, for each node, in any measure of time.</param>
     public static double OfGradients(IEnumerable<double> durations)
     {
-        double[] sorted = [.. durations.Order()];
-        if (sorted.Length == 0)
-            return 0;
-        double typical = sorted[(sorted.Length - 1) / 2];
-        return Math.Max(TypicalGradients * typical, sorted[^1] / LongestGradient);
+        double[] all = [.. durations];
+        return all.Length == 0 ? 0 : Math.Max(TypicalGradients * Typical(all), all.Max() / LongestGradient);
+    }
+
+    /// <summary>The lower median of one or more durations.</summary>
+    public static double Typical(IEnumerable<double> durations)
+    {
+        double[] sorted = [.. durations];
+        Array.Sort(sorted);
+        return sorted[(sorted.Length - 1) / 2];
     }
 }
