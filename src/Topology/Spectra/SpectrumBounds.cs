@@ -40,6 +40,8 @@ internal static class SpectrumBounds
         if (!mixesWell && !hasHub && Elimination.Of(laplacian, mostFill: 50_000_000, FactorWork) is not null)
             return null;
         Narrow(mostSteps, share: 0.9);
+        // The exact values would take longer still, so a bound that is too loose gets more steps.
+        Narrow(10 * mostSteps, share: 0.5);
         if (!(lambda2.Lower > lambda2.Upper / 4))
             return null;
         double chi2 = LargestResistance(rated, laplacian, lambda2.Lower) / 2;
