@@ -7,8 +7,8 @@ namespace Gossip.Experiments.Running;
 /// <summary>How a run of models ended, in a sentence without its subject.</summary>
 internal static class Endings
 {
-    /// <summary>The sentence; <paramref name="advice"/> in brackets is for one that diverged.</summary>
-    public static string Of(Outcome run, StopSettings stop, string advice)
+    /// <summary>The sentence; <paramref name="advice"/> in brackets is for one that diverged, and <paramref name="saved"/> for one that was interrupted.</summary>
+    public static string Of(Outcome run, StopSettings stop, string advice, string saved = "the state is saved")
     {
         Row last = run.Last;
         string with = With(last), at = $"at time {NumberFormat.Number(last.Time)}";
@@ -18,7 +18,7 @@ internal static class Endings
             StopReason.Goal when stop.Reached(last) is { } goal => $"reached {(goal.IsCount ? $"{Display.Count(last.Count(goal.Name))} {goal.Title}" : $"{goal.Title} {NumberFormat.Number(last[goal.Name])}")} {at}",
             StopReason.Budget => $"spent its privacy budget {at}, with {with}",
             StopReason.EventsExhausted => $"replayed all recorded events, to {with}",
-            StopReason.Interrupted => $"interrupted {at} with {with}; {(run.Cluster is null ? "the state is saved" : "its processes have ended")}",
+            StopReason.Interrupted => $"interrupted {at} with {with}; {(run.Cluster is null ? saved : "its processes have ended")}",
             StopReason.StoppedByOperator => $"stopped on request {at} with {with}",
             StopReason.LostQuorum => $"{run.Why} {at} with {with}",
             StopReason.Diverged => $"diverged: {Size(run)} {at}{advice}",

@@ -218,6 +218,7 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public void Dispose()
     {
+        KeepsNotes = false;
         _lane?.Dispose();
         _run?.Dispose();
     }

@@ -29,10 +29,12 @@ internal sealed class StudyCheckpoints
 
     private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
 
+    private string? StoredHash => File.Exists(HashFile) ? File.ReadAllText(HashFile).Trim() : null;
+
     /// <exception cref="InputException">The site has trained on another table in this study.</exception>
     public void RequireSameData()
     {
-        if (_dataHash.Value is { } now && File.Exists(HashFile) && File.ReadAllText(HashFile).Trim() != now)
+        if (_dataHash.Value is { } now && !_isUnused && StoredHash is { } then && then != now)
             throw InputException.At(
                 _data!,
                 "another table than this site had when the study began",
@@ -44,7 +46,7 @@ internal sealed class StudyCheckpoints
     public void BindToData()
     {
         _isUnused = false;
-        if (_dataHash.Value is { } hash && !File.Exists(HashFile))
+        if (_dataHash.Value is { } hash && hash != StoredHash)
             AtomicFile.Write(HashFile, hash + "\n");
     }
 

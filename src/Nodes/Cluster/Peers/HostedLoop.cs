@@ -81,7 +81,7 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
 
     void IPeerDriver.End(string? failure) => _orders.Add(() => (HasMean, _hasEnded) = (failure is null, true));
 
-    void IPeerDriver.Notice(string line) => _group.Notice(line.Replace("this peer", Progress.Members[0], StringComparison.Ordinal));
+    void IPeerDriver.Notice(string line) => _group.Notice($"{Progress.Members[0]}: {line}");
 
     bool IPeerLinks.TrySend(string to, in PeerMessage message, ReadOnlySpan<byte> bytes)
     {
