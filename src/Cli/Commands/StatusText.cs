@@ -25,8 +25,8 @@ internal static class StatusText
         if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
         Table(text, ["process", "nodes", "unit", "margin", "checkpoint", "state"], status.Processes.Select(p =>
             (string[])[p.Name, p.Nodes, Milliseconds(p.UnitSeconds), double.IsNaN(p.Margin) ? "-" : NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
-        Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>
-            (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds)]), status.NodeList.Length);
+        Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient", "busy"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>
+            (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds), n.Busy is { } busy ? SlowdownAnalysis.Share(busy) : "-"]), status.NodeList.Length);
         Table(text, ["edge", "planned", "realised", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
             (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", Milliseconds(e.LatencySeconds), Milliseconds(e.DeadlineSeconds), $"{e.Backlog}"]), status.Edges.Length);
         return WithVerdict(text, status);

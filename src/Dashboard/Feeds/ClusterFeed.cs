@@ -216,7 +216,10 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         (NodeReport report, string process) = known;
         bool isServer = _processes.TryGetValue(process, out ProcessReport? owner) && owner.Server is not null && node == owner.Nodes[^1].Node;
         return new(node, isServer ? "server" : $"{node}", process, isThere, isThere ? shading.Of(node) : "gone", shading.Words(node),
-            Display.Count(report.Gradients), Display.Count(report.Exchanges), Display.Number(report.Time), report.GradientSeconds > 0 ? $"{Display.Number(report.GradientSeconds * 1e3)} ms" : "");
+            Display.Count(report.Gradients), Display.Count(report.Exchanges), Display.Number(report.Time), report.GradientSeconds > 0 ? $"{Display.Number(report.GradientSeconds * 1e3)} ms" : "")
+        {
+            Busy = isThere && report.Busy is { } busy ? FormattableString.Invariant($"{100 * busy:0} %") : "",
+        };
     }
 
     private IReadOnlyList<EdgeLine> Edges()

@@ -90,11 +90,11 @@ function show() {
 
   by('nodes-section').hidden = p.nodes.length === 0;
   setText(by('error-name'), p.errorName);
-  keep(by('nodes'), p.nodes, n => n.id, () => row(['th', 'td', 'td', 'n', 'n', 'n', 'n'], true), (e, n) => {
+  keep(by('nodes'), p.nodes, n => n.id, () => row(['th', 'td', 'td', 'n', 'n', 'n', 'n', 'n'], true), (e, n) => {
     e.className = n.isThere ? '' : 'gone';
     e.firstChild.firstChild.className = `swatch ${n.shade}`;
     setText(e.firstChild.lastChild, n.name);
-    fill(e, 1, [n.process || !n.isThere ? n.isThere ? 'takes part' : 'gone' : '', n.process, n.error, n.gradients, n.exchanges, n.gradientTime]);
+    fill(e, 1, [n.process || !n.isThere ? n.isThere ? 'takes part' : 'gone' : '', n.process, n.error, n.gradients, n.exchanges, n.gradientTime, n.busy]);
   });
   hideEmpty(by('nodes-table'));
   by('peers-section').hidden = p.peers.length === 0;

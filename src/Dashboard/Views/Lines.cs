@@ -8,7 +8,11 @@ public sealed record Tile(string Name, string Value, string Note = "");
 
 /// <summary>A node: where it stands, and the shade of its error, q0 to q6, plain or gone.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeLine(int Id, string Name, string Process, bool IsThere, string Shade, string Error, string Gradients, string Exchanges, string Time, string GradientTime);
+public sealed record NodeLine(int Id, string Name, string Process, bool IsThere, string Shade, string Error, string Gradients, string Exchanges, string Time, string GradientTime)
+{
+    /// <summary>The share of the time in which it has computed lately; empty where that is not measured.</summary>
+    public string Busy { get; init; } = "";
+}
 
 /// <summary>An edge: exchanges per unit of time as planned and as they are, and how it fares: well, weak, poor, young, unused or gone.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]

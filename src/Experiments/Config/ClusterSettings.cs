@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>cluster</c>: what processes of a cluster in real time agree on beside the experiment.</summary>
 public sealed record ClusterSettings(
     [Key("seconds per unit of time at the start; it adapts to the duration of gradients and exchanges", Also = "unit", Above = 0)] double TimeScale = 0.02,
-    [Key("the minimum seconds per unit of time", Also = "least-unit", Above = 0)] double MinTimeScale = 0.002,
+    [Key("the minimum seconds per unit of time; a file without this key gets 0.0002", Also = "least-unit", Above = 0)] double MinTimeScale = 0.002,
     [Key("replaced by messages: float32, which also applies in virtual time")] bool Float32 = false,
     [Key("a folder for checkpoints, from which the next start continues")] string? Checkpoint = null,
     [Key("seconds between two checkpoints", Above = 0)] double CheckpointEvery = 2,
@@ -15,6 +15,9 @@ public sealed record ClusterSettings(
     [Key("the PEM file of its key")] string? CertificateKey = null,
     [Key("the authority's certificate, if the other files do not contain it")] string? Authority = null)
 {
+    /// <summary>The <see cref="MinTimeScale"/> of a file that names none. The constructor's default is that of earlier releases, which programs have compiled in.</summary>
+    internal const double UsualMinTimeScale = 0.0002;
+
     /// <summary>Which vectors of others are suspect; null for the usual rules.</summary>
     [Key("rules for suspect vectors (docs/how-to/lying-nodes.md)")]
     public Screening? Screening { get; init; }

@@ -58,6 +58,7 @@ internal static class ExperimentReader
             Folder = Path.GetFullPath(UserPath.Combine(Path.GetDirectoryName(Path.GetFullPath(path))!, read.Folder)),
             Start = read.Start.Settled(root.Child("start"), root.IsWord("start")),
             Messages = read.Cluster.Float32 && read.Runtime.IsReal ? new SinglePrecision() : read.Messages,
+            Cluster = WithUsualPace(read.Cluster, root.Child("cluster")),
             Stop = WithEnd(read, root.Child("stop")),
             Record = WithUsualOutput(read, root.Child("record")),
             Source = document,
@@ -87,6 +88,14 @@ internal static class ExperimentReader
             ?? (isOpen && goals is null && experiment.Privacy is null && !experiment.Profile.IsFit ? StopSettings.Default.Error : null);
         double? time = stop.Time ?? (isOpen || (!isSure && goals is not null) ? StopSettings.Default.Time : null);
         return new(section.Fill("error", error), section.Fill("time", time), null, goals);
+    }
+
+    /// <summary>The section <c>cluster</c>, with the shortest unit that clocks can keep unless the file asks for another.</summary>
+    private static ClusterSettings WithUsualPace(ClusterSettings cluster, Section section)
+    {
+        double least = section.Has("min-time-scale") ? cluster.MinTimeScale : ClusterSettings.UsualMinTimeScale;
+        section.Fill<double>("min-time-scale", least);
+        return cluster with { MinTimeScale = least };
     }
 
     /// <summary>The section <c>record</c>, with the defaults of the method's family.</summary>

@@ -143,7 +143,8 @@ internal static class PeerRules
                         // Stored runs have the default of their release written down.
                         (
                             "cluster.min-time-scale",
-                            e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale && e.Cluster.MinTimeScale != 0.002
+                            e.Cluster.MinTimeScale != ClusterSettings.UsualMinTimeScale
+                                && e.Cluster.MinTimeScale != new ClusterSettings().MinTimeScale
                         ),
                     ]
             ) with

@@ -69,6 +69,9 @@ public sealed unsafe class LinearKernel
     /// <summary>A gradient event that changes the flowed rows by s times as much. (rows, f, v, s)</summary>
     private ExchangeKernel ScaledGradient => field ??= _compiler.ScaledGradient();
 
+    /// <summary>Compiles now what a node in real time calls.</summary>
+    internal void Compile() => _ = (Estimate, Message, Flow, Method.Schedule is null ? Gradient : (Delegate)ScaledGradient);
+
     /// <summary>The kernel of one of the method's <see cref="LinearMethod.Stages"/>; this one after the last of them.</summary>
     public LinearKernel OfStage(int stage) => stage < _stages.Length ? _stages[stage] : this;
 

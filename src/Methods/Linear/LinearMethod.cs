@@ -71,6 +71,9 @@ public sealed record LinearMethod
     /// <summary>The stages that come before this method, in order; none for most. They take its schedule, compression and distrust.</summary>
     public ImmutableArray<MethodStage> Stages { get; init; } = [];
 
+    /// <summary>The rows that belong to a common point, from which a cluster starts when its members change; null for a method without dual rows.</summary>
+    internal RestState? Rest { get; init; }
+
     /// <summary>Whether there are gradient events at all.</summary>
     public bool TakesGradients => GradientGain.Any(g => g != 0);
 
@@ -108,6 +111,7 @@ public sealed record LinearMethod
             ColdStart = [.. ColdStart, .. start],
             WarmStart = [.. WarmStart, .. start],
             WarmStartGradient = [.. WarmStartGradient, .. zeros],
+            Rest = null,
         };
     }
 

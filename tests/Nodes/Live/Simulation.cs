@@ -30,6 +30,7 @@ internal sealed class Simulation : IDisposable
     private readonly IObjective[] _objectives;
     private readonly double[][] _starts;
     private readonly HashSet<int> _busy = [];
+    private readonly HashSet<LiveNode> _asked = [];
     private readonly PriorityQueue<Action, (double, long)> _agenda = new();
     private readonly Dictionary<(int Node, uint Life, int Peer, ulong Era), long> _applied = [];
     private Draws _draws;
@@ -96,11 +97,13 @@ internal sealed class Simulation : IDisposable
         Announce();
     }
 
-    /// <summary>A node comes, or comes back, with its objective and an estimate as its checkpoint.</summary>
-    public void Join(int node, uint incarnation)
+    /// <summary>A node comes, or comes back, with its objective, and with an estimate as its checkpoint or none. It begins alone, as in a process.</summary>
+    public void Join(int node, uint incarnation, double[]? checkpoint = null)
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
-        Nodes[node] = Make(node, _planner.Of(Incarnations, order: _ordered));
+        LiveNode life = Nodes[node] = Make(node, _planner.Of([.. Incarnations.Select((each, other) => other == node ? each : 0)]));
+        if (checkpoint is not null) life.Resume(checkpoint, Now, 1);
+        life.Switch(_planner.Of(Incarnations, order: _ordered), Now);
         Wind(node);
         Announce();
     }
@@ -113,9 +116,11 @@ internal sealed class Simulation : IDisposable
     }
 
     /// <summary>The largest |xᵢ − x*| over the nodes that are there, x* being the optimum of theirs.</summary>
-    public double Error()
+    public double Error() => DistanceTo(Optimum(Alive.Select(n => n.Id)));
+
+    /// <summary>The largest |xᵢ − x| over the nodes that are there.</summary>
+    public double DistanceTo(double[] optimum)
     {
-        double[] optimum = Optimum(Alive.Select(n => n.Id));
         double error = 0;
         double[] x = new double[Padding.Of(Dimension)];
         foreach (LiveNode node in Alive)
@@ -158,7 +163,7 @@ internal sealed class Simulation : IDisposable
 
     private LiveNode Make(int id, MembershipView epoch)
     {
-        LiveNode node = new(id, epoch, new Post(this), new(0.05, 0.05)) { Memory = _objectives[id] as ILiveState, Applied = (_, link) => Check(id, link) };
+        LiveNode node = new(id, epoch, new Post(this), new(0.05, 0.05)) { Memory = _objectives[id] as ILiveState, Term = (_objectives[id] as Composite)?.Term, Applied = (_, link) => Check(id, link) };
         node.Start(_starts.Length > 0 ? _starts[id] : new double[6 * Dimension], Now);
         return node;
     }
@@ -197,13 +202,16 @@ internal sealed class Simulation : IDisposable
         {
             if (Nodes[node] != life || _isQuiet) return;
             At(Now + Exponential(1), Gradient);
+            if (!life.WantsGradient || _asked.Contains(life)) return;
             if (life.Memory is not null && !_busy.Add(node)) return; // who remembers takes one gradient at a time
             double[] x = new double[Padding.Of(Dimension)], v = new double[x.Length];
-            life.Estimate(Now, x);
+            EraStart? asker = life.BeginGradient(Now, x);
+            if (asker is not null) _asked.Add(life);
             _objectives[node].Gradient(x, 0, v.AsSpan(0, life.Memory is null ? Dimension : v.Length));
             At(Now + _weather.GradientTime, () =>
             {
-                if (Nodes[node] == life) life.ApplyGradient(Now, v);
+                if (Nodes[node] == life) life.ApplyGradient(Now, v, asker: asker);
+                if (asker is not null) _asked.Remove(life);
                 _busy.Remove(node);
             });
         }

@@ -22,7 +22,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly StopRule _rule = new(setup.Experiment, StopRule.RealTimePatience);
     private readonly RunCounters _counters = new();
     private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
-    private double _movedTo;
+    private double _movedTo, _unseen;
     private bool _isPaused;
     private string _told = "", _why = "";
     private Measurement? _reading;
@@ -30,9 +30,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Action<Row> _record = _ => { };
 
     /// <summary>Seconds since the first measurement of the cluster.</summary>
-    private double Seconds => _ranFrom == 0 ? 0 : Stopwatch.GetElapsedTime(_ranFrom).TotalSeconds;
+    private double Watched => _ranFrom == 0 ? 0 : Stopwatch.GetElapsedTime(_ranFrom).TotalSeconds;
 
-    private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
+    /// <summary>Seconds since the first clock began to run: a short run may be half over when it is first measured.</summary>
+    private double Seconds => _unseen + Watched;
+
+    private double EventsPerSecond => Watched > 0 && _reading is { } reading ? (reading.Events - _before) / Watched : 0;
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
@@ -60,7 +63,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 if (earlier.Count > 0 || supervisor.Restarts > 0) client.Reached = _counters.Time;
                 foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
                 reason = Look(watch, states);
-                if (reason is null) await Task.Delay(_isPaused ? ShowEvery : Tick).ConfigureAwait(false);
+                if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick).ConfigureAwait(false);
             }
             Task<Outcome> ending = Finish(reason.Value, watch);
             await Waits.Explain(ending, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
@@ -201,10 +204,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (now is not null)
         {
             if (_ranFrom == 0) (_ranFrom, _before) = (Stopwatch.GetTimestamp(), now.Events);
+            _unseen = Math.Max(_unseen, reports.Max(report => report.Seconds) - Watched);
             _reading = now;
             Tell(now);
             _isPaused = now.State.Paused.Length > 0;
-            watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, 0.05, 0.5));
+            watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, 0.02, 0.5));
             if (isDue && now.Point.Time > _points[^1].Time)
             {
                 Add(now.Point);

@@ -150,7 +150,7 @@ public sealed record ClusterStatus
             BytesSent = second.Sum(r => r.BytesSent),
             ConsensusDistance = holder is null ? Spread([.. inIt.SelectMany(r => r.Nodes).Select(n => n.Rows)]) : double.NaN,
             Processes = [.. second.Select(r => Of(r, epoch))],
-            NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness))).OrderBy(n => n.Node)],
+            NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness) { Busy = n.Busy })).OrderBy(n => n.Node)],
             Edges = [.. inIt.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Where(e => e.Rate > 0).Select(e => Of(n, e, rates, time - before))).OrderBy(e => (e.I, e.J))],
             Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),

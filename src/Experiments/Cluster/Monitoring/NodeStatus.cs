@@ -11,4 +11,8 @@ namespace Gossip.Experiments.Outside;
 /// <param name="GradientSeconds">How long a gradient takes, smoothed.</param>
 /// <param name="Staleness">Units of time since its last event.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record NodeStatus(int Node, string Process, long Gradients, long Exchanges, long Resends, double GradientSeconds, double Staleness);
+public sealed record NodeStatus(int Node, string Process, long Gradients, long Exchanges, long Resends, double GradientSeconds, double Staleness)
+{
+    /// <summary>The share of the time in which it has computed lately, from 0 to 1; null where that is not measured.</summary>
+    public double? Busy { get; init; }
+}

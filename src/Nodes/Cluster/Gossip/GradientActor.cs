@@ -30,7 +30,7 @@ internal sealed class GradientActor(IObjective objective, double speed, double[]
             failure = cause;
         }
         double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-        if (speed < 1) Thread.Sleep(TimeSpan.FromSeconds(seconds / speed - seconds));
+        if (speed < 1) FineSleep.For(seconds / speed - seconds);
         Sender.Tell(new GradientDone(seconds / steps / Math.Min(1, speed), failure), Self);
     }
 

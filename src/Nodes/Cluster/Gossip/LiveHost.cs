@@ -24,12 +24,13 @@ public sealed class LiveHost : ProcessHost
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
     private long _epochs;
+    private double _expectedSeconds;
 
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
-        (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
+        (Units.Overlap, Units.IsAccelerated, Units.WeighsByGradients) = (definition.Overlap, definition.IsAccelerated, definition.WeighsByGradients);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
         MembershipView alone = Alone();
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
@@ -75,9 +76,12 @@ public sealed class LiveHost : ProcessHost
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
     {
         NodeCheckpoint?[] checkpoints = [.. own.Select(o => options.CheckpointFolder is { } folder ? NodeCheckpoint.Find(folder, o.Node, definition.Dimension + o.Objective.MemoryLength(), definition.Digest.Span) : null)];
-        double seconds = Math.Max(GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count), definition.Dimension / NumbersPerSecond);
-        LiveHost host = new(definition, own, options.For(definition.Graph.Nodes, own.Count, TimeScaleController.PerGradient * seconds), checkpoints);
-        host.Units.Expect(seconds);
+        LiveHost host = new(definition, own, options.For(definition.Graph.Nodes, own.Count, definition.Dimension / NumbersPerSecond), checkpoints)
+        {
+            _expectedSeconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count),
+        };
+        foreach (int node in host.OwnNodes) host.Units.Learn(node, host.ExpectedSeconds(node), 0, default, 0, isUnmeasured: true);
+        host.Units.Announce();
         return Started(host);
     }
 
@@ -97,6 +101,18 @@ public sealed class LiveHost : ProcessHost
             RowNames = _nodes[0].Epoch.Kernel.Method.Rows,
             Rates = RateOrder.Parse(Orders.Rates).Label,
         };
+    }
+
+    /// <summary>Compiles an epoch's method, and connects to the neighbours before the first epoch. In a node's actor, both would cost many short units.</summary>
+    internal async Task<MembershipView> Prepare(MembershipView epoch, Member?[] owners)
+    {
+        IEnumerable<int> neighbours = OwnNodes.SelectMany(node => epoch.Rated.Graph.NeighboursOf(node).ToArray()).Select(neighbour => neighbour.Node).Except(OwnNodes);
+        PeerAddress[] lanes = _epoch is null ? [.. neighbours.Select(node => MemberRoles.LaneOf(owners[node]!)).Distinct().Where(lane => lane != Lane)] : [];
+        bool AreConnected() => lanes.Count(Wire.Connect) == lanes.Length;
+        AreConnected();
+        epoch.Kernel.OfStage(0).Compile();
+        for (int looks = 0; looks < 200 && !AreConnected(); looks++) await Task.Delay(5).ConfigureAwait(false);
+        return epoch;
     }
 
     /// <summary>Goes over to an epoch.</summary>
@@ -127,7 +143,7 @@ public sealed class LiveHost : ProcessHost
         for (int k = 0; k < _nodes.Length; k++)
         {
             (LiveNode node, Inbox inbox) = (_nodes[k], new Inbox(1024));
-            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Fail, Units);
+            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Fail, Units, ExpectedSeconds(node.Id));
             actors.Add(system.ActorOf(Props.Create(() => new NodeActor(node, around)), string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}")));
             own = own.Add(node.Id, (actors[k], inbox));
         }
@@ -153,6 +169,9 @@ public sealed class LiveHost : ProcessHost
     {
         foreach (LiveNode node in _nodes) node.Dispose();
     }
+
+    /// <summary>How long a node's gradient is taken to last until it has timed one.</summary>
+    private double ExpectedSeconds(int node) => _expectedSeconds / Math.Min(1, Options.Speeds.GetValueOrDefault(node, 1));
 
     /// <summary>Who is told of events: nobody, as a rule.</summary>
     private Action<LiveNode, Link?>? Applied(HostOptions options)

@@ -9,7 +9,6 @@ internal sealed class MemberActor : MembershipListener
 {
     private readonly LiveHost _host;
     private readonly EdgeCostEstimator? _costs;
-    private readonly SlowUnits _slow;
     private ImmutableArray<uint> _planned = [];
     private CostTable _plannedFor = CostTable.None;
     private RateOrder _plannedAs = RateOrder.Own;
@@ -17,7 +16,7 @@ internal sealed class MemberActor : MembershipListener
 
     public MemberActor(LiveHost host) : base(host)
     {
-        (_host, _slow) = (host, new(tellsAll: !host.Units.Overlap));
+        _host = host;
         if (host.MeasuresCosts) _costs = new(host, Cluster, Context.System, Self);
     }
 
@@ -42,13 +41,9 @@ internal sealed class MemberActor : MembershipListener
     protected override void Beat()
     {
         if (_host.Epoch is { } epoch && !_plannedAs.HasLinks) _costs?.Beat(epoch.Rated.Graph);
-        _host.Units.OfOthers = _slow.Asked;
-        if (_slow.Beat(_host.PausedBecause is null ? _host.Units.OfWork : 0) is not { } line) return;
-        foreach (Member member in Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Address != Cluster.SelfAddress))
-            Context.ActorSelection(new RootActorPath(member.Address) / "user" / "member").Tell(line, Self);
     }
 
-    protected override bool Heard(string line) => _slow.Heard(line) || _costs?.Heard(line) == true;
+    protected override bool Heard(string line) => _costs?.Heard(line) == true;
 
     protected override void Consider(Member?[] owners)
     {
@@ -59,6 +54,6 @@ internal sealed class MemberActor : MembershipListener
         if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs.ToString())) return;
         RateOrder order = RateOrder.Parse(rates);
         (_planned, _plannedFor, _plannedAs, _isPlanning) = (incarnations, table, order, true);
-        Task.Run(() => _host.Planner.Of(incarnations, table, order)).PipeTo(Self);
+        Task.Run(() => _host.Prepare(_host.Planner.Of(incarnations, table, order), owners)).PipeTo(Self);
     }
 }

@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class NodeActor : UntypedActor
 {
-    private const int MostWaitingGradients = 4, LongVector = 200_000;
+    private const int LongVector = 200_000;
 
     /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
     private const int MostGathered = 32;
@@ -25,13 +25,16 @@ internal sealed class NodeActor : UntypedActor
     private (long Gradients, long Exchanges, ulong Era, double[]? Mean)? _written;
     private bool _isComputing;
     private int _waiting;
-    private double _gradientSeconds, _lag;
-    private readonly double _expectedSeconds;
+    private double _gradientSeconds, _begunAt;
+    private EraStart? _asker;
+    private readonly BusyShare _busy = new();
+
+    /// <summary>The seconds from the point of a gradient to its result, with the wait for a thread; and those of a check in the mailbox.</summary>
+    private readonly TrimmedMean _age = new(), _lag = new();
 
     public NodeActor(LiveNode node, NodeEnvironment around)
     {
         (_node, _around) = (node, around);
-        _expectedSeconds = around.Units.Expected;
         _device = node.Term is null ? Methods.Linear.DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
         int padded = Padding.Of(node.Dimension);
         (_x, _gradient) = (new double[padded], new double[padded]);
@@ -51,14 +54,14 @@ internal sealed class NodeActor : UntypedActor
             case EdgeTick tick:
                 _node.Tick(tick.Peer, time, now);
                 break;
-            case GradientTick when _node.IsNewcomer:
+            case GradientTick when !_node.WantsGradient:
                 break;
             case GradientTick when _device is not null:
                 _waiting = Math.Min(MostGathered, _waiting + 1);
                 break;
             case GradientTick:
-                if (_isComputing) _waiting = Math.Min(MostWaitingGradients, _waiting + 1);
-                else Compute(time);
+                if (_isComputing) _waiting = Math.Min(Simulated.UnitRule.MostWaitingTicks, _waiting + 1);
+                else Compute(time, now);
                 break;
             case GradientDone done:
                 _isComputing = false;
@@ -67,23 +70,25 @@ internal sealed class NodeActor : UntypedActor
                     _around.Fail(1, done.Failure is RunFailedException ? done.Failure.Message : $"node {_node.Id}: its gradient failed: {done.Failure.Message}");
                     break;
                 }
-                if (_gradientSeconds == 0) _gradientSeconds = _expectedSeconds;
+                if (_gradientSeconds == 0) _gradientSeconds = _around.ExpectedSeconds;
                 _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 16);
+                _age.Add((now - _begunAt) / _steps);
+                _busy.Add(done.Seconds * _steps, now);
                 _node.Epoch.Pooling.Correct(_x, _gradient, _steps);
-                _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), _steps);
+                _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), _steps, _asker);
                 foreach (object put in _later) OnReceive(put);
                 _later.Clear();
-                if (_waiting > 0 && _device is null)
+                if (_waiting > 0 && _device is null && _node.WantsGradient)
                 {
                     _waiting--;
-                    Compute(time);
+                    Compute(time, now);
                 }
                 break;
             case CheckTimeouts check:
                 _node.Unit = _around.Units.Asked;
-                _lag += (check.Take() - _lag) / 16;
-                _around.Units.Learn(_gradientSeconds, RoundTrip(now), _lag);
-                _around.Units.Learn(_gradientSeconds, Load(now));
+                _lag.Add(check.Take());
+                double age = !_node.Epoch.Has(_node.Id) ? 0 : _age.Value > 0 ? _age.Value : _around.ExpectedSeconds;
+                _around.Units.Learn(_node.Id, age, UnitOfLinks(now), Load(now), _lag.Value, IsUnmeasured());
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -96,25 +101,25 @@ internal sealed class NodeActor : UntypedActor
                 Write(save.Mean);
                 break;
             case Look look:
-                look.Answer.TrySetResult(Report(time, look.Detail));
+                look.Answer.TrySetResult(Report(time, now, look.Detail));
                 break;
         }
-        if (_device is not null && !_isComputing && _waiting > 0 && (_node.Exchanges != _exchangesBefore || _waiting == MostGathered)) Step(_device, time);
+        if (_device is not null && !_isComputing && _waiting > 0 && (_node.Exchanges != _exchangesBefore || _waiting == MostGathered)) Step(_device, time, now);
     }
 
     /// <summary>Takes the gathered ticks as steps on the device, with one upload and one download.</summary>
-    private void Step(Methods.Linear.DeviceSteps device, double time)
+    private void Step(Methods.Linear.DeviceSteps device, double time, double now)
     {
-        (_isComputing, _steps, _waiting, _exchangesBefore) = (true, _waiting, 0, _node.Exchanges);
+        (_isComputing, _begunAt, _steps, _waiting, _exchangesBefore) = (true, now, _waiting, 0, _node.Exchanges);
         _node.Estimate(time, _x);
         double rate = Methods.Linear.DeviceSteps.RateOf(_node.Epoch.Kernel.Method, time);
         _worker.Tell(new GradientActor.Steps(device, new(new Methods.Federated.Sgd(), _node.Gradients, [.. Enumerable.Repeat(rate, _steps)])), Self);
     }
 
-    private void Compute(double time)
+    private void Compute(double time, double now)
     {
-        _isComputing = true;
-        _node.Estimate(time, _x);
+        (_isComputing, _begunAt) = (true, now);
+        _asker = _node.BeginGradient(time, _x);
         _worker.Tell(_node.Gradients, Self);
     }
 
@@ -134,12 +139,12 @@ internal sealed class NodeActor : UntypedActor
         if (isWritten) _written = now;
     }
 
-    private NodeReport Report(double time, Detail detail)
+    private NodeReport Report(double time, double now, Detail detail)
     {
         double[] rows = detail == Detail.AllRows ? _node.Rows() : LongVectors.New(detail == Detail.Counts ? 0 : _node.Dimension);
         if (detail == Detail.Estimates) _node.Estimate(_node.Time, rows);
         return new(_node.Id, time, _node.Gradients, _node.Exchanges, _gradientSeconds, _node.TotalResends, [.. _node.Links.Where(l => l.Initiates).Select(Edge)],
-            detail == Detail.Counts ? rows : _around.Objective.Beside(rows)) { Staleness = Math.Max(0, time - _node.Time), EarlierGradients = _node.EarlierGradients };
+            detail == Detail.Counts ? rows : _around.Objective.Beside(rows)) { Staleness = Math.Max(0, time - _node.Time), EarlierGradients = _node.EarlierGradients, Busy = _busy.At(now) };
     }
 
     private EdgeReport Edge(Link link)
@@ -153,25 +158,27 @@ internal sealed class NodeActor : UntypedActor
     }
 
     /// <summary>
-    /// The longest exchange of the node's edges, in seconds; one that is to fire often counts for more, because an edge has
-    /// one exchange under way at a time and should not be busy for more than half of it. Where a node exchanges less than once
+    /// The unit that the slowest of the node's edges needs, in seconds. Where a node exchanges less than once
     /// in a unit, delays only have to be short beside the time between its exchanges.
     /// </summary>
-    private double RoundTrip(double now)
+    private double UnitOfLinks(double now)
     {
         double longest = 0, rate = 0;
         foreach (Link link in _node.Links)
         {
             double own = _node.Rate(link);
             rate += own;
-            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, Seconds(link, now) * Math.Max(1, 2 * own / TimeScaleController.PerRoundTrip));
+            if (link.Initiates && link.Sequence > 0 && own > 0) longest = Math.Max(longest, TimeScaleController.OfLink(Seconds(link, now), own));
         }
         return longest * Math.Min(1, rate);
     }
+
+    /// <summary>Whether the node waits for the first exchange of a link, or for its very first.</summary>
+    private bool IsUnmeasured() => _node.Links.Any(link => link is { Initiates: true, Typical.Value: 0 } && (link.IsInFlight || _node.Exchanges == 0) && _node.Rate(link) > 0);
 
     private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(_node.Epoch.Chi1), (load, link) => load.With(_node.Rate(link), Seconds(link, now)));
 
     /// <summary>How long an exchange takes; 0 while that is not known. The first one of a long vector may take seconds, and the run must not race ahead of it.</summary>
     private double Seconds(Link link, double now) => !link.Initiates ? link.Shared
-        : link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.RoundTrip.Measured;
+        : link is { IsInFlight: true, RoundTrip.Measured: 0 } && _node.Dimension >= LongVector ? now - link.SentAt : link.Typical.Value;
 }

@@ -12,5 +12,6 @@ namespace Gossip.Nodes.Live;
 /// <param name="Checkpoints">Has checkpoints written, or null.</param>
 /// <param name="Fail">Ends the process with an exit code and a line.</param>
 /// <param name="Units">Learns how long things take.</param>
+/// <param name="ExpectedSeconds">How long a gradient is taken to last until one has been timed.</param>
 internal sealed record NodeEnvironment(IObjective Objective, MethodClock Clock, Inbox Arrivals, double Speed, uint Incarnation, ReadOnlyMemory<byte> Digest,
-    CheckpointWriter? Checkpoints, Action<int, string> Fail, TimeScaleController Units);
+    CheckpointWriter? Checkpoints, Action<int, string> Fail, TimeScaleController Units, double ExpectedSeconds);

@@ -37,7 +37,7 @@ internal sealed class Adoption(double firstPatience)
     /// <summary>Whether a node is to go on from its own start.</summary>
     public bool KeepsStart(int node, MembershipView epoch, IEnumerable<int> neighbours, double now)
     {
-        int founder = Enumerable.Range(0, epoch.Incarnations.Length).Where(epoch.Has).MinBy(member => epoch.Incarnations[member]);
+        int founder = epoch.Members.MinBy(member => epoch.Incarnations[member]);
         return (node == founder && _without.IsSupersetOf(neighbours)) || now > _firstAskedAt + Longest + 100 * firstPatience;
     }
 }

@@ -13,6 +13,12 @@ internal sealed class CodedLink(Compression compression, long edge, int dimensio
     /// <summary>The last offer or answer. It is repeated byte for byte: otherwise nobody would know which of them the reference has taken.</summary>
     public double[] Sent { get; } = new double[compression.Words(dimension)];
 
+    /// <summary>Makes the reference a multiple of a point that both ends know.</summary>
+    public void Begin(double factor, ReadOnlySpan<double> x)
+    {
+        for (int c = 0; c < x.Length; c++) Reference[c] = factor * x[c];
+    }
+
     /// <summary>Makes the offer of a message, which is overwritten.</summary>
     public void Offer(long sequence, Span<double> m) => Exchange(sequence).Offer(m, Reference, MemoryMarshal.AsBytes(Sent.AsSpan()), m);
 

@@ -51,6 +51,9 @@ internal sealed unsafe class Link : IDisposable
 
     public RoundTrip RoundTrip;
 
+    /// <summary>At the initiator: the seconds of a typical exchange. Deadlines must allow for a hiccup, but the unit of time need not.</summary>
+    public TrimmedMean Typical { get; } = new();
+
     /// <summary>At the initiator: when it tells its peer the round trip again, in seconds of the wall clock.</summary>
     public double ShareAt { get; set; }
 
@@ -70,6 +73,13 @@ internal sealed unsafe class Link : IDisposable
 
     /// <summary>At the peer of the initiator: the epoch in which w was applied.</summary>
     public ulong EpochOfW { get; set; }
+
+    /// <summary>An offer that was sent once has been answered after so many seconds.</summary>
+    public void Learn(double seconds)
+    {
+        RoundTrip.Learn(seconds);
+        Typical.Add(seconds);
+    }
 
     /// <summary>An era begins: no exchange has been made in it.</summary>
     public void Begin()

@@ -15,8 +15,8 @@ namespace Gossip.Nodes.Live;
 /// the network does. That keeps Σz over all nodes, which makes the optimum exact.
 /// </para>
 /// <para>
-/// Whenever members come or go an era begins: each node starts the method anew from its present estimate, with z = 0, and
-/// what was exchanged in earlier eras is gone at both ends. Eras are counted, and the higher count wins among nodes
+/// Whenever members come or go an era begins: each node starts the method anew from its present estimate, and what was exchanged
+/// in earlier eras is gone at both ends. A method with dual rows first waits for its <see cref="EraStart"/>. Eras are counted, and the higher count wins among nodes
 /// of one epoch, since some may have seen more changes than others.
 /// </para>
 /// <para>
@@ -40,9 +40,15 @@ internal sealed unsafe class LiveNode : IDisposable
     private AlignedBuffer _entries;
     private int _stage;
     private Adoption? _adoption;
+    private readonly EarlierEstimates _earlier = new();
+    private EraStart? _start;
+    private EstimateSource _source;
 
-    /// <summary>Whether the model has been trained before the present era, so that a newcomer needs it.</summary>
-    private bool _hasLearned;
+    /// <summary>Whether the members have yet to agree on the start of the present era.</summary>
+    private bool _isStarting;
+
+    /// <summary>Whether no own gradient has moved the rows since that start.</summary>
+    private bool _isAtRest;
 
     /// <summary>Whether the cluster has given it an epoch.</summary>
     private bool _isMember;
@@ -104,8 +110,17 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Whether it waits for a neighbour's model. It is to take no gradients meanwhile.</summary>
     public bool IsNewcomer => _adoption is not null;
 
+    /// <summary>Whether a gradient would be of use now.</summary>
+    public bool WantsGradient => !IsNewcomer && (!_isStarting || _source == EstimateSource.None || _start!.NextPoint is not null);
+
     /// <summary>Length d of a row.</summary>
     public int Dimension => Kernel.Dimension;
+
+    /// <summary>Whether the model has been trained before the present era, so that a newcomer needs it.</summary>
+    private bool HasLearned => _source != EstimateSource.None;
+
+    /// <summary>Whether it has had an event in this life, and is past the start of its era.</summary>
+    private bool IsUnderWay => !_isStarting && Gradients - EarlierGradients + Exchanges > 0;
 
     private Wariness Wary => field ??= new(Id, Kernel.Method.Distrust, Screen, Dimension);
 
@@ -124,13 +139,13 @@ internal sealed unsafe class LiveNode : IDisposable
         Time = time;
     }
 
-    /// <summary>Makes it a newcomer, whose start counts only where the cluster has not learned yet.</summary>
-    public void AwaitModel() => _adoption = new(_options.FirstRoundTrip);
+    /// <summary>Makes it a newcomer, whose start counts only where the cluster has not learned yet. An <see cref="EraStart"/> brings the model by itself.</summary>
+    public void AwaitModel() => _adoption = Kernel.Method.Rest is null ? new(_options.FirstRoundTrip) : null;
 
     /// <summary>Starts from an estimate x, length d, of an earlier life, in which so many gradients were taken.</summary>
     public void Resume(ReadOnlySpan<double> x, double time, long gradients)
     {
-        (Time, Gradients, EarlierGradients, _hasLearned) = (time, gradients, gradients, true);
+        (Time, Gradients, EarlierGradients, _source) = (time, gradients, gradients, EstimateSource.Checkpoint);
         Begin(x);
     }
 
@@ -161,12 +176,34 @@ internal sealed unsafe class LiveNode : IDisposable
         Vector(_message).CopyTo(x);
     }
 
-    /// <summary>Applies a gradient, length d, that was taken at the estimate of this or an earlier time.</summary>
-    public void ApplyGradient(double time, ReadOnlySpan<double> gradient) => ApplyGradient(time, gradient, 1);
-
-    /// <summary>The same for the sum of the gradients of several plain steps, which count as so many events.</summary>
-    internal void ApplyGradient(double time, ReadOnlySpan<double> gradient, int steps)
+    /// <summary>
+    /// Writes the point of the next gradient: the estimate, or a point that the start of the era asks about. Returns that start, or null,
+    /// for <see cref="ApplyGradient"/>.
+    /// </summary>
+    public EraStart? BeginGradient(double time, Span<double> x)
     {
+        if (_isStarting && _start!.NextPoint is { } point)
+        {
+            _start.Point(point).CopyTo(x);
+            return _start;
+        }
+        Estimate(time, x);
+        return null;
+    }
+
+    /// <summary>Takes a gradient, length d, of this or an earlier time. It may be the sum of several plain steps, which count as so many events.</summary>
+    public void ApplyGradient(double time, ReadOnlySpan<double> gradient, int steps = 1, EraStart? asker = null)
+    {
+        if (asker is not null || (_isStarting && HasLearned))
+        {
+            // it moves no row, but counts: it may have spent privacy
+            Gradients += steps;
+            if (asker != _start) return;
+            _start!.GiveGradient(gradient[..Dimension]);
+            FollowStart(time);
+            return;
+        }
+        _isAtRest = false;
         Reach(time);
         Evaluate(Kernel, Math.Max(0, time - Time));
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
@@ -181,7 +218,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>The clock of the edge to <paramref name="peer"/> has ticked: offers an exchange, or remembers to do so.</summary>
     public void Tick(int peer, double time, double now)
     {
-        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates || IsNewcomer) return;
+        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates || IsNewcomer || _isStarting) return;
         if (link.IsInFlight)
         {
             link.Backlog = Math.Min(MostBacklog, link.Backlog + 1);
@@ -194,6 +231,7 @@ internal sealed unsafe class LiveNode : IDisposable
     public void Resend(double time, double now)
     {
         AskForModel(time, now);
+        if (_isStarting) _start!.Resend(now);
         foreach (Link link in _links.Values)
         {
             if (!link.IsInFlight || now < link.ResendAt) continue;
@@ -207,12 +245,18 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>A message has come.</summary>
     public void Receive(in EdgeHeader header, ReadOnlySpan<double> vector, double time, double now)
     {
-        if (header.To != Id || !_links.TryGetValue(header.From, out Link? link)) return;
+        if (header.To != Id) return;
         if (header.Epoch == Epoch.Id && header.Era > Era)
         {
             Advance(time);
             Restart(header.Era);
         }
+        if (header.Kind is EdgeMessageKind.Subtotal or EdgeMessageKind.Total && header.Epoch == Epoch.Id && header.Era == Era)
+        {
+            _start?.Receive(header, vector);
+            FollowStart(time);
+        }
+        if (!_links.TryGetValue(header.From, out Link? link)) return;
         switch (header.Kind)
         {
             case EdgeMessageKind.Offer when !link.Initiates:
@@ -242,11 +286,14 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>
     /// Goes over to another epoch at a time. With other members, or other lives of them, it begins an era; where only rates
     /// or edges are others the method takes its new constants and goes on. A dropped edge keeps its link, which finishes the exchange under way.
+    /// A start that is under way, or that a checkpoint still needs, begins anew on the tree of this epoch.
     /// </summary>
     public void Switch(MembershipView epoch, double time)
     {
         Advance(time);
-        bool isEra = !epoch.Incarnations.SequenceEqual(Epoch.Incarnations);
+        bool needsStart = _isStarting || (_source == EstimateSource.Checkpoint && Kernel.Method.Rest is not null);
+        bool isEra = needsStart || !epoch.Incarnations.SequenceEqual(Epoch.Incarnations);
+        if (Kernel.Method.Rest is not null && IsUnderWay && !Epoch.Members.All(epoch.Has)) _earlier.Keep(Epoch.Members, PresentEstimate()[..Dimension]);
         foreach (Link link in _links.Values.Where(l => isEra && epoch.Rated.Graph.IndexOf(Id, l.Peer) < 0).ToList())
         {
             _links.Remove(link.Peer);
@@ -281,17 +328,51 @@ internal sealed unsafe class LiveNode : IDisposable
     {
         Era = era;
         Screen?.Forget();
-        if (Gradients + Exchanges > 0)
+        if (IsUnderWay) _source = EstimateSource.Running;
+        double[] x = HasLearned ? PresentEstimate() : [];
+        if (HasLearned)
         {
-            double[] x = LongVectors.New(_padded);
-            Estimate(Time, x);
             Memory?.Begin(x);
             Begin(x);
-            _hasLearned = true;
         }
         foreach (Link link in _links.Values) link.Begin();
         _gains.Clear();
         KeepGains();
+        (_start, _isStarting) = (null, Kernel.Method.Rest is not null && Epoch.Has(Id));
+        if (!_isStarting) return;
+        _start = new(Id, Epoch, Header(EdgeMessageKind.Subtotal, Id, Epoch.Id, 0), _post, _options, Term is null ? null : Epoch.Pooling.Scaled(Term));
+        _start.Begin(HasLearned ? x.AsSpan(0, Dimension) : [], _source, _earlier.Of(Epoch.Members));
+        FollowStart(Time);
+    }
+
+    /// <summary>Takes what the members have agreed on so far: first the mean of their estimates, then the rows of the start.</summary>
+    private void FollowStart(double time)
+    {
+        if (!_isStarting) return;
+        if (_source != EstimateSource.Running && _start!.PresentMean is { IsEmpty: false } mean)
+        {
+            Begin(mean);
+            _source = EstimateSource.Running;
+        }
+        if (!_start!.IsAgreed) return;
+        _isStarting = false;
+        (double[] x, double[] deviation) = _start.Finish();
+        if (x.Length == 0) return;
+        Advance(time);
+        Begin(x, deviation);
+        _isAtRest = true;
+        // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
+        Methods.Linear.LinearMethod last = Epoch.Kernel.Method;
+        double message = last.Message.Zip(last.Rest!.Point).Sum(row => row.First * row.Second);
+        foreach (Link link in _links.Values.Where(link => Epoch.Rated.Graph.IndexOf(Id, link.Peer) >= 0)) link.Coded?.Begin(message, x);
+    }
+
+    /// <summary>The estimate at the rows' own time, padded.</summary>
+    private double[] PresentEstimate()
+    {
+        double[] x = LongVectors.New(_padded);
+        Estimate(Time, x);
+        return x;
     }
 
     private void AskForModel(double time, double now)
@@ -306,8 +387,8 @@ internal sealed unsafe class LiveNode : IDisposable
     private void GiveModel(Link link, double time)
     {
         _adoption?.Askers.Add(link.Peer);
-        if (_hasLearned) Estimate(time, Padded(_message));
-        _post.Send(Header(IsNewcomer ? EdgeMessageKind.Deny : EdgeMessageKind.State, link, Epoch.Id), _hasLearned ? Vector(_message) : []);
+        if (HasLearned) Estimate(time, Padded(_message));
+        _post.Send(Header(IsNewcomer ? EdgeMessageKind.Deny : EdgeMessageKind.State, link, Epoch.Id), HasLearned ? Vector(_message) : []);
     }
 
     /// <summary>Goes on from a neighbour's estimate, or from the own start where x is empty, and passes that on.</summary>
@@ -317,7 +398,7 @@ internal sealed unsafe class LiveNode : IDisposable
             if (!double.IsFinite(number)) return;
         Advance(time);
         if (!x.IsEmpty) Begin(x);
-        (HashSet<int> askers, _adoption, _hasLearned) = (_adoption!.Askers, null, !x.IsEmpty);
+        (HashSet<int> askers, _adoption, _source) = (_adoption!.Askers, null, x.IsEmpty ? EstimateSource.None : EstimateSource.Running);
         foreach (Link link in _links.Values.Where(link => askers.Contains(link.Peer))) GiveModel(link, time);
     }
 
@@ -335,10 +416,17 @@ internal sealed unsafe class LiveNode : IDisposable
         for (double end; (end = Epoch.Kernel.EndOf(_stage)) < time; Time = Math.Max(Time, end)) Epoch.Kernel.EndStage(_stage++, _rows, Time);
     }
 
-    private void Begin(ReadOnlySpan<double> x)
+    /// <summary>Sets the rows that belong to a point, and to the deviation of the node's gradient there if that is known.</summary>
+    private void Begin(ReadOnlySpan<double> x, ReadOnlySpan<double> deviation = default)
     {
+        Methods.Linear.RestState? rest = Kernel.Method.Rest;
         for (int r = 0; r < Kernel.Method.Rows.Length; r++)
-            for (int c = 0; c < Dimension; c++) Row(r)[c] = Kernel.Method.ColdStart[r] * x[c];
+        {
+            Span<double> row = Row(r);
+            double share = (rest?.Point ?? Kernel.Method.ColdStart)[r];
+            for (int c = 0; c < Dimension; c++) row[c] = share * x[c];
+            for (int c = 0; c < deviation.Length; c++) row[c] += rest!.Deviation[r] * deviation[c];
+        }
     }
 
     private void Begin(Link link, double time, double now)
@@ -363,7 +451,7 @@ internal sealed unsafe class LiveNode : IDisposable
             _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
             return;
         }
-        if (offer.Era != Era || offer.Epoch != Epoch.Id || IsNewcomer)
+        if (offer.Era != Era || offer.Epoch != Epoch.Id || IsNewcomer || _isStarting)
         {
             _post.Send(Header(EdgeMessageKind.Refuse, link, Epoch.Id) with { Sequence = offer.Sequence }, []);
             return;
@@ -398,12 +486,12 @@ internal sealed unsafe class LiveNode : IDisposable
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
         Applied?.Invoke(this, link);
-        if (link.Resends == 0) link.RoundTrip.Learn(now - link.SentAt);
+        if (link.Resends == 0) link.Learn(now - link.SentAt);
         else link.RoundTrip.Answered(now - link.SentAt);
         if (_options.SharesRoundTrips && now >= link.ShareAt)
         {
             link.ShareAt = now + ShareEvery;
-            _post.Send(Header(EdgeMessageKind.RoundTrip, link, Epoch.Id) with { Sequence = (long)(link.RoundTrip.Measured / Microsecond) }, []);
+            _post.Send(Header(EdgeMessageKind.RoundTrip, link, Epoch.Id) with { Sequence = (long)(link.Typical.Value / Microsecond) }, []);
         }
         if (link.Backlog == 0) return;
         link.Backlog--;
@@ -413,6 +501,8 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Leaves of a link's w what this node is willing to apply.</summary>
     private void Examine(Link link)
     {
+        // at rest, messages differ by rounding alone, which says nothing of usual lengths
+        if (_isAtRest) Screen?.Forget();
         if (Wary.Suspects(link, Padded(link.W)))
         {
             Message(Time, _message);
@@ -448,8 +538,10 @@ internal sealed unsafe class LiveNode : IDisposable
 
     private void Evaluate(LinearKernel kernel, double span) => kernel.Method.Flow.Evaluate(Vector512.Create(span), _entries.Pointer);
 
-    private EdgeHeader Header(EdgeMessageKind kind, Link link, ulong epoch) =>
-        new EdgeHeader(kind, Id, link.Peer, epoch, Era, link.Sequence, Time, Unit).Rough();
+    private EdgeHeader Header(EdgeMessageKind kind, Link link, ulong epoch) => Header(kind, link.Peer, epoch, link.Sequence);
+
+    private EdgeHeader Header(EdgeMessageKind kind, int to, ulong epoch, long sequence) =>
+        new EdgeHeader(kind, Id, to, epoch, Era, sequence, Time, Unit).Rough();
 
     private ReadOnlySpan<double> Vector(double* x) => new(x, Kernel.Dimension);
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Sums;
 using Gossip.Objectives;
 using Gossip.Topology;
 
@@ -21,6 +22,7 @@ internal sealed class MembershipView
     public MembershipView(ulong id, ImmutableArray<uint> incarnations, RatedGraph rated, LinearMethod method, int dimension)
     {
         (Id, Incarnations, Rated) = (id, incarnations, rated);
+        Members = [.. Enumerable.Range(0, incarnations.Length).Where(Has)];
         Kernel = new LinearKernel(method, dimension);
     }
 
@@ -29,6 +31,12 @@ internal sealed class MembershipView
 
     /// <summary>Each node's incarnation, 0 where it is absent.</summary>
     public ImmutableArray<uint> Incarnations { get; }
+
+    /// <summary>The nodes that take part, in order.</summary>
+    public ImmutableArray<int> Members { get; }
+
+    /// <summary>A spanning tree along the edges in force, by places in <see cref="Members"/>.</summary>
+    public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Rated.Graph);
 
     /// <summary>The edges in force and their rates.</summary>
     public RatedGraph Rated { get; }

@@ -5,7 +5,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// The Poisson clocks of a process: one thread that sleeps a millisecond, looks what is due and tells the nodes. Times are
+/// The Poisson clocks of a process: one thread that sleeps until the next tick, and tells the nodes what is due. Times are
 /// absolute (next += gap), so nothing is lost when it wakes late. Nodes also get a <see cref="CheckTimeouts"/> every few
 /// milliseconds, to repeat offers that have waited too long. While time stands still it looks seldom, until it is woken.
 /// </summary>
@@ -13,8 +13,11 @@ internal sealed class ClockThread : IDisposable
 {
     private const double Asleep = 2;
 
-    /// <summary>Milliseconds between two looks while time goes on, and while it stands still.</summary>
-    private const int Awake = 1, Idle = 250;
+    /// <summary>Milliseconds between two looks while time stands still.</summary>
+    private const int Idle = 250;
+
+    /// <summary>Ticks that follow each other closely are told together: the thread sleeps for at least this share of a unit, or a millisecond.</summary>
+    private const double LeastShare = 0.125, Millisecond = 1e-3;
     private readonly double _checkSeconds;
     private readonly Lock _gate = new();
     private readonly MethodClock _time;
@@ -23,6 +26,7 @@ internal sealed class ClockThread : IDisposable
     private readonly AutoResetEvent _wake = new(false);
     private volatile bool _isStopped;
     private int _jumps;
+    private double _overslept;
     private long _lookedAt = Stopwatch.GetTimestamp();
     private CheckTimeouts[] _checks = [];
 
@@ -34,8 +38,11 @@ internal sealed class ClockThread : IDisposable
         _thread.Start();
     }
 
-    /// <summary>How long the thread sleeps between two looks, in seconds, smoothed over the last hundreds: ticks are as late as that.</summary>
-    public double Lateness { get; private set; }
+    /// <summary>Whether there are Poisson clocks. Without them, nodes act when they are checked on.</summary>
+    public bool HasClocks { get; private set; }
+
+    /// <summary>How late ticks are, in seconds: how long the thread oversleeps, smoothed over the last hundreds of looks.</summary>
+    public double Lateness => _overslept + (HasClocks ? 0 : _checkSeconds / 2);
 
     /// <summary>How long ago it looked last, in seconds.</summary>
     public double SinceLook => Stopwatch.GetElapsedTime(Volatile.Read(ref _lookedAt)).TotalSeconds;
@@ -60,6 +67,7 @@ internal sealed class ClockThread : IDisposable
             _due.Clear();
             double now = _time.Now;
             foreach (PoissonClock clock in clocks) _due.Enqueue(clock, clock.After(now));
+            HasClocks = _due.Count > 0;
             _checks = [.. nodes.Select(node => new CheckTimeouts(node))];
         }
     }
@@ -82,14 +90,15 @@ internal sealed class ClockThread : IDisposable
         while (!_isStopped)
         {
             bool wasRunning = _time.IsRunning;
-            if (wasRunning) Thread.Sleep(Awake);
+            double planned = UntilDue(_checkSeconds - Stopwatch.GetElapsedTime(checkedAt).TotalSeconds);
+            if (wasRunning) FineSleep.For(planned);
             else _wake.WaitOne(Idle);
             long ticks = Stopwatch.GetTimestamp();
             Volatile.Write(ref _lookedAt, ticks);
             // a process that was stopped for seconds has not lived through them
             double slept = Stopwatch.GetElapsedTime(awake, ticks).TotalSeconds;
             if (slept > Asleep && _time.IsRunning) _time.Forget(slept);
-            else if (wasRunning) Lateness += (slept - Lateness) / 128;
+            else if (wasRunning) _overslept += (Math.Min(slept - planned, 4 * _overslept + Millisecond) - _overslept) / 128;
             awake = ticks;
             lock (_gate)
             {
@@ -98,6 +107,16 @@ internal sealed class ClockThread : IDisposable
                 checkedAt = ticks;
                 foreach (CheckTimeouts check in _checks) check.Send();
             }
+        }
+    }
+
+    /// <summary>Seconds until the next tick, or the next check.</summary>
+    private double UntilDue(double untilCheck)
+    {
+        lock (_gate)
+        {
+            double unit = _time.Unit, untilTick = _due.TryPeek(out _, out double time) ? (time - _time.Now) * unit : untilCheck;
+            return Math.Max(Math.Min(untilTick, untilCheck), Math.Min(LeastShare * unit, Millisecond));
         }
     }
 

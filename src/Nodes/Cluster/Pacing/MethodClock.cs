@@ -20,6 +20,9 @@ internal sealed class MethodClock(double unit)
     /// <summary>Seconds per unit of time.</summary>
     public double Unit => Volatile.Read(ref _segment).Unit;
 
+    /// <summary>The seconds for which time has gone on.</summary>
+    public double Seconds => Volatile.Read(ref _segment).SecondsAt(Stopwatch.GetTimestamp());
+
     /// <summary>Whether time goes on.</summary>
     public bool IsRunning => Volatile.Read(ref _segment).IsRunning;
 
@@ -70,13 +73,17 @@ internal sealed class MethodClock(double unit)
         lock (_gate)
         {
             long now = Stopwatch.GetTimestamp();
-            Volatile.Write(ref _segment, change(_segment with { Ticks = now, Time = _segment.At(now) }));
+            Volatile.Write(ref _segment, change(_segment with { Ticks = now, Time = _segment.At(now), Seconds = _segment.SecondsAt(now) }));
         }
     }
 
     private sealed record Segment(long Ticks, double Time, double Unit, double Speed, bool IsRunning)
     {
         public double Limit { get; init; } = double.PositiveInfinity;
+
+        public double Seconds { get; init; }
+
+        public double SecondsAt(long ticks) => IsRunning ? Seconds + Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds : Seconds;
 
         public double At(long ticks) => Math.Min(Limit, IsRunning ? Time + Speed * Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds / Unit : Time);
     }

@@ -1,37 +1,46 @@
+using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Diagnostics;
 using System.Globalization;
+using Akka.Actor;
+using Gossip.Nodes.Simulated;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// Keeps the unit of time long enough: ten one-way delays of an exchange, one gradient with room to spare, and long
-/// against the lateness of the clocks and mailboxes. Every message says what its sender asks for: the most of what it needs itself and of
-/// what it has heard others ask, the latter a little faded. So a need spreads at once, and dies away when nobody has it.
-/// Without <see cref="Overlap"/>, the unit is as long as a gradient and the exchanges of the busiest node, one after another.
+/// Sets the unit of time. Gradients ask for the unit of the <see cref="UnitRule"/>, over all nodes. Each process also needs ten one-way
+/// delays of an exchange, and a unit that is long against the lateness of its clocks and mailboxes. Every message carries its sender's
+/// need, so neighbours follow at once; a need that lasts reaches all through the <see cref="PaceTable"/>.
+/// Without <see cref="Overlap"/>, a process needs a gradient and the exchanges of its busiest node, one after another.
 /// </summary>
 internal sealed class TimeScaleController : IDisposable
 {
     /// <summary>A unit is at least so many round trips: ten one-way delays.</summary>
     public const double PerRoundTrip = 5;
 
-    /// <summary>A unit is at least so many gradients.</summary>
-    public const double PerGradient = 1.25;
+    /// <summary>Seconds of a round trip that are the waking of threads, and no delay of a link.</summary>
+    private const double Waking = 0.0005;
 
-    private const int Period = 250, FirstPeriods = 8;
-    private const double PerLateness = 3, Echo = 0.92, Longest = 3600;
+    /// <summary>The unit adapts once in a unit, but within these seconds.</summary>
+    private const double ShortestPeriod = 0.01, LongestPeriod = 0.25;
+    private const double PerLateness = 3, Longest = 3600;
     private readonly MethodClock _clock;
     private readonly ClockThread _clocks;
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
+    private readonly StragglerNotices _stragglers;
+    private readonly ConcurrentDictionary<int, Work> _work = [];
+    private readonly TrimmedMean _waiting = new();
     private readonly Timer _timer;
-    private double _gradient, _roundTrip, _inTurn, _stable, _lag, _heard, _waiting, _expected;
-    private int _periods;
-    private bool _isOutside, _hasExplained;
+    private double _heard, _period = LongestPeriod;
+    private bool _hasExplained;
 
     public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
     {
         (_clock, _clocks, _options, _notice) = (clock, clocks, options, notice);
-        Asked = options.Unit;
-        _timer = new Timer(_ => Adapt(), null, Period, Period);
+        _stragglers = new(options.NameOf, notice);
+        _timer = new Timer(_ => Beat());
+        Plan();
     }
 
     /// <summary>Whether nodes are taken to exchange with all neighbours while they compute.</summary>
@@ -40,47 +49,56 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>Whether the method needs <see cref="NodeLoad.Stable"/>.</summary>
     public bool IsAccelerated { get; set; }
 
-    /// <summary>The unit over the shortest that is safe here.</summary>
+    /// <summary>Whether a node that drops ticks weighs less in the model.</summary>
+    public bool WeighsByGradients { get; set; }
+
+    /// <summary>The unit over the shortest that is safe here, smoothed over a second.</summary>
     public double Margin { get; private set; } = 1;
 
-    /// <summary>The unit this process asks for, which its messages carry.</summary>
+    /// <summary>The unit that this process needs, which its messages carry.</summary>
     public double Asked { get; private set; }
 
-    /// <summary>The unit that this process's own gradients and exchanges need.</summary>
-    public double OfWork { get; private set; }
+    /// <summary>The paces of all processes.</summary>
+    public PaceTable Paces { get; } = new();
 
-    /// <summary>The same of the slowest other process, see <see cref="SlowUnits"/>.</summary>
-    public double OfOthers { get; set; }
+    private static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
-    /// <summary>The seconds of a gradient that was timed before the start. They hold until a node has timed one of its own.</summary>
-    public double Expected => _expected;
+    /// <summary>The unit that a link needs. It has one exchange under way at a time, and should not be busy for more than half of the time.</summary>
+    /// <param name="roundTrip">The seconds of an exchange.</param>
+    /// <param name="rate">Its exchanges in a unit.</param>
+    public static double OfLink(double roundTrip, double rate) => Math.Max(PerRoundTrip * (roundTrip - Waking), 2 * roundTrip * Math.Max(1, rate));
 
-    /// <summary>Sets <see cref="Expected"/>.</summary>
-    public void Expect(double gradientSeconds) => _gradient = _expected = gradientSeconds;
+    /// <summary>Of a server's clients here, in seconds: how long a local round may take, and how long messages wait in the mailbox.</summary>
+    public void Learn(double round, double lag) => _work[0] = new(UnitRule.TypicalGradients * round, lag);
 
-    /// <summary>A node's figures, in seconds: how long its gradients, the slowest of its exchanges, and its messages in the mailbox take, each smoothed.</summary>
-    public void Learn(double gradientSeconds, double roundTrip, double lag)
+    /// <summary>A node's figures, in seconds.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="gradient">How long its gradients take, from the tick to the result; 0 for a node that takes no part.</param>
+    /// <param name="links">The unit that its links need.</param>
+    /// <param name="load">Its exchanges in a unit.</param>
+    /// <param name="lag">How long messages wait in its mailbox.</param>
+    /// <param name="isUnmeasured">Whether it has exchanges that nobody has timed yet. They keep the unit of the start.</param>
+    public void Learn(int node, double gradient, double links, NodeLoad load, double lag, bool isUnmeasured)
     {
-        if (gradientSeconds > 0) _expected = 0;
-        AtomicMax.To(ref _lag, lag);
-        AtomicMax.To(ref _gradient, gradientSeconds);
-        AtomicMax.To(ref _roundTrip, roundTrip);
+        double inTurn = gradient + load.Sum, stable = IsAccelerated ? load.Stable : 0;
+        double own = Overlap ? Math.Max(links, gradient / UnitRule.LongestGradient) : Math.Max(inTurn, UnitRule.TypicalGradients * gradient);
+        _work[node] = new(Math.Max(Math.Max(own, stable), isUnmeasured ? _options.Unit : 0), lag, gradient, stable, inTurn);
     }
 
-    /// <summary>The seconds of a node's gradient, and of its exchanges in a unit.</summary>
-    public void Learn(double gradientSeconds, NodeLoad load)
-    {
-        AtomicMax.To(ref _inTurn, gradientSeconds + load.Sum);
-        if (IsAccelerated) AtomicMax.To(ref _stable, load.Stable);
-    }
+    /// <summary>Puts what is known before the start into the table, so that other processes hear it when they come.</summary>
+    public void Announce() => Paces.Offer(OwnPace(Asked = Need()), Now);
 
-    /// <summary>The unit that the sender of a message asks for.</summary>
+    /// <summary>The unit that the sender of a message needs.</summary>
     public void Hear(double unit)
     {
-        if (!double.IsFinite(unit)) return;
-        AtomicMax.To(ref _heard, unit);
-        // at the start, a fast process would spend many units before it has adapted to a slow one
-        if (_periods < FirstPeriods && unit > 4 * _clock.Unit) _clock.SetUnit(Math.Min(Longest, unit));
+        if (double.IsFinite(unit)) AtomicMax.To(ref _heard, unit);
+    }
+
+    /// <summary>The pace of another process. A longer unit holds at once: a fast process would spend many units before it has adapted.</summary>
+    public void Hear(Address member, Pace pace)
+    {
+        Paces.Hear(member, pace, Now);
+        if (Agreed() is var unit && unit > _clock.Unit) _clock.SetUnit(unit);
     }
 
     /// <summary>
@@ -89,36 +107,68 @@ internal sealed class TimeScaleController : IDisposable
     /// </summary>
     public void BeginAnew()
     {
-        Hear(_options.Unit);
         if (_clock.Unit < _options.Unit) _clock.SetUnit(_options.Unit);
+    }
+
+    /// <summary>Time goes on: the next look comes after a unit, and not after the long period of a pause.</summary>
+    public void Plan()
+    {
+        _period = _clock.IsRunning && _clocks.HasClocks ? Math.Clamp(_clock.Unit, ShortestPeriod, LongestPeriod) : LongestPeriod;
+        _timer.Change(TimeSpan.FromSeconds(_period), Timeout.InfiniteTimeSpan);
     }
 
     public void Dispose() => _timer.Dispose();
 
+    private void Beat()
+    {
+        lock (_waiting)
+        {
+            if (_clock.IsRunning) Adapt(); // else nothing happens that could be measured
+            Paces.Offer(OwnPace(Asked), Now);
+            Plan();
+        }
+    }
+
     private void Adapt()
     {
-        if (!_clock.IsRunning) return; // nothing happens that could be measured
-        _clock.CatchUp(Period * 1e-3);
-        _periods = Math.Min(FirstPeriods, _periods + 1);
-        AtomicMax.To(ref _gradient, _expected);
-        // a hiccup now and then does no harm, a mailbox that grows does
-        _waiting += (_clocks.Waiting - _waiting) / 4;
-        double late = _clocks.Lateness + Math.Max(_lag, _waiting);
-        OfWork = Math.Max(Overlap ? PerRoundTrip * _roundTrip : _inTurn, Math.Max(_stable, PerGradient * _gradient));
-        double need = Math.Max(_options.LeastUnit, Math.Max(OfWork, PerLateness * late));
-        double unit = _clock.Unit;
-        Margin = unit / need;
-        Asked = Math.Min(Longest, Math.Max(Math.Max(need, OfOthers), Echo * _heard));
-        if (Asked > unit || Asked < (Overlap ? 0.9 : 1) * unit) _clock.SetUnit(Math.Clamp(Asked, unit / 2, 4 * unit));
-        bool isOutside = Margin < 0.5;
-        if (isOutside && !_isOutside)
-            _notice(string.Create(CultureInfo.InvariantCulture, $"outside the safe region: the unit is {unit * 1e3:0.##} ms, but {need * 1e3:0.##} ms are needed (exchange {_roundTrip * 1e3:0.##} ms, gradient {_gradient * 1e3:0.##} ms, clocks {late * 1e3:0.##} ms late); slowing down"));
-        _isOutside = isOutside;
-        if (!Overlap && !_hasExplained && _stable >= need && _stable > 1.1 * _inTurn)
-        {
-            _hasExplained = true;
-            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {_stable * 1e3:0.##} ms to stay stable, although the busiest node needs only {_inTurn * 1e3:0.##} ms"));
-        }
-        (_gradient, _roundTrip, _inTurn, _stable, _lag, _heard) = (0.5 * _gradient, 0.5 * _roundTrip, 0.5 * _inTurn, 0.5 * _stable, 0.5 * _lag, 0);
+        _clock.CatchUp(_period);
+        _waiting.Add(_clocks.Waiting);
+        Asked = Need();
+        (double unit, double agreed) = (_clock.Unit, Agreed());
+        Margin += (unit / Math.Max(Asked, agreed) - Margin) * _period;
+        // a hiccup lengthens the unit by steps; a server's clients do not say when their first figures are in, so their unit shrinks by steps
+        double shortest = _clocks.HasClocks ? 0 : unit / 2;
+        unit = Math.Max(agreed, Math.Clamp(Math.Min(Longest, Math.Max(Asked, _heard)), shortest, 4 * unit));
+        _clock.SetUnit(unit);
+        _heard /= 2;
+        if (Overlap) _stragglers.Look(Paces.All.Gradients, unit, WeighsByGradients, Now);
+        else ExplainExchanges();
     }
+
+    private double Need()
+    {
+        (double work, double lag) = (0, _waiting.Value);
+        foreach ((_, Work one) in _work) (work, lag) = (Math.Max(work, one.Unit), Math.Max(lag, one.Lag));
+        return Math.Clamp(Math.Max(work, PerLateness * (_clocks.Lateness + lag)), Math.Min(Longest, _options.LeastUnit), Longest);
+    }
+
+    /// <summary>The unit that the table asks for.</summary>
+    private double Agreed() => Math.Min(Longest, Math.Max(Paces.All.Need, UnitRule.OfGradients(Paces.All.Gradients.Values)));
+
+    /// <summary>A need below the unit of the gradients changes nothing, and is not worth a message.</summary>
+    private Pace OwnPace(double need) => new(
+        need > UnitRule.OfGradients(Paces.All.Gradients.Values) ? need : 0,
+        _work.Where(node => node.Value.Gradient > 0).ToImmutableSortedDictionary(node => node.Key, node => node.Value.Gradient));
+
+    private void ExplainExchanges()
+    {
+        if (_hasExplained || _work.IsEmpty) return;
+        (double stable, double inTurn) = (_work.Values.Max(node => node.Stable), _work.Values.Max(node => node.InTurn));
+        _hasExplained = stable >= Asked && stable > 1.1 * inTurn;
+        if (_hasExplained)
+            _notice(string.Create(CultureInfo.InvariantCulture, $"exchanges dominate: the method needs a unit of {stable * 1e3:0.##} ms to stay stable, although the busiest node needs only {inTurn * 1e3:0.##} ms"));
+    }
+
+    /// <summary>The latest figures of a node, in seconds: the unit that its work needs, the wait in its mailbox, and the parts of that need.</summary>
+    private sealed record Work(double Unit, double Lag, double Gradient = 0, double Stable = 0, double InTurn = 0);
 }

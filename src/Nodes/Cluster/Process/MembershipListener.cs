@@ -51,6 +51,9 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
                 Beat();
                 Look();
                 break;
+            case string line when Pace.Parse(line) is { } pace:
+                _host.Units.Hear(Sender.Path.Address, pace);
+                break;
             case string line:
                 if (!_orders.Heard(line) && !Heard(line)) _entrance.Heard(line, Sender);
                 break;
@@ -87,8 +90,16 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
     /// <summary>Whose each node is; of two that claim one, the older member's.</summary>
     protected Member?[] Owners() => MemberRoles.Owners(Cluster.State.Members, _host.AllNodes, _host.RolesOf);
 
+    private void SharePace()
+    {
+        (ActorSystem system, IActorRef self) = (Context.System, Self);
+        UniqueAddress[] others = [.. Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Status == MemberStatus.Up).Select(m => m.UniqueAddress).Except([Cluster.SelfUniqueAddress])];
+        _host.Units.Paces.See(others, (to, line) => system.ActorSelection(new RootActorPath(to) / "user" / "member").Tell(line, self));
+    }
+
     private void Look()
     {
+        SharePace();
         if (Cluster.SelfMember.Status != MemberStatus.Up) return;
         Member?[] owners = Owners();
         // where all are there nobody else is to be waited for

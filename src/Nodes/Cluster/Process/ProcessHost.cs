@@ -139,6 +139,7 @@ public abstract class ProcessHost : ClusterHost
         }
         Clock.Run();
         Clocks.Wake();
+        Units.Plan();
         if (PausedBecause?.Length > 0) Notice(NoticeKind.Pause, "continues");
         PausedBecause = null;
     }
@@ -217,6 +218,7 @@ public abstract class ProcessHost : ClusterHost
         new(Name, Environment.ProcessId, epoch, members, PausedBecause ?? "", Clock.Now, Clock.Unit, Units.Margin, BytesSent, Others(), [.. nodes])
         {
             Lane = Lane,
+            Seconds = Clock.Seconds,
             Standing = epoch == 0 ? Standing : "",
             AllNodes = AllNodes,
             IsHeld = IsHeld,

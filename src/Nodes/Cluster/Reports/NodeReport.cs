@@ -19,6 +19,10 @@ public sealed record NodeReport(
     /// <summary>Units of time since its last event.</summary>
     public double Staleness { get; init; }
 
+    /// <summary>The share of the time in which it has computed lately, from 0 to 1; null where that is not measured.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public double? Busy { get; init; }
+
     /// <summary>Gradients that its checkpoint brought from earlier lives.</summary>
     public long EarlierGradients { get; init; }
 

@@ -39,6 +39,9 @@ public sealed record ProcessReport(
     /// <summary>Nodes of the whole experiment.</summary>
     public int AllNodes { get; init; }
 
+    /// <summary>The seconds for which its clocks have run.</summary>
+    public double Seconds { get; init; }
+
     /// <summary>Epochs that it has entered.</summary>
     public long Epochs { get; init; }
 

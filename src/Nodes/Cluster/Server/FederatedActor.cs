@@ -13,6 +13,7 @@ internal sealed class FederatedActor : UntypedActor
     private readonly FederationProcess _process;
     private readonly Federation _federation;
     private readonly Dictionary<int, double> _seconds = [];
+    private readonly Dictionary<int, BusyShare> _busy;
     private readonly IActorRef[] _workers;
     private (ulong, long) _saved;
     private readonly List<RoundTask> _held = [];
@@ -21,6 +22,7 @@ internal sealed class FederatedActor : UntypedActor
     public FederatedActor(FederatedHost host)
     {
         (_host, _process, _federation) = (host, host.Process, host.All.Federation);
+        _busy = _process.Clients.ToDictionary(client => client.Id, _ => new BusyShare());
         _workers = [.. host.Rounds.Select((local, k) => Context.ActorOf(Props.Create(() => new LocalRoundActor(_federation, local)).WithDispatcher("gradients"), $"rounds-{k}"))];
         host.Compute = (client, round, slot) =>
         {
@@ -52,6 +54,7 @@ internal sealed class FederatedActor : UntypedActor
                 break;
             case RoundDone done:
                 _seconds[done.Client] = _seconds.TryGetValue(done.Client, out double before) ? before + (done.Seconds - before) / 8 : done.Seconds;
+                _busy[done.Client].Add(done.Seconds, now);
                 _process.Computed(done.Client, time, now);
                 break;
             case MemberList roll:
@@ -61,7 +64,7 @@ internal sealed class FederatedActor : UntypedActor
                 if (_host.Write()) _saved = (_process.Kept.Term, _process.Kept.Version);
                 break;
             case LookAtAll look:
-                look.Answer.TrySetResult(Look(time, look.Detail));
+                look.Answer.TrySetResult(Look(time, now, look.Detail));
                 break;
         }
     }
@@ -91,10 +94,10 @@ internal sealed class FederatedActor : UntypedActor
         return _host.All.IsMeasured ? longest : Room * longest;
     }
 
-    private FederatedLook Look(double time, Detail detail)
+    private FederatedLook Look(double time, double now, Detail detail)
     {
         Methods.Federated.LocalUpdate local = _federation.Method.Local;
-        List<NodeReport> nodes = [.. _process.Clients.Select(c => new NodeReport(c.Id, time, c.Done * local.StepsOf(c.Id) * local.GradientsEach, 0, _seconds.GetValueOrDefault(c.Id), c.Resends, [], []))];
+        List<NodeReport> nodes = [.. _process.Clients.Select(c => new NodeReport(c.Id, time, c.Done * local.StepsOf(c.Id) * local.GradientsEach, 0, _seconds.GetValueOrDefault(c.Id), c.Resends, [], []) { Busy = _busy[c.Id].At(now) })];
         if (_process.Server.Held is not { Settled: { } book } server) return new(_process.Term, [.. nodes], null);
         (long rounds, long updates) = ReplicatedServerState.Counts(book, _federation.Dimension);
         ImmutableArray<int> absent = [.. Enumerable.Range(0, _federation.Clients).Where(i => !server.IsPresent(i))];

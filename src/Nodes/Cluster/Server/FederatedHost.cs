@@ -22,6 +22,7 @@ public sealed class FederatedHost : ProcessHost
     private string _members = "";
     private volatile bool _hasServer;
     private long _written;
+    private double _roundSeconds;
 
     private FederatedHost(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording)
         : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0), CheckSeconds)
@@ -81,7 +82,8 @@ public sealed class FederatedHost : ProcessHost
         Federation f = all.Federation;
         double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
         FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
-        host.Units.Expect(seconds);
+        host.Learn(seconds, 0);
+        host.Units.Announce();
         return await Started(host).ConfigureAwait(false);
     }
 
@@ -112,10 +114,11 @@ public sealed class FederatedHost : ProcessHost
         Resume();
     }
 
-    /// <summary>How long things take here; answers with the unit that this process asks for.</summary>
+    /// <summary>How long things take here; answers with the unit that this process asks for. The last round holds until another is timed.</summary>
     internal double Learn(double roundSeconds, double lag)
     {
-        Units.Learn(roundSeconds, 0, lag);
+        if (roundSeconds > 0) _roundSeconds = roundSeconds;
+        Units.Learn(_roundSeconds, lag);
         return Units.Asked;
     }
 

@@ -11,6 +11,7 @@ internal sealed class NeighbourhoodActor : UntypedActor
 {
     private readonly NeighbourhoodHost _host;
     private readonly Dictionary<int, double> _seconds = [];
+    private readonly Dictionary<int, BusyShare> _busy;
     private readonly Dictionary<int, (long Rounds, double[]? Mean)> _written = [];
 
     /// <summary>The time of the slowest node here, and when it was first seen.</summary>
@@ -19,10 +20,13 @@ internal sealed class NeighbourhoodActor : UntypedActor
     public NeighbourhoodActor(NeighbourhoodHost host)
     {
         _host = host;
+        _busy = host.Servers.Keys.ToDictionary(node => node, _ => new BusyShare());
         IActorRef self = Self;
         IActorRef[] workers = [.. host.Workspaces.Select(Worker)];
         host.Compute = task => workers[task.Client % workers.Length].Tell(task, self);
     }
+
+    private static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
     private IEnumerable<NeighbourhoodServer> Members => _host.Servers.Values.Where(server => server.IsMember);
 
@@ -45,6 +49,7 @@ internal sealed class NeighbourhoodActor : UntypedActor
             case RoundDone done:
                 double before = _seconds.GetValueOrDefault(done.Client, done.Seconds);
                 _seconds[done.Client] = before + (done.Seconds - before) / 8;
+                _busy[done.Client].Add(done.Seconds, Now);
                 _host.Servers[done.Client].Client.Computed();
                 Advance(_host.Servers[done.Client]);
                 break;
@@ -74,8 +79,7 @@ internal sealed class NeighbourhoodActor : UntypedActor
         return Context.ActorOf(worker.WithDispatcher("gradients"), $"rounds-{number}");
     }
 
-    private void Advance(NeighbourhoodServer server) =>
-        server.Advance(_host.Clock.Now, Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency, _host.Clock.IsRunning);
+    private void Advance(NeighbourhoodServer server) => server.Advance(_host.Clock.Now, Now, _host.Clock.IsRunning);
 
     /// <summary>The clock only keeps rounds from going faster than its unit. It stays within the open round of the slowest node here.</summary>
     private void Pace()
@@ -125,6 +129,7 @@ internal sealed class NeighbourhoodActor : UntypedActor
         return new(server.Node, server.Time, server.Gradients, 0, _seconds.GetValueOrDefault(server.Node), server.Resends, [], model)
         {
             EarlierGradients = earlierGradients,
+            Busy = _busy[server.Node].At(Now),
             Rounds = server.Rounds,
             Updates = server.Client.Updates - earlierUpdates,
         };

@@ -59,4 +59,10 @@ public enum EdgeMessageKind : byte
 
     /// <summary>How long the exchanges of an edge take, told by its initiator; the sequence is in microseconds.</summary>
     RoundTrip = 18,
+
+    /// <summary>At the start of an era: the sum of a node's subtree, to its parent. The sequence numbers the sums.</summary>
+    Subtotal = 19,
+
+    /// <summary>The mean over all nodes, to a child; without a vector, the question for its subtotal.</summary>
+    Total = 20,
 }

@@ -70,7 +70,7 @@ internal sealed class Transport : ITransport
     public bool TrySend(PeerAddress to, in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         if (vector.Length > Options.MaxVector) throw new ArgumentException($"a vector of {vector.Length} numbers, above the limit of {Options.MaxVector}", nameof(vector));
-        if (header.Kind is < EdgeMessageKind.Offer or EdgeMessageKind.Control or > EdgeMessageKind.RoundTrip) throw new ArgumentException($"kind {header.Kind} carries no vector", nameof(header));
+        if (header.Kind is < EdgeMessageKind.Offer or EdgeMessageKind.Control or > EdgeMessageKind.Total) throw new ArgumentException($"kind {header.Kind} carries no vector", nameof(header));
         if (Reach(to) is not { } peer || !peer.Queue.TryAdd(header, vector)) return false;
         peer.Current?.Wake();
         return true;
@@ -88,6 +88,9 @@ internal sealed class Transport : ITransport
     /// <summary>As <see cref="TrySendControl"/>, to the receiver of a channel.</summary>
     public bool TrySend(ControlChannel channel, PeerAddress to, ReadOnlySpan<byte> bytes) =>
         to != Address && TrySendControl(to, new(EdgeMessageKind.Control, 0, 0, 0, (ulong)channel, 0, 0, 0), bytes);
+
+    /// <summary>Dials a process unless there is a connection; says whether there is one already.</summary>
+    public bool Connect(PeerAddress to) => Reach(to)?.Current is not null;
 
     /// <summary>Gives the control messages of a channel to a receiver of their own, on the transport's threads.</summary>
     public void Listen(ControlChannel channel, Action<PeerAddress, byte[]> receiver) => _channels[(ulong)channel] = receiver;

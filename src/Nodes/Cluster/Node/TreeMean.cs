@@ -1,0 +1,138 @@
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>
+/// One node's part in a mean of vectors over a spanning tree. Subtotals travel up, and the root's mean travels down, so all nodes get the
+/// same bits. Each vector has a rank, and only those of the highest rank count. Messages may be lost, doubled and late.
+/// A message is the rank, the number of vectors, and their sum or mean.
+/// </summary>
+/// <param name="parent">The node's parent; null at the root.</param>
+/// <param name="children">The node's children.</param>
+/// <param name="send">Sends a message to one of these nodes.</param>
+/// <param name="wire">Rounds a message to what arrives.</param>
+internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKind, int, double[]> send, IMessageSender wire)
+{
+    private const int Rank = 0,
+        Count = 1,
+        Head = 2;
+
+    private readonly SortedDictionary<int, double[]> _below = [];
+    private double[]? _own;
+    private double[]? _subtotal;
+    private double[]? _total;
+
+    /// <summary>Whether this node has given its vector.</summary>
+    public bool HasOwn { get; private set; }
+
+    /// <summary>Whether the mean has arrived.</summary>
+    public bool IsKnown => _total is not null;
+
+    /// <summary>The mean; empty where no node had a vector.</summary>
+    public ReadOnlySpan<double> Mean => _total.AsSpan(Head);
+
+    /// <summary>Gives this node's vector, with a rank above 0. An empty vector, or one that is not finite, counts as none.</summary>
+    public void Give(ReadOnlySpan<double> vector, int rank = 1)
+    {
+        double[] own = [rank, 1, .. vector];
+        (_own, HasOwn) = (vector.IsEmpty || !Array.TrueForAll(own, double.IsFinite) ? [0, 0] : own, true);
+        AddUp();
+    }
+
+    /// <summary>Takes a message. An empty one is the parent's question for the subtotal.</summary>
+    public void Receive(EdgeMessageKind kind, int from, ReadOnlySpan<double> message)
+    {
+        if (kind == EdgeMessageKind.Total && from == parent && _subtotal is not null && !IsKnown)
+        {
+            if (message.IsEmpty)
+                Repeat();
+            else if (message.Length >= Head)
+                PassDown([.. message]);
+        }
+        else if (kind == EdgeMessageKind.Subtotal && children.Contains(from) && message.Length >= Head)
+        {
+            if (_total is not null)
+                send(EdgeMessageKind.Total, from, _total);
+            else if (_below.TryAdd(from, [.. message]))
+                AddUp();
+        }
+    }
+
+    /// <summary>Sends the subtotal again, or asks the children whose subtotals are missing.</summary>
+    public void Repeat()
+    {
+        if (!HasOwn || IsKnown)
+            return;
+        if (_subtotal is not null)
+            send(EdgeMessageKind.Subtotal, parent!.Value, _subtotal);
+        AskChildren();
+    }
+
+    /// <summary>Asks for the subtotals that are missing.</summary>
+    public void AskChildren()
+    {
+        foreach (int child in children.Except(_below.Keys))
+            send(EdgeMessageKind.Total, child, []);
+    }
+
+    /// <summary>
+    /// The node's vector minus the mean, where all vectors have one rank. It is computed from what crosses each edge of the tree, which both
+    /// ends know alike. So the deviations of all nodes sum to zero, however the wire rounds.
+    /// </summary>
+    public double[] Deviation()
+    {
+        double[] deviation = new double[Mean.Length];
+        if (parent is not null)
+            AddExcess(+1, _subtotal!, deviation);
+        foreach (double[] subtotal in _below.Values)
+            AddExcess(-1, subtotal, deviation);
+        return deviation;
+    }
+
+    /// <summary>Keeps only the mean, which a child may still ask for.</summary>
+    public void Release()
+    {
+        _below.Clear();
+        (_own, _subtotal) = (null, null);
+    }
+
+    /// <summary>Adds what a subtree has beyond its share of the mean.</summary>
+    private void AddExcess(int sign, double[] subtotal, double[] to)
+    {
+        for (int c = 0; c < Math.Min(to.Length, subtotal.Length - Head); c++)
+            to[c] += sign * (subtotal[Head + c] - subtotal[Count] * Mean[c]);
+    }
+
+    private void AddUp()
+    {
+        if (_own is null || _below.Count < children.Length)
+            return;
+        double[] sum = _below.Values.Aggregate(_own, Add);
+        if (parent is null)
+            for (int c = Head; c < sum.Length; c++)
+                sum[c] /= sum[Count];
+        wire.Round(sum);
+        (_own, _subtotal) = (null, sum);
+        if (parent is null)
+            PassDown(sum);
+        else
+            Repeat();
+    }
+
+    private void PassDown(double[] total)
+    {
+        _total = total;
+        foreach (int child in children)
+            send(EdgeMessageKind.Total, child, total);
+    }
+
+    private static double[] Add(double[] sum, double[] part)
+    {
+        if (part[Rank] > sum[Rank])
+            return [.. part];
+        if (part[Rank] == sum[Rank] && part.Length == sum.Length)
+            for (int c = Count; c < sum.Length; c++)
+                sum[c] += part[c];
+        return sum;
+    }
+}

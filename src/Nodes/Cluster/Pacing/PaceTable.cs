@@ -1,0 +1,122 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Akka.Actor;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>What a process tells the others, so that all compute the same unit of time.</summary>
+/// <param name="Need">The unit that its exchanges, clocks and mailboxes need, in seconds.</param>
+/// <param name="Gradients">The seconds of a gradient, by node.</param>
+internal sealed record Pace(double Need, ImmutableSortedDictionary<int, double> Gradients)
+{
+    private const string Word = "pace";
+
+    /// <summary>Figures that differ by less than this factor are not worth a message.</summary>
+    private const double Close = 1.1;
+
+    public static Pace None { get; } = new(0, ImmutableSortedDictionary<int, double>.Empty);
+
+    public bool IsNear(Pace other) =>
+        IsNear(Need, other.Need)
+        && Gradients.Count == other.Gradients.Count
+        && Gradients.All(node => IsNear(node.Value, other.Gradients.GetValueOrDefault(node.Key)));
+
+    /// <summary>The word, the need, and each node with its seconds.</summary>
+    public string ToLine()
+    {
+        double[] numbers = [Need, .. Gradients.SelectMany(node => (double[])[node.Key, node.Value])];
+        return $"{Word} {string.Join(' ', numbers.Select(number => number.ToString("G7", CultureInfo.InvariantCulture)))}";
+    }
+
+    /// <summary>Null for any other line.</summary>
+    public static Pace? Parse(string line)
+    {
+        if (!line.StartsWith($"{Word} ", StringComparison.Ordinal))
+            return null;
+        double[] numbers = [.. line.Split(' ')[1..].Select(NumberOf)];
+        if (numbers.Length % 2 == 0 || !numbers.All(number => number is >= 0 and <= int.MaxValue))
+            return null;
+        IEnumerable<KeyValuePair<int, double>> nodes = numbers[1..].Chunk(2).Select(pair => KeyValuePair.Create((int)pair[0], pair[1]));
+        return new(numbers[0], None.Gradients.SetItems(nodes));
+
+        static double NumberOf(string word) => double.TryParse(word, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
+    }
+
+    private static bool IsNear(double one, double other) => Math.Max(one, other) <= Close * Math.Min(one, other);
+}
+
+/// <summary>
+/// The paces of all processes. Each tells all others its own when that has changed or a member has come, and every few seconds in case
+/// a line was lost. A process sends at most about twenty lines a second. Times are in seconds of the wall clock. For several threads.
+/// </summary>
+internal sealed class PaceTable
+{
+    private const double PerLine = 0.05,
+        LongestPause = 1,
+        Again = 5,
+        Lasts = 3 * Again;
+
+    private readonly Lock _gate = new();
+    private readonly Dictionary<Address, (Pace Pace, double At)> _others = [];
+    private IReadOnlyCollection<Akka.Cluster.UniqueAddress> _members = [];
+    private Action<Address, string> _send = (_, _) => { };
+    private Pace _own = Pace.None;
+    private double _leastNeed = double.PositiveInfinity;
+    private double _lookedAt = double.NegativeInfinity;
+    private double _toldAt = double.NegativeInfinity;
+
+    /// <summary>The largest need of another process, and the gradients of all nodes.</summary>
+    public Pace All { get; private set; } = Pace.None;
+
+    /// <summary>Takes the other members that can be reached, and a way to send them a line.</summary>
+    public void See(IReadOnlyCollection<Akka.Cluster.UniqueAddress> members, Action<Address, string> send)
+    {
+        lock (_gate)
+        {
+            int gone = _members.Except(members).Count(member => _others.Remove(member.Address));
+            foreach (Akka.Cluster.UniqueAddress member in members.Except(_members))
+                send(member.Address, _own.ToLine());
+            (_members, _send) = (members, send);
+            if (gone > 0)
+                Combine();
+        }
+    }
+
+    /// <summary>Takes the pace of this process. A higher need is told only when it has lasted as long as the pause between two tellings.</summary>
+    public void Offer(Pace own, double now)
+    {
+        lock (_gate)
+        {
+            _leastNeed = Math.Min(_leastNeed, own.Need);
+            double pause = Math.Min(LongestPause, PerLine * _members.Count);
+            bool hasLasted = now >= _lookedAt + pause;
+            Pace lasting = own with { Need = hasLasted ? _leastNeed : Math.Min(own.Need, _own.Need) };
+            if (hasLasted)
+                (_lookedAt, _leastNeed) = (now, own.Need);
+            if (now < _toldAt + (lasting.IsNear(_own) ? Again : pause))
+                return;
+            (_own, _toldAt) = (lasting, now);
+            foreach (Address silent in _others.Keys.Where(member => now > _others[member].At + Lasts).ToArray())
+                _others.Remove(silent);
+            Combine();
+            string line = _own.ToLine();
+            foreach (Akka.Cluster.UniqueAddress member in _members)
+                _send(member.Address, line);
+        }
+    }
+
+    /// <summary>Takes the pace of another process.</summary>
+    public void Hear(Address member, Pace pace, double now)
+    {
+        lock (_gate)
+        {
+            _others[member] = (pace, now);
+            Combine();
+        }
+    }
+
+    private void Combine() =>
+        All = _others.Values.Aggregate(_own with { Need = 0 }, (all, other) =>
+            new(Math.Max(all.Need, other.Pace.Need), all.Gradients.SetItems(other.Pace.Gradients))
+        );
+}
