@@ -1,0 +1,218 @@
+"""Races DADAO on real processes against Nesterov's method on gloo's all-reduce: python benchmarks/race.py [--runs 3] [RACE ...]
+
+Both fit the logistic regression of the breast-cancer table, with l2 = 0.01, to a relative squared distance of 1e-8. Each node is a process.
+A dear gradient is the same function on both sides, which sleeps until its duration is over: so two cores can stand for many machines.
+A cheap one is Gossip's kernel or numpy, and gloo's time leaves numpy out. It needs numpy and PyTorch, and Linux for the loopback device.
+"""
+
+import argparse
+import functools
+import json
+import os
+import random
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable
+from dataclasses import dataclass
+from pathlib import Path
+
+os.environ["OMP_NUM_THREADS"] = "1"
+
+import numpy as np
+from numpy.typing import NDArray
+
+Vector = NDArray[np.float64]
+ROOT = Path(__file__).resolve().parent.parent
+L2, GOAL, SLOWER = 0.01, 1e-8, 5
+
+
+@dataclass(frozen=True)
+class Race:
+    graph: str
+    seconds: float
+    """Of a fast node's gradient; 0 for cheap ones."""
+    slowdown: Callable[[int], float] = lambda node: 1
+    constants: str = "tuned"
+
+    @property
+    def nodes(self) -> int:
+        return int(self.graph.partition(":")[2])
+
+
+def first_is_slow(node: int) -> float:
+    return SLOWER if node == 0 else 1
+
+
+def slow_at_random(node: int) -> float:
+    """In each second, a node is slow with the probability 0.1."""
+    return SLOWER if random.Random(f"{node} {int(time.time())}").random() < 0.1 else 1
+
+
+RACES = {
+    "cheap": Race("complete:2", 0),
+    "paper": Race("complete:2", 0, constants="paper"),
+    "equal": Race("complete:4", 0.02),
+    "straggler": Race("complete:4", 0.02, first_is_slow),
+    "random": Race("ring:16", 0.05, slow_at_random),
+}
+
+
+def shares(nodes: int) -> list[Vector]:
+    """Each node's rows: standardised features, a one, and the label ±1."""
+    table = np.loadtxt(ROOT / "examples/data/breast_cancer.csv", delimiter=",", skiprows=1)
+    features = (table[:, :-1] - table[:, :-1].mean(0)) / table[:, :-1].std(0)
+    rows = np.column_stack([features, np.ones(len(table)), 2 * table[:, -1] - 1])
+    return [rows[node::nodes] for node in range(nodes)]
+
+
+class Logistic:
+    """One node's loss. With a folder in `log`, gradients last as long as the race says, and are listed there."""
+
+    def __init__(self, race: Race, node: int, log: str | None = None) -> None:
+        rows = shares(race.nodes)[node]
+        self.a = rows[:, :-1] * rows[:, -1:]
+        self.mu, self.l = L2, float(np.linalg.norm(self.a, 2) ** 2 / len(rows) / 4 + L2)
+        self.race, self.node, self.log = race, node, log
+
+    def start(self) -> Vector:
+        return np.zeros(self.a.shape[1])
+
+    def gradient(self, x: Vector, draw: int = 0) -> Vector:
+        began = time.monotonic()
+        gradient: Vector = L2 * x - (1 / (1 + np.exp(self.a @ x))) @ self.a / len(self.a)
+        if self.log:
+            time.sleep(max(0, began + self.race.seconds * self.race.slowdown(self.node) - time.monotonic()))
+            with Path(self.log, f"times-{self.node}").open("a") as times:
+                print(began, time.monotonic(), file=times)
+        return gradient
+
+    def measure(self, x: Vector) -> float:
+        """Gossip knows no optimum of a program's loss, so the error takes the place of the loss."""
+        optimum = optimum_of(self.race)
+        return float((x - optimum) @ (x - optimum) / (optimum @ optimum))
+
+
+def nesterov(losses: list[Logistic], gradient: Callable[[Vector], Vector], ends: Callable[[Vector, int], bool]) -> tuple[Vector, int]:
+    smoothness = statistics.mean(loss.l for loss in losses)
+    q = np.sqrt(L2 / smoothness)
+    x = y = losses[0].start()
+    rounds = 0
+    while not ends(x, rounds):
+        x, before = y - gradient(y) / smoothness, x
+        y = x + (1 - q) / (1 + q) * (x - before)
+        rounds += 1
+    return x, rounds
+
+
+@functools.cache
+def optimum_of(race: Race) -> Vector:
+    losses = [Logistic(race, node) for node in range(race.nodes)]
+    return nesterov(losses, lambda x: np.mean([loss.gradient(x) for loss in losses], 0), lambda _, rounds: rounds == 1000)[0]
+
+
+def rank_of_gloo(race: Race, rank: int, folder: str) -> None:
+    import torch
+    import torch.distributed as dist
+
+    losses = [Logistic(race, node) for node in range(race.nodes)]
+    optimum = optimum_of(race)
+    own = Logistic(race, rank, folder if race.seconds else None)
+    computing = 0.0
+
+    def gradient(x: Vector) -> Vector:
+        nonlocal computing
+        began = time.perf_counter()
+        total = own.gradient(x)
+        computing += time.perf_counter() - began
+        dist.all_reduce(torch.from_numpy(total))
+        return total / race.nodes
+
+    dist.init_process_group("gloo", f"file://{folder}/ranks", rank=rank, world_size=race.nodes)
+    dist.barrier()
+    began = time.perf_counter()
+    _, rounds = nesterov(losses, gradient, lambda x, _: bool((x - optimum) @ (x - optimum) < GOAL * optimum @ optimum))
+    print(json.dumps({"seconds": time.perf_counter() - began - (0 if race.seconds else computing), "steps": rounds}))
+    dist.destroy_process_group()
+
+
+def busy_share(folder: str, node: int) -> float:
+    """As the gradients themselves have timed it, after the first quarter of the run."""
+    times = np.loadtxt(Path(folder, f"times-{node}"))
+    times = times[len(times) // 4 :]
+    return float((times[:, 1] - times[:, 0]).sum() / (times[-1, 1] - times[0, 0]))
+
+
+def run_gloo(name: str, folder: str) -> dict[str, float]:
+    command = [sys.executable, __file__, name, "--folder", folder, "--rank"]
+    variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo"}
+    ranks = [subprocess.Popen([*command, str(rank)], env=variables, stdout=subprocess.PIPE) for rank in range(RACES[name].nodes)]
+    figures: list[dict[str, float]] = [json.loads(rank.communicate()[0]) for rank in ranks]
+    return figures[0] | {"busy": busy_share(folder, 1) if RACES[name].seconds else 0}
+
+
+def run_dadao(name: str, folder: str, gossip: str) -> dict[str, float]:
+    race = RACES[name]
+    Path(folder, "rows").mkdir()
+    for node, rows in enumerate(shares(race.nodes)):
+        np.save(f"{folder}/rows/node-{node:02}.npy", rows)
+    served = {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), name, "--folder", folder, "--serve"]}
+    experiment = {
+        "problem": served if race.seconds else {"data": "rows", "loss": "logistic", "l2": L2},
+        "graph": race.graph,
+        "method": {"name": "dadao", "constants": race.constants},
+        "stop": {"loss" if race.seconds else "error": GOAL, "time": 20000},
+        "record": {"every": 5},
+    }
+    Path(folder, "run.yaml").write_text(json.dumps(experiment))
+    command = [gossip, "cluster", f"{folder}/run.yaml", "--processes", str(race.nodes), "--out", f"{folder}/out"]
+    ended = subprocess.run(command, capture_output=True, text=True)
+    summary = json.loads(Path(folder, "out/summary.json").read_text()) if ended.returncode == 0 else sys.exit(ended.stderr)
+    if summary["stop_reason"] not in ("error", "goal"):
+        sys.exit(f"{name}: DADAO has not reached the goal\n{ended.stderr}")
+    unit = 1e3 * summary["seconds"] / summary["time"]
+    return {"seconds": summary["seconds"], "steps": summary["time"], "busy": busy_share(folder, 1) if race.seconds else 0, "unit": unit}
+
+
+def report(name: str, runs: int, gossip: str) -> None:
+    """Both sides take turns, and each figure is a median."""
+    ours, theirs = [], []
+    for _ in range(runs):
+        with tempfile.TemporaryDirectory() as one, tempfile.TemporaryDirectory() as other:
+            ours.append(run_dadao(name, one, gossip))
+            theirs.append(run_gloo(name, other))
+    dadao, gloo = ({key: statistics.median(run[key] for run in side) for key in side[0]} for side in (ours, theirs))
+    ratios = sorted(one["seconds"] / other["seconds"] for one, other in zip(ours, theirs, strict=True))
+    busy = f"; node 1 is busy for {dadao['busy']:.0%} and {gloo['busy']:.0%}" if RACES[name].seconds else ""
+    print(
+        f"{name}: DADAO {dadao['seconds']:.2f} s, {dadao['steps']:.0f} units of {dadao['unit']:.2f} ms;",
+        f"all-reduce {gloo['seconds']:.2f} s, {gloo['steps']:.0f} rounds;",
+        f"ratio {statistics.median(ratios):.2f} ({ratios[0]:.2f} to {ratios[-1]:.2f}){busy}",
+        flush=True,
+    )
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("races", nargs="*", metavar="RACE", default=list(RACES), help=", ".join(RACES))
+    parser.add_argument("--runs", type=int, default=3)
+    parser.add_argument("--gossip", default=str(ROOT / "gossip"), help="the program")
+    parser.add_argument("--folder", help=argparse.SUPPRESS)
+    parser.add_argument("--rank", type=int, help=argparse.SUPPRESS)
+    parser.add_argument("--serve", action="store_true", help=argparse.SUPPRESS)
+    options = parser.parse_args()
+    if options.serve:
+        import gossip
+
+        gossip.serve(lambda node: Logistic(RACES[options.races[0]], node, options.folder))
+    elif options.rank is not None:
+        rank_of_gloo(RACES[options.races[0]], options.rank, options.folder)
+    else:
+        for name in options.races:
+            report(name, options.runs, options.gossip)
+
+
+if __name__ == "__main__":
+    main()
