@@ -37,15 +37,18 @@ public sealed class Dadao_with_tuned_constants : IDisposable
         tuned.Time.ShouldBeLessThan(0.4 * paper.Time);
     }
 
-    [Fact]
-    public void Claims_a_prediction_and_no_proof()
+    [Theory]
+    [InlineData("seed=1")]
+    [InlineData("graph=exponential:8;problem.l2=0.1;problem.bias=false;problem.split={ kind: dirichlet, alpha: 0.5 };stop.error=1e-16")]
+    public void Claims_a_prediction_and_no_proof(string changes)
     {
-        RunResult run = Runner.Run(_bench.Read(Tuned), new() { Folder = _bench["out"] });
+        RunResult run = Runner.Run(_bench.Read([Tuned, .. changes.Split(';')]), new() { Folder = _bench["out"] });
 
         run.Summary.ProvenRate.ShouldBeNull();
         run.Points.Select(point => point["bound"]).ShouldAllBe(bound => double.IsNaN(bound));
         run.Summary.ConvergenceRate!.Value.ShouldBe(run.Summary.ForecastRate!.Value, 0.3 * run.Summary.ForecastRate.Value);
         File.ReadAllText(_bench["out/report.html"]).ShouldContain("the rate is predicted, not proven");
+        File.ReadAllText(_bench["out/report.html"]).ShouldNotContain("proven bound");
     }
 
     [Fact]

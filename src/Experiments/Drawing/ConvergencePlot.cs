@@ -29,7 +29,7 @@ public static class ConvergencePlot
             Heading = $"How the error {(last["relative_squared_distance"] < points[0]["relative_squared_distance"] ? "fell" : "changed")}",
             Explanation = $"Error is the mean squared distance of the nodes from the optimum, relative to the start.{bound}{expected}",
             Panels = Panels(points, expectedRate),
-            Table = [("time", "time"), ("gradients", "gradients"), ("exchanges", "exchanges"), ("error", "relative_squared_distance"), ("proven bound", "bound"), ("distance", "mean_squared_distance"), ("consensus", "consensus_distance"), ("suboptimality", "suboptimality")],
+            Table = [("time", "time"), ("gradients", "gradients"), ("exchanges", "exchanges"), ("error", "relative_squared_distance"), .. bound == "" ? [] : new[] { ("proven bound", "bound") }, ("distance", "mean_squared_distance"), ("consensus", "consensus_distance"), ("suboptimality", "suboptimality")],
         };
     }
 

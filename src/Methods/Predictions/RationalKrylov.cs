@@ -13,7 +13,10 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
 {
     private const int Shifts = 12, Each = 8, Curvatures = 9;
 
-    /// <summary>The relative residual that must do where the eigenvalue is one of many that lie close together, as with tuned DADAO.</summary>
+    /// <summary>
+    /// The relative residual that must do where many eigenvalues lie close together, as with tuned DADAO. The space then also has Ritz values
+    /// further right, which their large residuals show to be no eigenvalues.
+    /// </summary>
     private const double OfCluster = 0.01;
 
     private readonly List<double[]> _basis = [], _images = [];
@@ -28,17 +31,17 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
         Queue<Complex> guesses = new(Guesses(least, greatest));
         double[] start = [.. Enumerable.Range(0, mean.Size).Select(k => 1 + Math.Sqrt(2 + k) % 1)];
         mean.Project(start, 1);
-        (Complex Value, double Residual) best = (default, double.PositiveInfinity);
         for (int spent = 0; spent < Shifts; spent++)
         {
             Extend(start, guesses.Dequeue());
-            (Complex first, double residual) = First(start);
+            (Complex first, double residual) = FromTheRight(start).First();
             if (guesses.Count > 0) continue;
             if (residual <= precision * Math.Abs(first.Real)) return first;
-            if (residual / Math.Abs(first.Real) < best.Residual) best = (first, residual / Math.Abs(first.Real));
             guesses.Enqueue(first + 0.01 * Math.Abs(first.Real));
         }
-        return best.Residual <= OfCluster ? best.Value : throw new ArithmeticException("the search for the slowest mode did not converge");
+        foreach ((Complex value, double residual) in FromTheRight(start))
+            if (residual <= OfCluster * Math.Abs(value.Real)) return value;
+        throw new ArithmeticException("the search for the slowest mode did not converge");
     }
 
     private IEnumerable<Complex> Guesses(double least, double greatest)
@@ -92,19 +95,24 @@ internal sealed class RationalKrylov(MeanOperator mean, GraphSpectrum graph)
         return true;
     }
 
-    /// <summary>The Ritz value furthest to the right and |Mv − θv|; writes the real part of v.</summary>
-    private (Complex Value, double Residual) First(double[] vector)
+    /// <summary>The Ritz values from the right, each as <see cref="Pair"/> gives it.</summary>
+    private IEnumerable<(Complex Value, double Residual)> FromTheRight(double[] vector)
     {
         int held = _basis.Count;
         Evd<double> ritz = Matrix<double>.Build.Dense(held, held, (r, c) => Spans.Dot(_basis[r], _images[c])).Evd(Symmetricity.Asymmetric);
-        int first = Enumerable.Range(0, held).Where(k => ritz.EigenValues[k].Imaginary >= 0).MaxBy(k => ritz.EigenValues[k].Real);
-        Complex value = ritz.EigenValues[first];
+        return Enumerable.Range(0, held).Where(k => ritz.EigenValues[k].Imaginary >= 0).OrderByDescending(k => ritz.EigenValues[k].Real).Select(k => Pair(ritz, k, vector));
+    }
+
+    /// <summary>A Ritz value θ and |Mv − θv|; writes the real part of v.</summary>
+    private (Complex Value, double Residual) Pair(Evd<double> ritz, int column, double[] vector)
+    {
+        Complex value = ritz.EigenValues[column];
         // of a pair the next column holds the imaginary part
         double[] other = new double[vector.Length], residual = new double[vector.Length], otherResidual = new double[vector.Length];
         Array.Clear(vector);
-        for (int k = 0; k < held; k++)
+        for (int k = 0; k < _basis.Count; k++)
         {
-            double real = ritz.EigenVectors[k, first], imaginary = value.Imaginary > 0 ? ritz.EigenVectors[k, first + 1] : 0;
+            double real = ritz.EigenVectors[k, column], imaginary = value.Imaginary > 0 ? ritz.EigenVectors[k, column + 1] : 0;
             Spans.Add(real, _basis[k], vector);
             Spans.Add(imaginary, _basis[k], other);
             Spans.Add(real, _images[k], residual);
