@@ -70,12 +70,8 @@ internal static class Theories
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
         if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: paper has a proof";
-        if (experiment.Method is not EventOptions method || !method.Is(Traits.Biased)) yield break;
-        const string Cure = "dadao and ad-psgd with memory: true avoid this";
-        if (SimulatedMachines.Speeds(experiment, graph).Distinct().Count() > 1)
-            yield return $"nodes differ in speed: objectives of fast nodes count more, so the result has a bias; {Cure}";
-        else if (experiment.Runtime.IsReal)
-            yield return $"a slow node takes fewer gradients, so its objective counts less in {method.Name}; {Cure}";
+        if (experiment.Method is EventOptions method && method.Is(Traits.Biased) && SimulatedMachines.Speeds(experiment, graph).Distinct().Count() > 1)
+            yield return "nodes differ in speed: objectives of fast nodes count more, so the result has a bias; dadao and ad-psgd with memory: true avoid this";
     }
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;
