@@ -51,7 +51,7 @@ internal static class TlsPart
             Relays = relays,
         };
         Switchboard board = new(options);
-        SpinWait.SpinUntil(() => relays.Length == 0 || board.Holds.Any);
+        SpinWait.SpinUntil(() => relays.Length == 0 || board.Reservations.Any);
         return TcpTransport.Over(board, options);
     }
 

@@ -99,9 +99,9 @@ public sealed class Fits_among_members : IDisposable
                     sums[self.Name] = new(self, 0, (to, packet) => _turns.StartNew(() => Deliver(self, to, packet)));
                     sums[self.Name].See(self, members);
                 }
-                Presence presence = new(new(3, null), members, Minutes.Empty);
+                Quorum quorum = new(new(3, null), members, DecisionLog.Empty);
                 byte[][] results = await Task.WhenAll(
-                    members.Select(self => fits[self.Nodes[0]].Train(sums[self.Name].Round, presence, ends: true))
+                    members.Select(self => fits[self.Nodes[0]].Train(sums[self.Name].Round, quorum, ends: true))
                 );
                 return FitResult.Parse(results[0]);
 

@@ -1,4 +1,4 @@
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 
 namespace Gossip.Experiments.Tests;
 

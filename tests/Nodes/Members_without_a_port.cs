@@ -12,7 +12,7 @@ public sealed class Members_without_a_port : IDisposable
 
     private readonly string _secret = SecretKey.Make();
     private readonly List<Switchboard> _boards = [];
-    private readonly List<Acquaintance> _members = [];
+    private readonly List<KnownMember> _members = [];
     private readonly Authority _authority = new();
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -30,13 +30,13 @@ public sealed class Members_without_a_port : IDisposable
         Switchboard bern = await Hidden("bern", relays);
         Switchboard oslo = await Hidden("Oslo Øst", relays);
 
-        using Line first = bern.Dial(oslo.Address, Echo, Stop);
+        using ServiceConnection first = bern.Dial(oslo.Address, Echo, Stop);
         ShouldEcho(first);
         Switchboard used = relays.Single(relay => relay.Address == first.Via);
         used.Dispose();
 
         ShouldEnd(first);
-        using Line second = oslo.Dial(bern.Address, Echo, Stop);
+        using ServiceConnection second = oslo.Dial(bern.Address, Echo, Stop);
         ShouldEcho(second);
         second.Via.ShouldBe(relays.Single(relay => relay != used).Address);
     }
@@ -56,7 +56,7 @@ public sealed class Members_without_a_port : IDisposable
             }
         );
 
-        using Line own = relay.Dial(bern.Address, Echo, Stop);
+        using ServiceConnection own = relay.Dial(bern.Address, Echo, Stop);
         ShouldEcho(own);
         own.Via.ShouldBeNull();
         visitor.Where(bern.Address, Stop).Instance.ShouldBe(bern.Instance);
@@ -69,16 +69,16 @@ public sealed class Members_without_a_port : IDisposable
     {
         Switchboard one = Start("one");
         Switchboard bern = await Hidden("bern", [one]);
-        bern.Reception.Serve(Service.Lane, (line, _) => line.Welcome());
+        bern.Acceptor.Serve(Service.Lane, (line, _) => line.Welcome());
         Switchboard late = Start("late");
         late.Meet([.. _members]);
-        using Line detour = late.Dial(bern.Address, Service.Lane, Stop);
+        using ServiceConnection detour = late.Dial(bern.Address, Service.Lane, Stop);
         detour.Via.ShouldBe(one.Address);
 
         bern.Meet([.. _members]);
 
         await Inbox.Until(() => detour.IsClosed, "the end of the relayed line");
-        using Line direct = late.Dial(bern.Address, Service.Lane, Stop);
+        using ServiceConnection direct = late.Dial(bern.Address, Service.Lane, Stop);
         direct.Via.ShouldBeNull();
     }
 
@@ -94,7 +94,7 @@ public sealed class Members_without_a_port : IDisposable
                 Reach = Reach.OutboundOnly,
             }
         );
-        using Line silent = frozen.Ask(relay.Address, Service.Hold, frozen.Instance, Stop);
+        using ServiceConnection silent = frozen.Ask(relay.Address, Service.Hold, frozen.Instance, Stop);
 
         Should.Throw<WireException>(() => frozen.Ask(relay.Address, Service.Hold, "another", Stop)).Message.ShouldContain("the same name");
         Switchboard again = await Hidden("bern", [relay]);
@@ -121,7 +121,7 @@ public sealed class Members_without_a_port : IDisposable
         Switchboard third = Start("lyon", new() { Identity = "", Reach = Reach.OutboundOnly });
 
         Should.Throw<WireException>(() => third.Ask(relay.Address, Service.Hold, "x", Stop)).Cause.ShouldBe(RefusalCause.Full);
-        using Line only = bern.Dial(oslo.Address, Echo, Stop);
+        using ServiceConnection only = bern.Dial(oslo.Address, Echo, Stop);
         Should.Throw<WireException>(() => bern.Dial(oslo.Address, Echo, Stop)).Cause.ShouldBe(RefusalCause.Full);
         only.Dispose();
         await Inbox.Until(() => Call(stranger.LocalEndpoint).Cause != RefusalCause.Full, "the end of the connection");
@@ -145,10 +145,10 @@ public sealed class Members_without_a_port : IDisposable
             .Message.ShouldContain("of 'oslo' does not bear");
 
         // The relay takes the call itself, with its own valid certificate.
-        relay.Reception.Serve(Service.Call, (line, member) =>
+        relay.Acceptor.Serve(Service.Call, (line, member) =>
         {
             line.Welcome();
-            relay.Reception.Greet(line.LeadOn(default));
+            relay.Acceptor.Greet(line.LeadOn(default));
         });
         WireException refusal = Should.Throw<WireException>(() => bern.Dial(oslo.Address, Echo, Stop));
         refusal.Message.ShouldBe("the certificate of 'relay' does not bear the name of the member 'oslo'");
@@ -159,7 +159,7 @@ public sealed class Members_without_a_port : IDisposable
     {
         Switchboard bern = Start("bern", Certified("bern"));
         Switchboard impostor = Start("lyon", Certified("oslo"));
-        using Line early = impostor.Dial(bern.Address, Echo, Stop);
+        using ServiceConnection early = impostor.Dial(bern.Address, Echo, Stop);
         ShouldEcho(early);
 
         bern.Meet(_members);
@@ -179,7 +179,7 @@ public sealed class Members_without_a_port : IDisposable
         shutOff.IsReachedBy(seed.Address, Stop).ShouldBeFalse();
     }
 
-    private static void ShouldEcho(Line line)
+    private static void ShouldEcho(ServiceConnection line)
     {
         byte[] sent = [.. Enumerable.Range(0, EchoLength).Select(k => (byte)(k * 7))];
         byte[] back = new byte[sent.Length];
@@ -189,7 +189,7 @@ public sealed class Members_without_a_port : IDisposable
         back.ShouldBe(sent);
     }
 
-    private static void ShouldEnd(Line line) => Should.Throw<IOException>(() => line.Stream.ReadExactly(new byte[1 << 20]));
+    private static void ShouldEnd(ServiceConnection line) => Should.Throw<IOException>(() => line.Stream.ReadExactly(new byte[1 << 20]));
 
     private TransportOptions Certified(string name) => new() { Identity = "", Certificate = _authority.Member(name) };
 
@@ -204,7 +204,7 @@ public sealed class Members_without_a_port : IDisposable
                 HandshakeDeadline = Effort.Patience(10),
             }
         );
-        board.Reception.Serve(Echo, (line, _) =>
+        board.Acceptor.Serve(Echo, (line, _) =>
         {
             line.Welcome();
             for (byte[] bytes = new byte[EchoLength]; ; line.Stream.Flush())
@@ -223,7 +223,7 @@ public sealed class Members_without_a_port : IDisposable
         options ??= new() { Identity = "" };
         Switchboard board = Start(name, options with { Reach = Reach.OutboundOnly, Relays = [.. relays.Select(relay => relay.Address)] });
         _boards.ForEach(each => each.Meet([.. _members]));
-        await Inbox.Until(() => relays.All(relay => board.Holds.At(relay.Address)), "the relays to hold it");
+        await Inbox.Until(() => relays.All(relay => board.Reservations.At(relay.Address)), "the relays to hold it");
         return board;
     }
 }

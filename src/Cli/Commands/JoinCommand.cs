@@ -1,9 +1,9 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Wire;
 
@@ -150,8 +150,8 @@ internal static class JoinCommand
         InvitationFiles.InScratch(folder =>
         {
             Experiment experiment = Open(parsed, invitation, folder, data);
-            var table = ProgressView.Watch(experiment.Name, "reading", (told, stop) =>
-                SiteTable.Describe(experiment, data, new(told, stop) { Cache = new() })
+            var table = ProgressView.Watch(experiment.Name, "reading", (progress, stop) =>
+                SiteTable.Describe(experiment, data, new(progress, stop) { Cache = new() })
             );
             Console.Out.WriteLine($"This site would contact {string.Join(", ", invitation.Seeds)}. Nothing has been sent.");
             foreach (string line in SiteTable.Disclosure(experiment, name, table))

@@ -1,8 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cli.Commands;
@@ -24,16 +24,16 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
     /// <param name="site">The process as a member of a study; null where it takes no sums.</param>
     /// <param name="enter">Starts the lobby, with the process's nodes and the number of all.</param>
     public NodeSetup Build(NodeAssignment? layout, Site? site, Func<IReadOnlyList<int>, int, ClusterHost> enter) =>
-        Show(told =>
+        Show(progress =>
         {
             NodeSetup.Refuse(experiment, options.Ledger);
             NodeSetup.OwnOf? given = nodes?.Invoke(layout);
             string? said = experiment is { Profile.HasServer: true, Clients.Count: not null }
                 ? $"there are {experiment.Clients.Count} clients"
                 : null;
-            Gathering? others = site?.Others(given is null ? null : all => given(all, said), enter, options.Stop);
+            SetupExchange? others = site?.Others(given is null ? null : all => given(all, said), enter, options.Stop);
             ReadCache parsed = new();
-            SetupOptions setup = options with { Told = told, Sites = others, Parsed = others is { IsInvited: true } ? parsed : null };
+            SetupOptions setup = options with { Told = progress, Sites = others, Parsed = others is { IsInvited: true } ? parsed : null };
             bool isChecked = false;
             try
             {
@@ -57,7 +57,7 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
                 string trouble = mistake.Column is { } column
                     ? $"its table has a problem with column '{column}'"
                     : "its table cannot be used";
-                told($"{trouble}; telling the other sites");
+                progress($"{trouble}; telling the other sites");
                 site.Withdraw(trouble).Wait(s_telling, options.Stop);
                 throw;
             }

@@ -3,7 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Live;
 

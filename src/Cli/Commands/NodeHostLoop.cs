@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
@@ -87,7 +87,7 @@ internal sealed class NodeHostLoop
             if (site is { WasOver: true } && lobby is null) return await WriteAgain(site, setup!).ConfigureAwait(false);
             bool staysInLobby = setup!.InLobby is not null || site is { WasOver: true };
             Memory?.Require(setup!);
-            CheckpointDesk? desk = CheckpointDesk.Of(options, setup!.Live?.Digest ?? setup.Federated?.Digest, setup.OwnNodes, setup.Model?.Dimension ?? 0);
+            CheckpointTransfer? desk = CheckpointTransfer.Of(options, setup!.Live?.Digest ?? setup.Federated?.Digest, setup.OwnNodes, setup.Model?.Dimension ?? 0);
             if (desk is not null) await desk.FetchOwn().ConfigureAwait(false);
             Handover? place = lobby is null || staysInLobby ? null : await lobby.Yield().ConfigureAwait(false);
             ClusterHost host = staysInLobby ? lobby! : await Begin(setup, options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place }).ConfigureAwait(false);
@@ -95,7 +95,7 @@ internal sealed class NodeHostLoop
             {
                 setup.ForgetStarts();
                 Health.Watch(live);
-                ExportDesk.Open(live, request => SiteOutput.Answer(setup.Model!, request));
+                RequestChannel.Open(live, request => ModelExport.Answer(setup.Model!, request));
                 desk?.Open(live);
                 site?.Begin(live);
             }

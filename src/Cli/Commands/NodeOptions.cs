@@ -3,7 +3,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

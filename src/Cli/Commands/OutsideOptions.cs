@@ -4,7 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cli.Commands;

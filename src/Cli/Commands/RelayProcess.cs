@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Studies;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cli.Commands;

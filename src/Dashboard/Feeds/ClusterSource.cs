@@ -2,7 +2,7 @@ using System.ComponentModel;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Topology;

@@ -61,7 +61,7 @@ internal static class Sites
     {
         if (experiment.Problem is not { Data: { } data, IsOfNodes: false, Table: var options })
             return [];
-        if (data == Studies.Invitation.OwnTable)
+        if (data == Cluster.Sites.Invitation.OwnTable)
             return [];
         DataSource source = DataSource.Find(experiment.Locate(data), options);
         if (source.PerNode)

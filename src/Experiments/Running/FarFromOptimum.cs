@@ -68,7 +68,7 @@ internal static class FarFromOptimum
     /// <summary>Whether an excess loss is larger than the one that sampling the rows causes, which is d/2 in log-likelihood.</summary>
     private static bool IsBeyondChance(Setup setup, Summary summary, double excess)
     {
-        if (Family.Of(setup.Data!.OfRows) is not { } family)
+        if (GlmFamily.Of(setup.Data!.OfRows) is not { } family)
             return false;
         double rows = setup.Data.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
         double scale = family.HasDispersion ? 2 * summary.Loss ?? double.NaN : 1;
@@ -78,7 +78,7 @@ internal static class FarFromOptimum
     /// <summary>How much a few steps of L-BFGS lower the loss of a model; NaN where they cannot be taken.</summary>
     private static double Excess(Setup setup, double[] model, double time, CancellationToken stop)
     {
-        if (setup.Data is not { Term: null } problem || Family.Of(problem.OfRows) is not { } family || time < LeastTime)
+        if (setup.Data is not { Term: null } problem || GlmFamily.Of(problem.OfRows) is not { } family || time < LeastTime)
             return double.NaN;
         int d = problem.Dimension;
         ModelShape shape = new(d, 1, 0);

@@ -9,10 +9,10 @@ namespace Gossip.Experiments.Running;
 internal interface ISiteRun : IDisposable
 {
     /// <summary>What all sites must agree on beside the experiment, such as the names of the features.</summary>
-    IEnumerable<string> Terms { get; }
+    IEnumerable<string> MustMatch { get; }
 
     /// <inheritdoc cref="ISite.Train"/>
-    Task<byte[]> Train(SumRound round, Presence presence, bool ends);
+    Task<byte[]> Train(SumRound round, Quorum quorum, bool ends);
 
     /// <summary>Keeps the clocks still, where the method has clocks.</summary>
     void Pause(string why) { }

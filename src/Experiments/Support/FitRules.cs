@@ -18,7 +18,7 @@ internal static class FitRules
     public static bool CouldFit(Experiment experiment)
     {
         Experiment fit = experiment with { Method = new LbfgsOptions() };
-        return Family.Of(fit.Problem.OfRows) is not null && ((Rule[])[.. OfTrust(), .. OfProblem()]).All(rule => rule.Ask(fit) is null);
+        return GlmFamily.Of(fit.Problem.OfRows) is not null && ((Rule[])[.. OfTrust(), .. OfProblem()]).All(rule => rule.Ask(fit) is null);
     }
 
     private static Rule[] OfTrust() =>
@@ -127,7 +127,7 @@ internal static class FitRules
             {
                 Example = Example.Graph("method={ name: newton, standard-errors: classical }", "problem.loss=huber"),
                 Check = (e, method) =>
-                    method.StandardErrors == StandardErrors.Classical && Family.Of(e.Problem.OfRows) is { IsLikelihood: false }
+                    method.StandardErrors == StandardErrors.Classical && GlmFamily.Of(e.Problem.OfRows) is { IsLikelihood: false }
                         ? new("method.standard-errors", $"sandwich: {e.Problem.Loss} is no likelihood with one variance")
                         : null,
             },
@@ -145,7 +145,7 @@ internal static class FitRules
     private static Rule[] OfStart() =>
         [
             Fit("fit-of-other-loss", Reason.NotBuilt, ["problem={ loss: quadratic, data: terms.csv }"], (e, method) =>
-                Family.Of(e.Problem.OfRows) is null ? new("problem.loss", $"{Losses}: {method.Name} fits smooth linear models") : null
+                GlmFamily.Of(e.Problem.OfRows) is null ? new("problem.loss", $"{Losses}: {method.Name} fits smooth linear models") : null
             ),
             Fit("secure-fit-of-two", Reason.Unsound, ["exchange.secure=true", "graph=path:2"], (e, _) =>
                 e.Exchange.Secure == true && Running.Networks.Graphs(e)[0].Graph.Nodes < 3

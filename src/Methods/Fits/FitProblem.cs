@@ -7,7 +7,7 @@ namespace Gossip.Methods.Fits;
 /// <param name="Shape">The size of the model.</param>
 /// <param name="HasIntercept">Whether each output ends with an intercept.</param>
 /// <param name="Penalty">The penalty and the bounds.</param>
-internal sealed record FitProblem(Family Family, ModelShape Shape, bool HasIntercept, Penalty Penalty)
+internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIntercept, Penalty Penalty)
 {
     /// <summary>The parameters of an earlier attempt; null begins anew.</summary>
     public double[]? Start { get; init; }

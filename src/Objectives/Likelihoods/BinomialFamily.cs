@@ -5,7 +5,7 @@ using Gossip.Core;
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>The logistic loss as the likelihood of two classes, b = ±1.</summary>
-internal sealed class BinomialFamily : Family
+internal sealed class BinomialFamily : GlmFamily
 {
     public override bool IsLikelihood => true;
 

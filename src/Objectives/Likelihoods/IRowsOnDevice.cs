@@ -4,5 +4,5 @@ namespace Gossip.Objectives.Likelihoods;
 internal interface IRowsOnDevice : IGradientsOnDevice
 {
     /// <summary>Writes the sums of a request without <see cref="Wanted.Scores"/>.</summary>
-    void Sum(Family family, SumRequest request, RowTotals totals);
+    void Sum(GlmFamily family, SumRequest request, RowTotals totals);
 }

@@ -5,7 +5,7 @@ namespace Gossip.Objectives.Likelihoods;
 /// <param name="shape">The size of the model.</param>
 /// <param name="training">The rows that are learned from.</param>
 /// <param name="test">The rows that are only scored; null for none.</param>
-internal sealed class Likelihood(Family family, ModelShape shape, FitRows training, FitRows? test)
+internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows training, FitRows? test)
 {
     public ModelShape Shape => shape;
 

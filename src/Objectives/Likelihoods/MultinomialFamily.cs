@@ -5,7 +5,7 @@ using Gossip.Core;
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>Softmax as the likelihood of several classes: φ(t; b) = log Σₒ exp(tₒ) − t_b.</summary>
-internal sealed class MultinomialFamily : Family
+internal sealed class MultinomialFamily : GlmFamily
 {
     /// <summary>Smaller probabilities count as this, since their products would be subnormal numbers, which are slow.</summary>
     private const double LeastLogShare = -100;

@@ -6,7 +6,7 @@ namespace Gossip.Objectives.Likelihoods;
 /// <summary>A loss that each output has by itself.</summary>
 /// <param name="link">φ.</param>
 /// <param name="fromTargets">Whether a target is its own best prediction.</param>
-internal class PointwiseFamily(IPointwiseLoss link, bool fromTargets = false) : Family
+internal class PointwiseFamily(IPointwiseLoss link, bool fromTargets = false) : GlmFamily
 {
     public override bool IsQuadratic => link.MinCurvature == link.MaxCurvature;
 

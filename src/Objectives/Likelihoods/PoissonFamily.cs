@@ -6,7 +6,7 @@ using MathNet.Numerics;
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>The likelihood of counts b with the mean exp(t).</summary>
-internal sealed class PoissonFamily : Family
+internal sealed class PoissonFamily : GlmFamily
 {
     public override bool IsLikelihood => true;
 

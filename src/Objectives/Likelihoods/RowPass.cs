@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>One pass over some rows, block by block, so that each row is fetched from memory once.</summary>
-internal sealed class RowPass(Family family, ModelShape shape, FitRows rows, SumRequest request, RowTotals totals)
+internal sealed class RowPass(GlmFamily family, ModelShape shape, FitRows rows, SumRequest request, RowTotals totals)
 {
     private const int Block = Design.Block;
 

@@ -76,7 +76,7 @@ internal sealed class RowTotals
 
     public Span<double> Meat => Part(5);
 
-    /// <summary>The sums of <see cref="Family.AddMoments"/>.</summary>
+    /// <summary>The sums of <see cref="GlmFamily.AddMoments"/>.</summary>
     public Span<double> TargetMoments => Part(6);
 
     /// <summary>The weight of each class.</summary>

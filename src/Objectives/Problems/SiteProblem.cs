@@ -36,13 +36,13 @@ internal static class SiteProblem
     {
         ISites sites = options.Sites!;
         Dictionary<int, string> files = sites.Own.Zip(mine.Files).ToDictionary();
-        IReadOnlyList<NodeShare<SiteColumns>> told = sites.Gather(
+        IReadOnlyList<NodeShare<SiteColumns>> shares = sites.Gather(
             "columns",
             node => SiteColumns.Of(Read(options, files[node], reading), options.Table),
             SiteColumns.Misfits
         );
-        SiteColumns columns = told[0].Value;
-        options = options with { Table = SiteColumns.Agreed([.. told.Select(share => share.Value)], options.Table) };
+        SiteColumns columns = shares[0].Value;
+        options = options with { Table = SiteColumns.Agreed([.. shares.Select(share => share.Value)], options.Table) };
         AllSums? all = options.IsPrivate
             ? null
             : SiteRows.Together(

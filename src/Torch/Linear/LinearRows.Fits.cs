@@ -10,7 +10,7 @@ internal sealed partial class LinearRows
 {
     private const Wanted Matrices = Wanted.Kronecker | Wanted.Hessian | Wanted.Meat;
 
-    public void Sum(Family family, SumRequest request, RowTotals totals)
+    public void Sum(GlmFamily family, SumRequest request, RowTotals totals)
     {
         try
         {
@@ -36,7 +36,7 @@ internal sealed partial class LinearRows
     }
 
     /// <summary>The wanted sums of some rows, in the order of <see cref="RowTotals"/>.</summary>
-    private IEnumerable<torch.Tensor> Parts(Family family, SumRequest request, Held rows, torch.Tensor model)
+    private IEnumerable<torch.Tensor> Parts(GlmFamily family, SumRequest request, Held rows, torch.Tensor model)
     {
         (RowBlock a, torch.Tensor b) = (rows.A, rows.B);
         torch.Tensor w = rows.Weights ?? torch.ones([b.shape[0], 1], Type, _device);
@@ -92,8 +92,8 @@ internal sealed partial class LinearRows
             _ => null,
         };
 
-    /// <summary>See <see cref="Family.Suggest"/>. Only Poisson's suggestion is not in proportion to the target.</summary>
-    private static torch.Tensor Suggest(Family family, torch.Tensor b) =>
+    /// <summary>See <see cref="GlmFamily.Suggest"/>. Only Poisson's suggestion is not in proportion to the target.</summary>
+    private static torch.Tensor Suggest(GlmFamily family, torch.Tensor b) =>
         family is PoissonFamily ? torch.ones_like(b).Times(0.5).Plus(b).log() : b.Times(family.Suggest(1));
 
     /// <summary>Σᵣ cᵣ aᵣaᵣᵀ.</summary>

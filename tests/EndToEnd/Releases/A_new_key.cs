@@ -1,6 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Studies;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.EndToEnd.Tests;

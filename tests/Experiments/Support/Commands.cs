@@ -1,7 +1,7 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 

@@ -20,7 +20,7 @@ internal sealed class SimulatedSite(SimulatedNetwork network, StudyPlan plan, st
     private const int Steps = 8;
 
     private SimulatedNetwork.Life _life = null!;
-    private Notebook _disk = Notebook.Blank;
+    private StudyState _disk = StudyState.Blank;
     private (Phase Phase, int Actions, Action Then)? _doom;
     private Phase _phase;
     private int _steps;
@@ -46,12 +46,12 @@ internal sealed class SimulatedSite(SimulatedNetwork network, StudyPlan plan, st
 
     public double Now => network.Now;
 
-    public string? Terms { get; private set; }
+    public string? SettingsHash { get; private set; }
 
     public void Start()
     {
         SimulatedNetwork.Life life = _life = network.Start(name, _disk.Attempt);
-        (Terms, _phase, life.Sends) = (null, Phase.RollCall, Act);
+        (SettingsHash, _phase, life.Sends) = (null, Phase.RollCall, Act);
         Study study = new(plan, _disk, this);
         Running = life.Run(async () =>
         {
@@ -73,18 +73,18 @@ internal sealed class SimulatedSite(SimulatedNetwork network, StudyPlan plan, st
 
     public Task Delay(double seconds, CancellationToken stop) => _life.Delay(seconds, stop);
 
-    public void Store(Notebook notebook)
+    public void Store(StudyState state)
     {
         Act();
         if (!_life.HasEnded)
-            _disk = notebook;
+            _disk = state;
     }
 
-    public void Stand(Presence presence, double patience, bool ends) { }
+    public void Stand(Quorum quorum, double patience, bool ends) { }
 
     public void Tell(string line) => Told.Add(line);
 
-    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         _phase = Phase.Training;
         do
@@ -96,7 +96,7 @@ internal sealed class SimulatedSite(SimulatedNetwork network, StudyPlan plan, st
         _phase = Phase.End;
         // No two trainings end with the same bits.
         return Encoding.UTF8.GetBytes(
-            $"{string.Join('+', numbers.Order())} without [{string.Join(',', presence.Missing)}] {network.Random.Next()}"
+            $"{string.Join('+', numbers.Order())} without [{string.Join(',', quorum.Missing)}] {network.Random.Next()}"
         );
     }
 
@@ -119,7 +119,7 @@ internal sealed class SimulatedSite(SimulatedNetwork network, StudyPlan plan, st
         Decision tables = await study.Ask(new("tables", [own], Misfits));
         SetUps.Add(string.Join(' ', Folds.Items<Share>(tables.Value).Select(share => $"{share.Node}:{share.Json}")));
         await Delay(network.Random.NextDouble(), default);
-        Terms = "the same";
+        SettingsHash = "the same";
     }
 
     private static Dictionary<string, string> Misfits(IReadOnlyList<Share> shares) =>

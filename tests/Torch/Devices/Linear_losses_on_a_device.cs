@@ -74,8 +74,8 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
             }
         );
         FitRows rows = new(Design.Of(table, columns), table.Targets) { Weights = weights, Offsets = data.Offsets };
-        Likelihood host = new(Family.Of(loss)!, shape, rows, null);
-        Likelihood device = new(Family.Of(loss)!, shape, rows with { Device = OnSecond(data) }, null);
+        Likelihood host = new(GlmFamily.Of(loss)!, shape, rows, null);
+        Likelihood device = new(GlmFamily.Of(loss)!, shape, rows with { Device = OnSecond(data) }, null);
 
         const Wanted All = Wanted.Gradient | Wanted.Diagonal | Wanted.Kronecker | Wanted.Hessian | Wanted.Meat;
         foreach (Wanted wanted in (Wanted[])[Wanted.None, Wanted.Gradient, All, All | Wanted.FromTargets])

@@ -1,6 +1,6 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Studies;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

@@ -19,7 +19,7 @@ public static class ClusterExport
         IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
         // nodes have spent more since the status was taken
         status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
-        if ((meter is null ? Studies.SiteRecord.RowOf(Studies.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
+        if ((meter is null ? Cluster.Sites.SiteRecord.RowOf(Cluster.Sites.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
         {
             status = status with { Error = point["relative_squared_distance"] };
             folder.Write(RunFolder.Metrics, text =>

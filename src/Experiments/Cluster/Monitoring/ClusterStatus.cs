@@ -133,7 +133,7 @@ public sealed record ClusterStatus
             Relayed = [.. second.SelectMany(r => r.Relayed ?? []).Select(link => string.CompareOrdinal(link.From, link.To) < 0 ? link : new(link.To, link.From, link.Through))
                 .DistinctBy(link => (link.From, link.To)).OrderBy(link => link.From, StringComparer.Ordinal).ThenBy(link => link.To, StringComparer.Ordinal)],
             Epsilon = second.Max(r => r.Epsilon),
-            Measured = Studies.SiteRecord.Latest(second),
+            Measured = Cluster.Sites.SiteRecord.Latest(second),
             IsOfPeers = second.Any(r => r.IsPeer),
             PeerStates = [.. second.SelectMany(r => r.Peers?.Select(peer => (peer.Name, peer.Describe())) ?? [(r.Name, r.Standing)])],
             Problems = [],

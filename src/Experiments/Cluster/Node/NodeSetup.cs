@@ -4,7 +4,6 @@ using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
-using Gossip.Experiments.Studies;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;

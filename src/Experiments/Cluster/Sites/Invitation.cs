@@ -6,7 +6,7 @@ using Gossip.Nodes.Wire;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>All that a site needs beside its own data, as one YAML file (docs/how-to/train-across-sites.md has the format).</summary>
 /// <param name="Seeds">The sites that the others contact first.</param>

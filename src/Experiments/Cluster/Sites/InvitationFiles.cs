@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Where an experiment names files: those that an invitation carries, and those that it must not name at all.</summary>
 internal static class InvitationFiles

@@ -7,7 +7,7 @@ using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Wire;
 using YamlDotNet.RepresentationModel;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>From an experiment file to an invitation, and from an invitation to the experiment of a site.</summary>
 internal static class Invitations

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Processes;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>What lets the holder of an invitation in: its secret, or an own certificate of its authority.</summary>
 internal static class InvitedSecurity

@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Groups of numbers by name, as one part of a tally. The names do not travel: all members add the same groups in the same order.</summary>
 internal sealed class NamedSums

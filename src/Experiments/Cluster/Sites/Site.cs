@@ -7,7 +7,7 @@ using Gossip.Nodes.Live;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>A real process as a member of a <see cref="Study"/>: its clock, its disk, its nodes and the person who watches it.</summary>
 internal sealed class Site : ISite, ISiteContext, IDisposable
@@ -21,20 +21,20 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     private readonly Experiment _experiment;
     private readonly SiteRequest _request;
     private readonly RunFolder? _folder;
-    private readonly NotebookFile? _file;
-    private readonly Notebook? _earlier;
+    private readonly StudyStateFile? _file;
+    private readonly StudyState? _earlier;
     private readonly string _id;
     private readonly long _began = Stopwatch.GetTimestamp();
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly HashSet<string> _told = [];
-    private Gathering? _gathering;
+    private readonly HashSet<string> _said = [];
+    private SetupExchange? _exchange;
     private SumLane? _lane;
     private Study? _study;
     private ProcessHost? _host;
     private Setup? _setup;
     private ISiteRun? _run;
     private bool _hasBegun;
-    private volatile string? _terms;
+    private volatile string? _settingsHash;
     private string _standing = "";
 
     /// <exception cref="InputException">The checkpoints belong to other data or keys, or the results would replace a file of the user.</exception>
@@ -81,22 +81,26 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public double Now => Stopwatch.GetElapsedTime(_began).TotalSeconds;
 
-    public string? Terms => _terms;
+    public string? SettingsHash => _settingsHash;
 
     /// <summary>The other processes, for the builder; null where only the data tell how many nodes there are.</summary>
     /// <param name="given">The nodes that the process was given, out of so many; null for a site that the roster seats.</param>
     /// <param name="enter">Makes the process a member with these of so many nodes. It is called when the builder first needs the others.</param>
     /// <param name="stop">Ends the waiting for the others.</param>
-    public Gathering? Others(Func<int, IReadOnlyList<int>>? given, Func<IReadOnlyList<int>, int, ClusterHost> enter, CancellationToken stop)
+    public SetupExchange? Others(
+        Func<int, IReadOnlyList<int>>? given,
+        Func<IReadOnlyList<int>, int, ClusterHost> enter,
+        CancellationToken stop
+    )
     {
         if (SiteCount.Of(_experiment) is not { } nodes)
             return null;
         Enter = () =>
         {
             State.Pause = SiteWords.Starting;
-            Attend(enter(given?.Invoke(nodes) ?? [], nodes), nodes, keepsNotes: true);
+            Attend(enter(given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);
         };
-        return _gathering = new(_request, PlanOf(nodes), given is null ? null : () => given(nodes), Decided, Ask);
+        return _exchange = new(_request, PlanOf(nodes), given is null ? null : () => given(nodes), Decided, Ask);
 
         Decision Ask(Question question)
         {
@@ -122,12 +126,12 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     /// </summary>
     public void Prepare(NodeSetup setup)
     {
-        State.Roster = _gathering?.Seats;
+        State.Roster = _exchange?.Seats;
         _setup = setup.InLobby ?? new SiteSetup(setup.Model!, setup.Warnings, _request.Ledger);
         (_setup.Study, _run) = (_id, _setup.AtSite(this));
         if (setup.InLobby is null && !WasOver)
             return;
-        _terms = StudyDigest.OfEnd(_experiment, _run.Terms);
+        _settingsHash = StudyDigest.OfEnd(_experiment, _run.MustMatch);
         if (!WasOver)
         {
             Join();
@@ -145,8 +149,8 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     {
         _host = host;
         if (_study is null)
-            Attend(host, _setup!.Nodes, keepsNotes: _folder is not null);
-        _terms = StudyDigest.OfEnd(_experiment, _run!.Terms);
+            Attend(host, _setup!.Nodes, keepsState: _folder is not null);
+        _settingsHash = StudyDigest.OfEnd(_experiment, _run!.MustMatch);
     }
 
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
@@ -168,41 +172,41 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public Task Delay(double seconds, CancellationToken stop) => Task.Delay(TimeSpan.FromSeconds(seconds), stop);
 
-    public void Store(Notebook notebook)
+    public void Store(StudyState state)
     {
-        if (KeepsNotes)
-            _file?.Write(notebook);
+        if (KeepsState)
+            _file?.Write(state);
     }
 
-    public void Stand(Presence presence, double patience, bool ends)
+    public void Stand(Quorum quorum, double patience, bool ends)
     {
-        string standing = State.Standing = SiteWords.Waiting(presence);
+        string standing = State.Standing = SiteWords.Waiting(quorum);
         if (ends)
             (_host is null ? null : _run)?.Pause($"paused: {standing}");
         else if (_host is not null)
             return;
-        if (_standing.Length == 0 && presence is { IsAlone: true, IsComplete: false } && Now < FirstContact)
+        if (_standing.Length == 0 && quorum is { IsAlone: true, IsComplete: false } && Now < FirstContact)
         {
             _request.Progress("looking for the other sites");
             return;
         }
-        _request.Progress(standing + SiteWords.Patience(presence, patience));
+        _request.Progress(standing + SiteWords.Patience(quorum, patience));
         if (standing != _standing)
-            _request.Notice(standing + SiteWords.Patience(presence, patience));
+            _request.Notice(standing + SiteWords.Patience(quorum, patience));
         _standing = standing;
     }
 
     public void Tell(string line)
     {
-        if (_told.Add(line))
+        if (_said.Add(line))
             _request.Notice(line);
     }
 
-    public Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        if (ends && !presence.IsComplete)
-            Tell($"going on without {string.Join(", ", presence.Missing)}");
-        return _run!.Train(round, presence, ends);
+        if (ends && !quorum.IsComplete)
+            Tell($"going on without {string.Join(", ", quorum.Missing)}");
+        return _run!.Train(round, quorum, ends);
     }
 
     public async Task Write(byte[] result)
@@ -218,16 +222,16 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public void Dispose()
     {
-        KeepsNotes = false;
+        KeepsState = false;
         _lane?.Dispose();
         _run?.Dispose();
     }
 
     private Action? Enter { get; set; }
 
-    private bool KeepsNotes { get; set; }
+    private bool KeepsState { get; set; }
 
-    private Decision? Decided(string topic) => (_study?.Notebook ?? _earlier)?.Minutes.On(topic);
+    private Decision? Decided(string topic) => (_study?.StudyState ?? _earlier)?.Log.On(topic);
 
     private StudyPlan PlanOf(int nodes)
     {
@@ -249,7 +253,7 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
             return study == _id;
-        bool hasResult = _earlier.Minutes.On(Decision.Result) is not null;
+        bool hasResult = _earlier.Log.On(Decision.Result) is not null;
         return RunFiles.IsOwn(folder, RunFolder.Metrics) && (hasResult || !File.Exists(folder[RunFolder.Experiment]));
     }
 
@@ -271,11 +275,11 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
             Enter!();
     }
 
-    private void Attend(ClusterHost host, int nodes, bool keepsNotes)
+    private void Attend(ClusterHost host, int nodes, bool keepsState)
     {
-        KeepsNotes = keepsNotes;
-        Notebook notebook = _earlier ?? Notebook.Blank;
-        (_lane, _study) = (new(host, notebook.Attempt), new(PlanOf(nodes), notebook, this));
+        KeepsState = keepsState;
+        StudyState state = _earlier ?? StudyState.Blank;
+        (_lane, _study) = (new(host, state.Attempt), new(PlanOf(nodes), state, this));
         _running.SetResult(_lane.Run(() => _study.Run(_lane.Sums)));
     }
 }

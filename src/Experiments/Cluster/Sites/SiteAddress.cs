@@ -6,7 +6,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Where a process listens, and whom it contacts first.</summary>
 /// <param name="Seeds">The members to contact first.</param>

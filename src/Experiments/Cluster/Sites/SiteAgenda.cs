@@ -1,7 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
 /// When members take their sums. Measurements follow <c>record.every</c>, but come later where they would cost too many bytes or too much

@@ -1,9 +1,10 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>How the summary and the report speak of a study, which has no optimum to compare with.</summary>
 internal sealed class SiteDescription(SiteModel model) : RunDescription

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -7,7 +8,7 @@ using Gossip.Nodes.Live;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
 /// Measures a run by sums over its members: one gives the common model, and the next scores it on all rows. A private run sums nothing

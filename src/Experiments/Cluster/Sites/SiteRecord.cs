@@ -1,7 +1,8 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>The measurements that a site has seen, in <c>metrics.csv</c> where it has a folder. A restarted site continues the file.</summary>
 internal sealed class SiteRecord : IDisposable

@@ -1,9 +1,9 @@
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>What a command asks of its process as a site.</summary>
 /// <param name="Name">The name of the process.</param>
-/// <param name="Notice">Told what a person should know, one line each.</param>
-/// <param name="Progress">Told again and again what the site is doing.</param>
+/// <param name="Notice">Takes each notice for the person at the site.</param>
+/// <param name="Progress">Takes the line that says what the site is doing now.</param>
 internal sealed record SiteRequest(string Name, Action<string> Notice, Action<string> Progress)
 {
     /// <summary>The file in which a process of <c>gossip cluster</c> hands the result of a fit to its parent.</summary>

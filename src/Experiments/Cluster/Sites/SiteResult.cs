@@ -2,7 +2,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>How a study has ended, as all its members have agreed.</summary>
 /// <param name="Reason">Why it ended.</param>

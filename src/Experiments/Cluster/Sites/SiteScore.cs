@@ -1,8 +1,9 @@
+using Gossip.Experiments.Processes;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Scores a model on a process's own rows as sums, and turns the total of all processes into the usual measures.</summary>
 internal sealed class SiteScore(SiteModel model, Problem problem)

@@ -9,7 +9,7 @@ using Gossip.Objectives.Models;
 using Gossip.Sdp;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>The setup of a site whose nodes have clocks: on a graph, with a server, or online. It knows only its own rows.</summary>
 internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings, Ledger? ledger) : Setup(model.Experiment, "time")

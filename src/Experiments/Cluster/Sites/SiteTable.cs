@@ -1,11 +1,12 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Online;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 using Gossip.Objectives.Shares;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>A site's own table before any connection: whether it can be read, and what would leave the site.</summary>
 internal static class SiteTable

@@ -1,13 +1,14 @@
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
 /// Lets a process's nodes train, and follows the run by sums until it ends. The run's time counts only between two pulses of the same
@@ -29,7 +30,7 @@ internal sealed class SiteTraining : ISiteRun
     private double _startLoss = double.NaN;
     private double _agreedSeconds;
     private RunCounts _counts;
-    private RunCounts _told;
+    private RunCounts _reported;
     private double _time;
     private double _seconds;
     private double _measuringSeconds;
@@ -44,7 +45,7 @@ internal sealed class SiteTraining : ISiteRun
         _limiter = new(_ => StopAtLimit());
     }
 
-    public IEnumerable<string> Terms => [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures];
+    public IEnumerable<string> MustMatch => [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures];
 
     private Experiment Experiment => _model.Experiment;
 
@@ -57,7 +58,7 @@ internal sealed class SiteTraining : ISiteRun
     }
 
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
-    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         (double measuredAt, double measurements) = await Recall(round);
         double[]? origin = await _meter.Origin(round);
@@ -79,7 +80,7 @@ internal sealed class SiteTraining : ISiteRun
                 {
                     (measuredAt, measurements) = (_time, measurements + 1);
                     if (end is { } why)
-                        return (await Result(round, why, measured, row, presence, report)).ToBytes();
+                        return (await Result(round, why, measured, row, quorum, report)).ToBytes();
                 }
             }
             _site.Progress(SiteWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
@@ -126,10 +127,10 @@ internal sealed class SiteTraining : ISiteRun
             _site.Lane.BytesSent
         );
         // The set-up is no part of the training.
-        if (_told == default)
-            _told = own with { Gradients = 0, Exchanges = 0 };
-        Pulse pulse = await Pulse.Take(round, _model, report, own.Since(_told), _measuringSeconds);
-        (_told, _counts) = (own, _counts.Plus(pulse.Counts));
+        if (_reported == default)
+            _reported = own with { Gradients = 0, Exchanges = 0 };
+        Pulse pulse = await Pulse.Take(round, _model, report, own.Since(_reported), _measuringSeconds);
+        (_reported, _counts) = (own, _counts.Plus(pulse.Counts));
         return pulse;
     }
 
@@ -257,7 +258,7 @@ internal sealed class SiteTraining : ISiteRun
         StopReason reason,
         SiteMeasurement measured,
         Row last,
-        Presence presence,
+        Quorum quorum,
         ProcessReport report
     )
     {
@@ -265,13 +266,13 @@ internal sealed class SiteTraining : ISiteRun
         if (_ledger?.Account is { } account)
         {
             IEnumerable<int> own = _model.Own.Intersect(account.Opened);
-            spent = await round.Union(own.Select(node => SitePrivacy.Of(_ledger, node, presence.NameOf(node), last)).ToArray());
+            spent = await round.Union(own.Select(node => SitePrivacy.Of(_ledger, node, quorum.NameOf(node), last)).ToArray());
         }
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach (SitePrivacy node in spent)
             cells["epsilon"] = Math.Max(cells.GetValueOrDefault("epsilon"), node.Epsilon);
-        return new(reason, cells, [.. presence.Names], [.. presence.Missing.Union(report.Excluded.Select(presence.NameOf))])
+        return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(report.Excluded.Select(quorum.NameOf))])
         {
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Model = measured.Model,

@@ -2,7 +2,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Studies;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>What a site tells the person who watches it.</summary>
 internal static class SiteWords
@@ -10,17 +10,17 @@ internal static class SiteWords
     public const string Starting = "paused: the sites are setting up";
 
     /// <summary>Who is there, and who is missing.</summary>
-    public static string Waiting(Presence presence)
+    public static string Waiting(Quorum quorum)
     {
-        if (presence.IsComplete)
-            return $"all {presence.All} sites are here";
-        string missing = presence.Missing is [_, ..] names ? Core.WordList.Of(names, 8) : $"{presence.All - presence.Count} more";
-        return $"waiting for {missing}; {presence.Count} of {presence.All} sites are here: {Core.WordList.Of([.. presence.Names], 8)}";
+        if (quorum.IsComplete)
+            return $"all {quorum.All} sites are here";
+        string missing = quorum.Missing is [_, ..] names ? Core.WordList.Of(names, 8) : $"{quorum.All - quorum.Count} more";
+        return $"waiting for {missing}; {quorum.Count} of {quorum.All} sites are here: {Core.WordList.Of([.. quorum.Names], 8)}";
     }
 
     /// <summary>When the present sites would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>
-    public static string Patience(Presence presence, double seconds) =>
-        presence.IsComplete || !presence.IsMajority || seconds <= 0 ? "" : $"; these go on alone in {Duration(seconds)}";
+    public static string Patience(Quorum quorum, double seconds) =>
+        quorum.IsComplete || !quorum.IsMajority || seconds <= 0 ? "" : $"; these go on alone in {Duration(seconds)}";
 
     public static string Duration(double seconds) => seconds < 100 ? $"{seconds:0} s" : $"{seconds / 60:0} min";
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
 /// The checkpoints of one site in one study, on one table. The first study uses the given folder. A study that finds the files of another
@@ -22,7 +22,7 @@ internal sealed class StudyCheckpoints
     {
         (_site, _data, _dataHash) = (site, data, new(() => data is null ? null : InputHashes.OfFile(data)));
         Folder = invitation is null ? root : FolderOf(root, invitation);
-        _isUnused = invitation is not null && !NotebookFile.IsIn(Folder, site);
+        _isUnused = invitation is not null && !StudyStateFile.IsIn(Folder, site);
     }
 
     public string Folder { get; }
@@ -56,7 +56,7 @@ internal sealed class StudyCheckpoints
     {
         if (!_isUnused || !Directory.Exists(Folder))
             return;
-        NotebookFile.Remove(Folder, _site);
+        StudyStateFile.Remove(Folder, _site);
         if (!isShared || !Directory.EnumerateFiles(Folder, "*.study").Any())
             NodeCheckpoints.Remove(Folder);
     }
@@ -64,10 +64,10 @@ internal sealed class StudyCheckpoints
     private string FolderOf(string root, string invitation)
     {
         string own = Path.Combine(root, $"study-{invitation[..16]}");
-        if (NotebookFile.IsIn(own, _site))
+        if (StudyStateFile.IsIn(own, _site))
             return own;
-        if (NotebookFile.IsIn(root, _site))
-            return NotebookFile.IsOfOther(root, _site, invitation) ? own : root;
+        if (StudyStateFile.IsIn(root, _site))
+            return StudyStateFile.IsOfOther(root, _site, invitation) ? own : root;
         bool isTaken = Directory.Exists(root) && Directory.EnumerateFiles(root, "*-*.checkpoint*").Any();
         return isTaken ? own : root;
     }

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using Gossip.Experiments.Processes;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Hashes of an experiment that need no data, so that processes can know each other before they have built their nodes.</summary>
 internal static class StudyDigest

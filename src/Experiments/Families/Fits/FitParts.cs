@@ -34,7 +34,7 @@ internal sealed class FitParts
                 "method.name",
                 $"lbfgs: newton sends Hessians, and takes at most {FitOptions.MostForNewton} coefficients, not {shape.Dimension}"
             );
-        Problem = new(Family.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
+        Problem = new(GlmFamily.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
         // Test rows that every process has count at node 0.
         FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? Columns.RowsOf(table) : null;
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, own[0]);

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
@@ -18,7 +19,7 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     private FitProgress _progress = new();
     private double[] _best = [];
 
-    public IEnumerable<string> Terms => [$"{setup.Dimension}", .. setup.Parts.Columns.Features.Columns];
+    public IEnumerable<string> MustMatch => [$"{setup.Dimension}", .. setup.Parts.Columns.Features.Columns];
 
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
     private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
@@ -26,26 +27,26 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     private bool IsMasked => setup.Experiment.Exchange.Secure == true;
 
     /// <summary>Fits with the members of a round. The root returns the result, and the others nothing.</summary>
-    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        RequireCover(round, presence);
+        RequireCover(round, quorum);
         begin();
         long began = Stopwatch.GetTimestamp();
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
         FitLeader? leader = null;
-        byte[] told = await round.Fold(new FitMessage(_progress, new(_best, Wanted.None)).ToBytes(), Further, Begin);
-        for (SumRequest? request = null; told.Length > 0; )
+        byte[] message = await round.Fold(new FitMessage(_progress, new(_best, Wanted.None)).ToBytes(), Further, Begin);
+        for (SumRequest? request = null; message.Length > 0; )
         {
-            request = Hear(FitMessage.Parse(told), request);
+            request = Hear(FitMessage.Parse(message), request);
             byte[] own = await Task.Run(() => Answer(request, masks)).WaitAsync(round.Over);
-            told = await round.Fold(own, Add, total => Step(request, total));
+            message = await round.Fold(own, Add, total => Step(request, total));
         }
         return leader is null ? [] : (leader.Result! with { Seconds = Stopwatch.GetElapsedTime(began).TotalSeconds }).ToBytes();
 
         byte[] Begin(byte[] furthest)
         {
             (FitProgress earlier, SumRequest best) = FitMessage.Parse(furthest);
-            leader = new(setup, MembersOf(presence), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
+            leader = new(setup, MembersOf(quorum), earlier, Array.Exists(best.X, each => each != 0) ? best.X : null);
             return new FitMessage(earlier, leader.Request).ToBytes();
         }
 
@@ -68,23 +69,23 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     private static byte[] Bytes(double[] numbers) => [.. MemoryMarshal.AsBytes(numbers.AsSpan())];
 
     /// <summary>The totals with and without a site would differ by its share, and one of two sites could subtract its own.</summary>
-    private void RequireCover(SumRound round, Presence presence)
+    private void RequireCover(SumRound round, Quorum quorum)
     {
-        if (IsMasked && !presence.IsComplete)
+        if (IsMasked && !quorum.IsComplete)
             throw new RunFailedException(
-                $"exchange.secure needs all sites: totals without {string.Join(", ", presence.Missing)} could reveal that share; "
+                $"exchange.secure needs all sites: totals without {string.Join(", ", quorum.Missing)} could reveal that share; "
                     + "start the same command again when all are ready"
             );
         if (IsMasked && round.Members.Count < 3)
             throw setup.Experiment.Refusal("exchange.secure", "false, or at least 3 processes: each of two could subtract its own share");
     }
 
-    private FitMembers MembersOf(Presence presence) =>
+    private FitMembers MembersOf(Quorum quorum) =>
         IsExact
             ? setup.Members
-            : FitMembers.Of(setup.Parts, [.. presence.Names], presence.NodesOf, presence.Tree) with
+            : FitMembers.Of(setup.Parts, [.. quorum.Names], quorum.NodesOf, quorum.Tree) with
             {
-                Lacking = presence.Missing,
+                Lacking = quorum.Missing,
                 IsMasked = IsMasked,
             };
 
@@ -124,5 +125,22 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
             return IsMasked ? MaskedSums.Total(sum) : Numbers(sum);
         int length = new RowTotals(setup.Parts.Problem.Shape, request.Wanted).Numbers.Length;
         return FitParts.Total(Numbers(sum).Chunk(1 + length).OrderBy(answer => answer[0]).Select(answer => answer[1..]));
+    }
+}
+
+/// <summary>The root's next request, or a member's best parameters at the start of a round; each with the progress so far.</summary>
+internal sealed record FitMessage(FitProgress Progress, SumRequest Request)
+{
+    /// <summary>Whether the parameters of the request before are the best so far.</summary>
+    public bool IsBest { get; init; }
+
+    public byte[] ToBytes() =>
+        [IsBest ? (byte)1 : (byte)0, .. JsonSerializer.SerializeToUtf8Bytes(Progress, Folds.Json), (byte)'\n', .. Request.ToBytes()];
+
+    public static FitMessage Parse(byte[] bytes)
+    {
+        int end = Array.IndexOf(bytes, (byte)'\n');
+        FitProgress progress = JsonSerializer.Deserialize<FitProgress>(bytes.AsSpan(1..end), Folds.Json)!;
+        return new(progress, SumRequest.Parse(bytes.AsSpan(end + 1))) { IsBest = bytes[0] == 1 };
     }
 }

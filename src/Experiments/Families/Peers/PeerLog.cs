@@ -11,7 +11,7 @@ internal sealed class PeerLog(PeerSetup setup)
 {
     private readonly MeasurementSchedule _grid = new(setup.Every, setup.Experiment.Record.At, double.PositiveInfinity);
     private Kept _kept = new([], 0, default, default);
-    private PeerCounts _told;
+    private PeerCounts _reported;
 
     public bool IsEmpty => _kept.Rows.Count == 0;
 
@@ -32,7 +32,7 @@ internal sealed class PeerLog(PeerSetup setup)
     public async Task<PeerPulse> Take(SumRound round, IReadOnlyCollection<HostedLoop> loops, bool haveEnded, bool isStopping)
     {
         PeerCounts own = PeerCounts.Sum(loops.Select(loop => loop.Counts));
-        PeerCounts more = own.Since(_told);
+        PeerCounts more = own.Since(_reported);
         double[] clocks =
         [
             .. loops.Select(loop => loop.Progress).Where(peer => peer.Phase >= PeerPhase.Training).Select(peer => peer.Steps),
@@ -44,7 +44,7 @@ internal sealed class PeerLog(PeerSetup setup)
                 Maxima = [clocks.Length > 0 && !haveEnded ? 1 : 0, haveEnded ? 1 : 0, isStopping ? 1 : 0],
             }
         );
-        (double[] sums, _told) = (total.Sums, own);
+        (double[] sums, _reported) = (total.Sums, own);
         double clock = sums[5] > 0 ? Math.Round(sums[4] / sums[5]) : 0;
         _kept = _kept with
         {

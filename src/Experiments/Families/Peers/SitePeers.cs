@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
@@ -23,12 +24,12 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
     private FinalMean? _mean;
     private volatile bool _isStopping;
 
-    public IEnumerable<string> Terms => [$"{Models[0].Fragments.Length}", .. setup.Features?.Columns ?? []];
+    public IEnumerable<string> MustMatch => [$"{Models[0].Fragments.Length}", .. setup.Features?.Columns ?? []];
 
     private PeerModel[] Models => _models ??= [.. Enumerable.Range(0, setup.Own.Count).Select(setup.ModelOf)];
 
     /// <summary>Follows the loops with the members of a round, until all have ended. The root returns the result, and the others nothing.</summary>
-    public async Task<byte[]> Train(SumRound round, Presence presence, bool ends)
+    public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         site.BeginOutput();
         await _log.Recall(round);
@@ -36,7 +37,7 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
             _log.Begin(await Score(round));
         PeerPulse pulse = await TakePulse(round);
         if (!pulse.HasAnyEnded)
-            Start(presence, site.Lane);
+            Start(quorum, site.Lane);
         for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round))
             await Task.Delay(s_pause, round.Over);
         _watch.Stop();
@@ -45,19 +46,19 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
         if (_mean is not null)
             Models[0].Write(_mean.Model);
         PeerScore? score = _mean is null ? null : await Score(round);
-        return round.Self == MemberTree.Root ? Result(score, pulse, presence).ToBytes() : [];
+        return round.Self == MemberTree.Root ? Result(score, pulse, quorum).ToBytes() : [];
     }
 
     /// <summary>A process that ends leaves the models to the system: a sum that was given up may still score one.</summary>
     public void Dispose() => _group?.Dispose();
 
-    private void Start(Presence presence, SumLane lane)
+    private void Start(Quorum quorum, SumLane lane)
     {
         if (_group is null)
         {
             long since = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
             IEnumerable<(int, PeerSettings, IPeerModel)> own = setup.Own.Select(
-                (node, k) => (node, PeerSettings.OnGraph(setup.Rated, node, presence.NameOf(node), since), (IPeerModel)Models[k])
+                (node, k) => (node, PeerSettings.OnGraph(setup.Rated, node, quorum.NameOf(node), since), (IPeerModel)Models[k])
             );
             LongVectors.Release(setup.Dimension);
             _group = new(lane.Wire, own, setup.Experiment.Stop.Time!.Value, site.Notice);
@@ -66,8 +67,8 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
             _watch.Start();
         }
         _group.See(
-            presence
-                .Names.Zip(presence.NodesOf, (name, nodes) => nodes.Select(node => (Node: node, Lane: lane.LaneOf(name))))
+            quorum
+                .Names.Zip(quorum.NodesOf, (name, nodes) => nodes.Select(node => (Node: node, Lane: lane.LaneOf(name))))
                 .SelectMany(nodes => nodes)
                 .DistinctBy(each => each.Node)
                 .ToDictionary()
@@ -102,7 +103,7 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
             .Select(loop => new FinalMean([.. loop.Contributors!], Models[setup.Own.ToList().IndexOf(loop.Number)].Read()))
             .FirstOrDefault();
 
-    private PeerResult Result(PeerScore? score, PeerPulse pulse, Presence presence)
+    private PeerResult Result(PeerScore? score, PeerPulse pulse, Quorum quorum)
     {
         double[][] rows = _log.Close(score);
         StopReason planned = pulse.IsStopping ? StopReason.StoppedByOperator : StopReason.Time;
@@ -110,10 +111,35 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
             ? StopReason.Diverged
             : new StopRule(setup.Experiment).Verdict(new(setup.Columns, rows[0]), new(setup.Columns, rows[^1]), () => 0, planned)!.Value;
         IEnumerable<int> lacking = _mean is null ? [] : Enumerable.Range(0, setup.Nodes).Except(_mean.Nodes);
-        return new(reason, rows, [.. lacking.Select(presence.NameOf)], _watch.Elapsed.TotalSeconds)
+        return new(reason, rows, [.. lacking.Select(quorum.NameOf)], _watch.Elapsed.TotalSeconds)
         {
             Model = reason == StopReason.Diverged ? [] : _mean!.Model,
             Confusion = score?.Confusion,
         };
     }
+}
+
+/// <summary>The model that peers have ended with. Groups that could not reach each other have one each.</summary>
+/// <param name="Nodes">The nodes whose models are in it.</param>
+/// <param name="Model">The weights, then the statistics.</param>
+internal sealed record FinalMean(int[] Nodes, float[] Model)
+{
+    /// <summary>Reads what <see cref="ToBytes"/> wrote; null for no bytes.</summary>
+    public static FinalMean? Parse(byte[] bytes)
+    {
+        if (bytes.Length == 0)
+            return null;
+        int end = sizeof(int) * (1 + CountOf(bytes));
+        return new(
+            [.. MemoryMarshal.Cast<byte, int>(bytes.AsSpan(sizeof(int)..end))],
+            [.. MemoryMarshal.Cast<byte, float>(bytes.AsSpan(end))]
+        );
+    }
+
+    /// <summary>Of two means as bytes, the one that has more nodes.</summary>
+    public static byte[] OfMoreNodes(byte[] a, byte[] b) => CountOf(b) > CountOf(a) ? b : a;
+
+    public byte[] ToBytes() => [.. MemoryMarshal.AsBytes<int>([Nodes.Length, .. Nodes]), .. MemoryMarshal.AsBytes(Model.AsSpan())];
+
+    private static int CountOf(byte[] bytes) => bytes.Length == 0 ? -1 : BitConverter.ToInt32(bytes);
 }

@@ -75,7 +75,7 @@ internal sealed class ClusterBootstrap : IMembership
     public void Beat()
     {
         TellSwitchboard();
-        if (_host.Board.Holds.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
+        if (_host.Board.Reservations.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
         Background.Start("asking for the way into the cluster", Ask());
         ExplainLostRelays();
@@ -92,7 +92,7 @@ internal sealed class ClusterBootstrap : IMembership
         ClusterEvent.CurrentClusterState state = _cluster.State;
         if (ReferenceEquals(state, _met)) return;
         _met = state;
-        _host.Board.Meet([.. state.Members.Select(member => new Acquaintance(MemberRoles.LaneOf(member), MemberRoles.Of(member)?.Process ?? "")
+        _host.Board.Meet([.. state.Members.Select(member => new KnownMember(MemberRoles.LaneOf(member), MemberRoles.Of(member)?.Process ?? "")
         {
             IsReachable = !state.Unreachable.Contains(member),
             OnlyRelays = MemberRoles.IsRelay(member),
@@ -111,7 +111,7 @@ internal sealed class ClusterBootstrap : IMembership
     /// <summary>A member without a port that has lost all its relays cannot tell whether the other members are still there.</summary>
     private void ExplainLostRelays()
     {
-        if (!_host.Board.Address.IsHidden || _host.Board.Holds.Any) (_relayedAt, _hasLostRelays) = (Now, false);
+        if (!_host.Board.Address.IsHidden || _host.Board.Reservations.Any) (_relayedAt, _hasLostRelays) = (Now, false);
         else if (!_hasLostRelays && Now > _relayedAt + RelayPatience && (IsMember || _host.WasMember))
         {
             (_hasLostRelays, _hasComplained) = (true, true);
@@ -183,10 +183,10 @@ internal sealed class ClusterBootstrap : IMembership
     }
 
     /// <summary>Whether the members could call this process. If the first one that it meets cannot dial its port, it does without one.</summary>
-    private async Task<bool> CanBeCalled(PeerAddress seed, Whereabouts found)
+    private async Task<bool> CanBeCalled(PeerAddress seed, PeerInfo found)
     {
         Switchboard board = _host.Board;
-        if (board.Address.IsHidden) return !_isHiding && board.Holds.Any;
+        if (board.Address.IsHidden) return !_isHiding && board.Reservations.Any;
         if (Volatile.Read(ref _isUntried) == 0 || found.Instance == board.Instance || Own is not null) return !_isHiding;
         if (await Probe.IsReachedBy(seed, board).ConfigureAwait(false) is not { } isReached) return false;
         if (Interlocked.Exchange(ref _isUntried, 0) == 0 || isReached || Own is not null) return !_isHiding;

@@ -28,9 +28,9 @@ public static class ClusterDiscovery
             Probe[] probes = await LookAtSeeds(options.Seeds, board).WaitAsync(stop).ConfigureAwait(false);
             if (isFirst && probes.All(probe => probe.State == PeerProbe.Refused))
                 throw new RunFailedException($"no process answers at {string.Join(", ", options.Seeds)}: connection refused");
-            if (probes.Select(probe => probe.Found).OfType<Whereabouts>().Where(one => one.Entries.Count > 0).ToArray() is [var first, ..] found)
+            if (probes.Select(probe => probe.Found).OfType<PeerInfo>().Where(one => one.Entries.Count > 0).ToArray() is [var first, ..] found)
             {
-                Whereabouts[] alike = [.. found.Where(one => one.Digest == first.Digest)];
+                PeerInfo[] alike = [.. found.Where(one => one.Digest == first.Digest)];
                 PeerAddress[] relays = [.. options.Seeds.Union(alike.SelectMany(one => one.Relays))];
                 ClusterClient client = new(options.Visitor(options.Name) with { Experiment = Convert.FromHexString(first.Digest), Relays = relays });
                 return (client, first.Digest, [.. alike.SelectMany(one => one.Entries).Distinct()]);

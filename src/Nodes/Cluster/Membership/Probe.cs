@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>A look at an address before Akka dials it, which could not tell why it gets no answer.</summary>
 /// <param name="State">What stands at the address.</param>
 /// <param name="Found">What a process there says of itself; null unless it is <see cref="PeerProbe.Same"/>.</param>
-internal sealed record Probe(PeerProbe State, Whereabouts? Found = null)
+internal sealed record Probe(PeerProbe State, PeerInfo? Found = null)
 {
     /// <summary>What is said of a process that is <see cref="PeerProbe.Earlier"/>.</summary>
     public const string OfEarlierRelease = "seems to be of an earlier release, whose version differs; all processes need the same version";
@@ -23,7 +23,7 @@ internal sealed record Probe(PeerProbe State, Whereabouts? Found = null)
             {
                 return board.IsReachedBy(other, patience.Token);
             }
-            catch (Exception cause) when (Line.IsFailure(cause))
+            catch (Exception cause) when (ServiceConnection.IsFailure(cause))
             {
                 return null;
             }
@@ -41,7 +41,7 @@ internal sealed record Probe(PeerProbe State, Whereabouts? Found = null)
             board.Tell(refusal, address.ToString());
             return new(PeerProbe.NobodyThere);
         }
-        catch (Exception cause) when (Line.IsFailure(cause))
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause))
         {
             return new(StateOf(cause, board.IsSecured));
         }

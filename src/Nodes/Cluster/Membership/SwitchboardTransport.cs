@@ -23,13 +23,13 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
         _board = system.Settings.Setup.Get<Wiring>().Value.Board;
         // With the scheme of earlier releases, their processes can be told that the versions differ.
         SchemeIdentifier = _board.IsSecured ? "ssl.tcp" : "tcp";
-        (System, Config, MaximumPayloadBytes) = (system, config, AssociationLine.LongestFrame);
+        (System, Config, MaximumPayloadBytes) = (system, config, AkkaAssociation.LongestFrame);
         _self = _board.Address.Of(SchemeIdentifier, system.Name);
     }
 
     public override Task<(Address, TaskCompletionSource<IAssociationEventListener>)> Listen()
     {
-        _board.Reception.Serve(Service.Membership, Take);
+        _board.Acceptor.Serve(Service.Membership, Take);
         return Task.FromResult((_self, _akka));
     }
 
@@ -40,33 +40,33 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
     /// <summary>Last words, such as that of a quarantine, get a moment to leave.</summary>
     public override Task<bool> Shutdown()
     {
-        _board.Reception.Withdraw(Service.Membership, Take);
+        _board.Acceptor.Withdraw(Service.Membership, Take);
         _ended.CancelAfter(500);
         return Task.FromResult(true);
     }
 
     public void Dispose() => _ended.Dispose();
 
-    private AssociationLine Dial(Address remote)
+    private AkkaAssociation Dial(Address remote)
     {
         using CancellationTokenSource deadline = new(TimeSpan.FromSeconds(Patience));
         try
         {
             return new(_self, remote, _board.Dial(PeerAddress.Of(remote), Service.Membership, deadline.Token), _ended.Token);
         }
-        catch (Exception cause) when (Line.IsFailure(cause))
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause))
         {
             throw new InvalidAssociationException($"{remote}: {cause.Message}", cause);
         }
     }
 
-    private void Take(Line line, string argument)
+    private void Take(ServiceConnection connection, string argument)
     {
         _akka.Task.Wait(_ended.Token);
-        if (line.FirstFrame is null)
-            line.Welcome();
-        Address caller = line.Peer.Of(SchemeIdentifier, System.Name);
-        _akka.Task.Result.Notify(new InboundAssociation(new AssociationLine(_self, caller, line, _ended.Token)));
+        if (connection.FirstFrame is null)
+            connection.Welcome();
+        Address caller = connection.Peer.Of(SchemeIdentifier, System.Name);
+        _akka.Task.Result.Notify(new InboundAssociation(new AkkaAssociation(_self, caller, connection, _ended.Token)));
     }
 
     /// <summary>How the transport finds the switchboard of its process.</summary>

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Akka.Cluster;
 using Gossip.Core;
 
 namespace Gossip.Nodes.Live;
@@ -55,5 +56,30 @@ internal sealed class LobbyHost : ClusterHost
         if (order.Word != OperatorCommand.Stop.Word)
             throw InputException.At(order.Word, "a run of peers", "another method: peers take only the order to stop");
         finish();
+    }
+}
+
+/// <summary>The membership actor of a <see cref="LobbyHost"/>: it joins the cluster, and passes the members on to the study.</summary>
+internal sealed class LobbyActor(LobbyHost host) : EntranceActor(host)
+{
+    protected override void Look()
+    {
+        host.Options.Site!.Watcher?.Invoke(Cluster);
+        Member self = Cluster.SelfMember;
+        if (self.Status != MemberStatus.Up)
+            return;
+        foreach (Member member in MemberRoles.Present(Cluster))
+        {
+            host.Remember(member.Address);
+            if (!member.IsOlderThan(self) || MemberRoles.Of(member) is not { } roles)
+                continue;
+            if (roles.Name == host.Name)
+                host.Fail(
+                    2,
+                    $"--name: found '{host.Name}', which the process at {member.Address.Host} has too; give each site its own name"
+                );
+            else if (roles.Layout is null && roles.Nodes.Intersect(host.OwnNodes).Any())
+                host.Fail(2, MemberRoles.Claimed(host.Name, member));
+        }
     }
 }

@@ -9,28 +9,28 @@ internal interface ISite
     double Now { get; }
 
     /// <summary>A hash of what all members must agree on to train together; null until the site's nodes are ready.</summary>
-    string? Terms { get; }
+    string? SettingsHash { get; }
 
     /// <summary>Lets time pass.</summary>
     Task Delay(double seconds, CancellationToken stop);
 
-    /// <summary>Stores a notebook, so that it outlives a crash.</summary>
-    void Store(Notebook notebook);
+    /// <summary>Stores the state, so that it outlives a crash.</summary>
+    void Store(StudyState state);
 
     /// <summary>The study does not train at present.</summary>
-    /// <param name="presence">Who is there.</param>
+    /// <param name="quorum">Who is there.</param>
     /// <param name="patience">Seconds until the study would go on without the missing members.</param>
     /// <param name="ends">Whether some member wants a result.</param>
-    void Stand(Presence presence, double patience, bool ends);
+    void Stand(Quorum quorum, double patience, bool ends);
 
     /// <summary>Tells a person something about another member.</summary>
     void Tell(string line);
 
     /// <summary>Trains and measures with the members of a round, until all find that the run has ended; returns its result.</summary>
     /// <param name="round">The members' sums.</param>
-    /// <param name="presence">Who is there.</param>
+    /// <param name="quorum">Who is there.</param>
     /// <param name="ends">Whether the run is to end at all.</param>
-    Task<byte[]> Train(SumRound round, Presence presence, bool ends);
+    Task<byte[]> Train(SumRound round, Quorum quorum, bool ends);
 
     /// <summary>Writes the result that the members have agreed on.</summary>
     Task Write(byte[] result);

@@ -10,15 +10,15 @@ internal sealed class Patience(StudyPlan plan)
     private bool _awaitsReturn;
 
     /// <summary>Takes who is present now, in seconds.</summary>
-    /// <param name="presence">Who is present.</param>
+    /// <param name="quorum">Who is present.</param>
     /// <param name="hasBegun">Whether the study has decided something, or has trained.</param>
     /// <param name="now">The time.</param>
-    public void See(Presence presence, bool hasBegun, double now)
+    public void See(Quorum quorum, bool hasBegun, double now)
     {
-        if (presence.Count != _present)
-            (_present, _since) = (presence.Count, now);
-        _hasSeenAll |= presence.IsComplete;
-        _awaitsReturn = (_hasSeenAll || hasBegun) && _mending.IsSubsetOf(presence.Names);
+        if (quorum.Count != _present)
+            (_present, _since) = (quorum.Count, now);
+        _hasSeenAll |= quorum.IsComplete;
+        _awaitsReturn = (_hasSeenAll || hasBegun) && _mending.IsSubsetOf(quorum.Names);
     }
 
     /// <summary>A member leaves to mend its table. That takes a person, so the others wait as they do before the start.</summary>

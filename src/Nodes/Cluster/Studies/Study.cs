@@ -6,9 +6,9 @@ namespace Gossip.Nodes.Studies;
 /// <summary>
 /// A member's way through a run without a coordinator: the roll call, the topics of the set-up, the training, the agreed result, and the
 /// farewell. All members run this same program on the same sums, so all take the same turns. When the members change, it starts again
-/// from the minutes (docs/adr/0032-one-sum.md). All calls must come one after another, on the scheduler that runs it.
+/// from the log (docs/adr/0032-one-sum.md). All calls must come one after another, on the scheduler that runs it.
 /// </summary>
-internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
+internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
 {
     /// <summary>Seconds between two roll calls, while all are present and while some are missing.</summary>
     private const double Soon = 0.1,
@@ -20,22 +20,22 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     private const string MayHaveFinished =
         "the other sites may have finished without this one; then it gets the model when one of them, a seed if possible, starts its command again";
 
-    private readonly Scribe _scribe = new(plan, notebook, site.Store);
+    private readonly LogReplicator _replicator = new(plan, state, site.Store);
     private readonly Patience _patience = new(plan);
     private readonly HashSet<string> _written =
     [
-        .. notebook.Informed ?? notebook.Minutes.On(Decision.Result)?.Members.Where(_ => notebook.IsOver) ?? [],
+        .. state.Informed ?? state.Log.On(Decision.Result)?.Members.Where(_ => state.IsOver) ?? [],
     ];
-    private readonly TaskCompletionSource _troubleTold = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _troubleHeard = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private (Question Question, TaskCompletionSource<Decision> Answer)? _asked;
     private string? _trouble;
     private bool _hasTrained;
     private bool _hasWritten;
     private bool _mayLeave;
 
-    public Notebook Notebook => _scribe.Notebook;
+    public StudyState StudyState => _replicator.StudyState;
 
-    private bool HasBegun => _hasTrained || _scribe.Minutes.Confirmed > 0;
+    private bool HasBegun => _hasTrained || _replicator.Log.Confirmed > 0;
 
     /// <summary>The decision on a topic, when there is one.</summary>
     /// <exception cref="InputException">This member's share does not fit the others.</exception>
@@ -51,7 +51,7 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     public Task Withdraw(string trouble)
     {
         _trouble = trouble;
-        return _troubleTold.Task;
+        return _troubleHeard.Task;
     }
 
     /// <summary>Takes part until the result is written and no other member needs this one. A member that has left before serves latecomers.</summary>
@@ -71,40 +71,40 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
 
     private async Task Attend(SumRound round)
     {
-        await _scribe.Recall(round);
+        await _replicator.Recall(round);
         while (!_mayLeave)
         {
             Answer();
-            Presence presence = new(plan, round.Members, _scribe.Minutes);
-            round.Tree = presence.Tree;
-            _patience.See(presence, HasBegun, site.Now);
-            Attendance[] all = await round.Union(OwnAttendance(round));
-            bool hasAdvanced = _scribe.Minutes.On(Decision.Result) is { } result
+            Quorum quorum = new(plan, round.Members, _replicator.Log);
+            round.Tree = quorum.Tree;
+            _patience.See(quorum, HasBegun, site.Now);
+            SiteStatus[] all = await round.Union(OwnStatus(round));
+            bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
                 ? await Part(result, all)
-                : await Advance(round, presence, all);
+                : await Advance(round, quorum, all);
             if (!hasAdvanced)
-                await site.Delay(presence.IsComplete ? Soon : Later, round.Over);
+                await site.Delay(quorum.IsComplete ? Soon : Later, round.Over);
         }
     }
 
     /// <summary>Settles a topic, or trains to the end, where the members are ready for that.</summary>
-    private async Task<bool> Advance(SumRound round, Presence presence, Attendance[] all)
+    private async Task<bool> Advance(SumRound round, Quorum quorum, SiteStatus[] all)
     {
         bool ends = all.Any(member => member.WantsResult);
-        bool mayDecide = presence.IsComplete || (presence.IsMajority && all.Any(member => member.IsImpatient));
-        site.Stand(presence, _patience.Left(site.Now), ends);
+        bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.IsImpatient));
+        site.Stand(quorum, _patience.Left(site.Now), ends);
         if (HearTrouble(round, all))
             return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
             return await Settle(round, _asked!.Value.Question);
         if ((mayDecide || !ends) && AreReady(all, ends))
-            return await Train(round, presence, ends);
-        bool mayBeLate = plan.WantsResult && HasBegun && presence.IsMinority;
+            return await Train(round, quorum, ends);
+        bool mayBeLate = plan.WantsResult && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited(site.Now) > Doubt)
             site.Tell(MayHaveFinished);
-        if (plan.WantsResult && !presence.IsMajority && _patience.Waited(site.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
+        if (plan.WantsResult && !quorum.IsMajority && _patience.Waited(site.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
             throw new RunFailedException(
-                $"only {presence.Count} of {presence.All} sites are present after {_patience.Waited(site.Now):0} s, and a run needs more than half; "
+                $"only {quorum.Count} of {quorum.All} sites are present after {_patience.Waited(site.Now):0} s, and a run needs more than half; "
                     + "start the same command again when the others are ready"
                     + (mayBeLate ? ", or have finished and start theirs again" : "")
             );
@@ -124,73 +124,73 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
         }
         if (objections.Count > 0)
             return false;
-        await _scribe.Decide(round, question.Topic, Folds.Lines(shares));
+        await _replicator.Decide(round, question.Topic, Folds.Lines(shares));
         _patience.Mended();
         return true;
     }
 
-    private async Task<bool> Train(SumRound round, Presence presence, bool ends)
+    private async Task<bool> Train(SumRound round, Quorum quorum, bool ends)
     {
         _hasTrained = true;
         _patience.Mended();
-        byte[] result = await site.Train(round, presence, ends);
-        await _scribe.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
+        byte[] result = await site.Train(round, quorum, ends);
+        await _replicator.Decide(round, Decision.Result, await round.Broadcast(round.Self == MemberTree.Root ? result : null));
         return true;
     }
 
     /// <summary>Writes the result, and then stays until the others have written theirs: one that crashed may need to be told it.</summary>
-    private async Task<bool> Part(Decision result, Attendance[] all)
+    private async Task<bool> Part(Decision result, SiteStatus[] all)
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
-        bool hasWaited = notebook.IsOver
-            ? _written.IsSupersetOf(notebook.Latecomers) || _patience.Left(site.Now) <= 0
+        bool hasWaited = state.IsOver
+            ? _written.IsSupersetOf(state.Latecomers) || _patience.Left(site.Now) <= 0
             : _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {
-            _scribe.Close(_written);
+            _replicator.Close(_written);
             return _mayLeave = true;
         }
-        if (_hasWritten || site.Terms is null)
+        if (_hasWritten || site.SettingsHash is null)
             return false;
         await site.Write(result.Value);
         _hasWritten = true;
         return true;
     }
 
-    private Attendance OwnAttendance(SumRound round) =>
+    private SiteStatus OwnStatus(SumRound round) =>
         new(NameOfSelf(round))
         {
             Topic = _asked?.Question.Topic,
-            Terms = site.Terms,
+            SettingsHash = site.SettingsHash,
             WantsResult = plan.WantsResult,
             IsImpatient = _patience.Left(site.Now) <= 0,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
         };
 
-    private bool AreReady(Attendance[] all, bool ends)
+    private bool AreReady(SiteStatus[] all, bool ends)
     {
-        if (all.Any(member => member.Terms is null))
+        if (all.Any(member => member.SettingsHash is null))
             return false;
-        Attendance usual = all.GroupBy(member => member.Terms).MaxBy(alike => alike.Count())!.First();
-        if (all.FirstOrDefault(member => member.Terms != usual.Terms) is not { } other)
+        SiteStatus usual = all.GroupBy(member => member.SettingsHash).MaxBy(alike => alike.Count())!.First();
+        if (all.FirstOrDefault(member => member.SettingsHash != usual.SettingsHash) is not { } other)
             return true;
         string difference = $"{other.Name} has another 'stop', other measures or other columns than {usual.Name}";
-        if (ends && site.Terms != usual.Terms)
+        if (ends && site.SettingsHash != usual.SettingsHash)
             throw new InputException($"{difference}; start both from the same file");
         site.Tell(ends ? difference : $"{difference}, so the cluster does not measure its model");
         return false;
     }
 
-    private bool HearTrouble(SumRound round, Attendance[] all)
+    private bool HearTrouble(SumRound round, SiteStatus[] all)
     {
-        Attendance[] troubled = [.. all.Where(member => member.Trouble is not null)];
-        foreach (Attendance member in troubled)
+        SiteStatus[] troubled = [.. all.Where(member => member.Trouble is not null)];
+        foreach (SiteStatus member in troubled)
         {
             if (member.Name != NameOfSelf(round))
                 AwaitMending(member.Name, $"{member.Name}: {member.Trouble}");
             else if (all.Length > 1)
-                _troubleTold.TrySetResult();
+                _troubleHeard.TrySetResult();
         }
         return troubled.Length > 0;
     }
@@ -203,7 +203,7 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
 
     private void Answer()
     {
-        if (_asked is not var (question, answer) || _scribe.Minutes.On(question.Topic) is not { } decision)
+        if (_asked is not var (question, answer) || _replicator.Log.On(question.Topic) is not { } decision)
             return;
         _asked = null;
         answer.SetResult(decision);
@@ -216,4 +216,27 @@ internal sealed class Study(StudyPlan plan, Notebook notebook, ISite site)
     }
 
     private static string NameOfSelf(SumRound round) => round.Members[round.Self].Name;
+}
+
+/// <summary>What a member says of itself whenever the study is not training.</summary>
+/// <param name="Name">The member.</param>
+internal sealed record SiteStatus(string Name)
+{
+    /// <summary>The topic that it waits for; null while it works, or is ready.</summary>
+    public string? Topic { get; init; }
+
+    /// <summary>A hash of its <c>stop</c>, its measures and its features; null until its nodes are ready to train.</summary>
+    public string? SettingsHash { get; init; }
+
+    /// <summary>Whether it wants a result, so that the study has to end.</summary>
+    public bool WantsResult { get; init; }
+
+    /// <summary>Whether it has waited long enough for those that are missing.</summary>
+    public bool IsImpatient { get; init; }
+
+    /// <summary>Why it is about to leave, without any value of its rows; null while it stays.</summary>
+    public string? Trouble { get; init; }
+
+    /// <summary>The members that it knows to have written the result.</summary>
+    public IReadOnlyList<string>? Written { get; init; }
 }

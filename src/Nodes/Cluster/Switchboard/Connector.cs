@@ -21,26 +21,26 @@ internal sealed class Connector(IWebProxy? proxy, ushort version)
 
     /// <exception cref="IOException">The process cannot be reached.</exception>
     /// <exception cref="WireException">The proxy refuses.</exception>
-    public Line Connect(PeerAddress to, CancellationToken stop)
+    public ServiceConnection Connect(PeerAddress to, CancellationToken stop)
     {
         PeerAddress named = _aliases.GetValueOrDefault(to, to);
-        Line line =
+        ServiceConnection connection =
             HttpProxy.For(proxy, named) is null ? Directly(stop)
             : PrefersProxy ? Race.First([ThroughProxy, Directly], stop)
             : Race.First([Directly, ThroughProxy], stop);
-        line.Peer = to;
-        return line;
+        connection.Peer = to;
+        return connection;
 
-        Line Directly(CancellationToken token) => Open(named, token);
+        ServiceConnection Directly(CancellationToken token) => Open(named, token);
 
-        Line ThroughProxy(CancellationToken token)
+        ServiceConnection ThroughProxy(CancellationToken token)
         {
             Uri own = HttpProxy.For(proxy, named)!;
             return OpenProxy(own, token).After(tunnel => HttpProxy.Tunnel(tunnel, proxy!, own, named, token));
         }
     }
 
-    private Line OpenProxy(Uri own, CancellationToken stop)
+    private ServiceConnection OpenProxy(Uri own, CancellationToken stop)
     {
         try
         {
@@ -55,10 +55,10 @@ internal sealed class Connector(IWebProxy? proxy, ushort version)
         }
     }
 
-    private Line Open(PeerAddress to, CancellationToken stop)
+    private ServiceConnection Open(PeerAddress to, CancellationToken stop)
     {
         Socket socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        return new Line(socket, to.ToString(), version).After(_ => BlockingStream.Guard(socket, to, Connect, stop));
+        return new ServiceConnection(socket, to.ToString(), version).After(_ => BlockingStream.Guard(socket, to, Connect, stop));
 
         static int Connect(Socket socket, PeerAddress to)
         {

@@ -25,7 +25,7 @@ internal static class HttpProxy
 
     /// <summary>Turns a connection to the proxy into one to the destination.</summary>
     /// <exception cref="WireException">The proxy refuses.</exception>
-    public static void Tunnel(Line line, IWebProxy proxy, Uri own, PeerAddress to, CancellationToken stop)
+    public static void Tunnel(ServiceConnection line, IWebProxy proxy, Uri own, PeerAddress to, CancellationToken stop)
     {
         if (own.Scheme != Uri.UriSchemeHttp)
             throw new WireException(RefusalCause.Proxy, $"HTTPS_PROXY: found a proxy that speaks {own.Scheme}, expected http://host:port");

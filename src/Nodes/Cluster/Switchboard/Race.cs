@@ -7,14 +7,14 @@ internal static class Race
 {
     private const int HeadStartMilliseconds = 1000;
 
-    /// <summary>The line of the first way that arrives. If none does, it throws what the first one to fail threw.</summary>
+    /// <summary>The connection of the first way that arrives. If none does, it throws what the first one to fail threw.</summary>
     /// <param name="ways">The ways, in the order of preference. Each is asked for only when its turn has come.</param>
     /// <param name="stop">Ends all attempts.</param>
-    public static Line First(IEnumerable<Func<CancellationToken, Line>> ways, CancellationToken stop)
+    public static ServiceConnection First(IEnumerable<Func<CancellationToken, ServiceConnection>> ways, CancellationToken stop)
     {
         using CancellationTokenSource decided = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        using IEnumerator<Func<CancellationToken, Line>> next = ways.GetEnumerator();
-        List<Task<Line>> running = [];
+        using IEnumerator<Func<CancellationToken, ServiceConnection>> next = ways.GetEnumerator();
+        List<Task<ServiceConnection>> running = [];
         Exception? failure = null;
         try
         {
@@ -28,7 +28,7 @@ internal static class Race
                 int done = Task.WaitAny([.. running], hasBegun ? HeadStartMilliseconds : Timeout.Infinite, stop);
                 if (done < 0)
                     continue;
-                Task<Line> attempt = running[done];
+                Task<ServiceConnection> attempt = running[done];
                 running.RemoveAt(done);
                 if (attempt.IsCompletedSuccessfully)
                     return attempt.Result;
@@ -44,7 +44,7 @@ internal static class Race
         finally
         {
             decided.Cancel();
-            foreach (Task<Line> loser in running)
+            foreach (Task<ServiceConnection> loser in running)
                 loser.ContinueWith(
                     late => late.Result.Dispose(),
                     default,
@@ -54,5 +54,6 @@ internal static class Race
         }
     }
 
-    private static Task<Line> Begin(Func<CancellationToken, Line> way, CancellationToken stop) => OwnThread.Run(() => way(stop));
+    private static Task<ServiceConnection> Begin(Func<CancellationToken, ServiceConnection> way, CancellationToken stop) =>
+        OwnThread.Run(() => way(stop));
 }

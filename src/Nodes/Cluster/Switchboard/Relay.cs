@@ -4,56 +4,56 @@ using System.Security.Cryptography;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// What every listening member does for the others. It holds a line from each member that only dials out, and rings that member when it is
+/// What every listening member does for the others. It holds a connection from each member that only dials out, and rings that member when it is
 /// called. The member dials back, and the relay joins both connections. Their own TLS runs inside, so the relay reads nothing.
 /// </summary>
-internal sealed class Relay(Lines lines, Connector connector, TransportOptions options)
+internal sealed class Relay(ConnectionTable connections, Connector connector, TransportOptions options)
 {
     /// <summary>The word after a ticket that says that the relay itself is the caller.</summary>
     public const string Itself = "itself";
 
     private const int BufferBytes = 64 << 10;
 
-    private readonly List<(HeldLine Held, string Instance)> _holds = [];
-    private readonly ConcurrentDictionary<(string Ticket, PeerAddress Member), TaskCompletionSource<Line>> _rung = [];
+    private readonly List<(RelayReservation Held, string Instance)> _holds = [];
+    private readonly ConcurrentDictionary<(string Ticket, PeerAddress Member), TaskCompletionSource<ServiceConnection>> _rung = [];
     private int _splices;
 
     public bool Holds(PeerAddress member) => HoldOf(member) is not null;
 
-    /// <summary>Holds a member's line until it breaks. The member's other lines took the same way, so they end with it.</summary>
+    /// <summary>Holds a member's connection until it breaks. The member's other connections took the same way, so they end with it.</summary>
     /// <exception cref="WireException">Another process has the name, or the relay is full.</exception>
-    public void Hold(Line line, string instance)
+    public void Hold(ServiceConnection connection, string instance)
     {
-        HeldLine held = new(line);
+        RelayReservation held = new(connection);
         lock (_holds)
         {
-            if (!line.Peer.IsHidden)
+            if (!connection.Peer.IsHidden)
                 throw WireException.Format("a hold of a process that listens");
-            if (_holds.Any(other => other.Held.Line.Peer == line.Peer && other.Instance != instance))
+            if (_holds.Any(other => other.Held.ServiceConnection.Peer == connection.Peer && other.Instance != instance))
                 throw new WireException(RefusalCause.Identity, "another process has the same name; give each its own --name");
             if (_holds.Count >= options.MostHeld)
                 throw new WireException(RefusalCause.Full, $"this relay holds {options.MostHeld} members, which is its limit");
-            line.Welcome();
+            connection.Welcome();
             _holds.Add((held, instance));
         }
         // Vectors that began through another relay can go directly now. Their lane dials again by itself.
-        lines.Cut(other => other.Peer == line.Peer && other.IsRelayedLane);
+        connections.Cut(other => other.Peer == connection.Peer && other.IsRelayedLane);
         held.Listen(_ => { });
         lock (_holds)
             _holds.Remove((held, instance));
-        if (!Holds(line.Peer))
-            lines.Cut(other => other.Peer == line.Peer && other.Via is null);
+        if (!Holds(connection.Peer))
+            connections.Cut(other => other.Peer == connection.Peer && other.Via is null);
     }
 
-    /// <summary>A new line from a member that is held here.</summary>
+    /// <summary>A new connection from a member that is held here.</summary>
     /// <param name="member">The member.</param>
-    /// <param name="forItself">Whether this process is the caller, so that the line needs no further TLS.</param>
+    /// <param name="forItself">Whether this process is the caller, so that the connection needs no further TLS.</param>
     /// <param name="stop">Ends the waiting.</param>
-    public Line Ring(PeerAddress member, bool forItself, CancellationToken stop)
+    public ServiceConnection Ring(PeerAddress member, bool forItself, CancellationToken stop)
     {
-        HeldLine held = HoldOf(member) ?? throw NotHere(member);
+        RelayReservation held = HoldOf(member) ?? throw NotHere(member);
         string ticket = RandomNumberGenerator.GetHexString(32);
-        TaskCompletionSource<Line> answer = _rung[(ticket, member)] = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        TaskCompletionSource<ServiceConnection> answer = _rung[(ticket, member)] = new(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
             using CancellationTokenRegistration givingUp = stop.Register(() => answer.TrySetCanceled(stop));
@@ -67,25 +67,25 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
     }
 
     /// <summary>A member has dialled back.</summary>
-    public void Answer(Line line, string ticket)
+    public void Answer(ServiceConnection connection, string ticket)
     {
-        if (!_rung.TryRemove((ticket, line.Peer), out TaskCompletionSource<Line>? caller))
+        if (!_rung.TryRemove((ticket, connection.Peer), out TaskCompletionSource<ServiceConnection>? caller))
             throw new WireException(RefusalCause.Lost, "nobody waits for this answer any more");
-        line.Welcome();
-        if (!caller.TrySetResult(line))
-            line.Dispose();
+        connection.Welcome();
+        if (!caller.TrySetResult(connection))
+            connection.Dispose();
     }
 
     /// <summary>Joins a caller to a member, until either hangs up.</summary>
     /// <exception cref="WireException">The member cannot be reached from here, or the relay is full.</exception>
-    public void Call(Line caller, PeerAddress member)
+    public void Call(ServiceConnection caller, PeerAddress member)
     {
         try
         {
             if (Interlocked.Increment(ref _splices) > options.MostSplices)
                 throw new WireException(RefusalCause.Full, $"this relay carries {options.MostSplices} connections, which is its limit");
-            using Line callee = Reach(member);
-            lines.Add(callee);
+            using ServiceConnection callee = Reach(member);
+            connections.Add(callee);
             caller.Welcome();
             Task back = OwnThread.Run(() => Copy(callee, caller));
             Copy(caller, callee);
@@ -100,7 +100,7 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
 
     private static WireException NotHere(PeerAddress member) => new(RefusalCause.Leaving, $"{member} is not here");
 
-    private static void Copy(Line from, Line to)
+    private static void Copy(ServiceConnection from, ServiceConnection to)
     {
         try
         {
@@ -112,19 +112,19 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
                     to.Stream.Flush();
             }
         }
-        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause)) { }
         from.Cut();
         to.Cut();
     }
 
     /// <summary>Only members are dialled. Otherwise the relay would be a proxy into its own network.</summary>
-    private Line Reach(PeerAddress member)
+    private ServiceConnection Reach(PeerAddress member)
     {
         using CancellationTokenSource patience = new(options.HandshakeDeadline);
         try
         {
             return member.IsHidden ? Ring(member, forItself: false, patience.Token)
-                : member.Listens && lines.IsMember(member) ? connector.Connect(member, patience.Token)
+                : member.Listens && connections.IsMember(member) ? connector.Connect(member, patience.Token)
                 : throw NotHere(member);
         }
         catch (IOException cause) when (Connector.IsRefusal(cause))
@@ -133,9 +133,9 @@ internal sealed class Relay(Lines lines, Connector connector, TransportOptions o
         }
     }
 
-    private HeldLine? HoldOf(PeerAddress member)
+    private RelayReservation? HoldOf(PeerAddress member)
     {
         lock (_holds)
-            return _holds.LastOrDefault(each => each.Held.Line.Peer == member).Held;
+            return _holds.LastOrDefault(each => each.Held.ServiceConnection.Peer == member).Held;
     }
 }

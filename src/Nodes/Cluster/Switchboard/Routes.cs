@@ -3,7 +3,7 @@ using System.Net.Sockets;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>The ways from this process to another: the direct one first, then those through relays.</summary>
-internal sealed class Routes(Switchboard board, Connector connector, Relay relay, Holds holds)
+internal sealed class Routes(Switchboard board, Connector connector, Relay relay, RelayReservations holds)
 {
     /// <summary>The most relays that are tried for one call.</summary>
     private const int MostTried = 6;
@@ -11,9 +11,9 @@ internal sealed class Routes(Switchboard board, Connector connector, Relay relay
     /// <summary>The processes through which others can be called.</summary>
     public IReadOnlyList<PeerAddress> Relays { get; set; } = [];
 
-    /// <summary>A line that leads to a process. It has yet to be secured, unless that process has dialled it.</summary>
+    /// <summary>A connection that leads to a process. It has yet to be secured, unless that process has dialled it.</summary>
     /// <exception cref="IOException">No way leads there.</exception>
-    public Line To(PeerAddress to, CancellationToken stop) =>
+    public ServiceConnection To(PeerAddress to, CancellationToken stop) =>
         to.IsVisitor ? throw new IOException("a visitor cannot be called")
         : to.Listens && Relays.All(other => other == to) ? connector.Connect(to, stop)
         : Race.First(Ways(to), stop);
@@ -21,7 +21,7 @@ internal sealed class Routes(Switchboard board, Connector connector, Relay relay
     private static IOException NobodyThere(string why) => new(why, new SocketException((int)SocketError.ConnectionRefused));
 
     /// <summary>Listening members are called through relays too, since Akka expels both ends of a pair that cannot talk.</summary>
-    private IEnumerable<Func<CancellationToken, Line>> Ways(PeerAddress to)
+    private IEnumerable<Func<CancellationToken, ServiceConnection>> Ways(PeerAddress to)
     {
         bool hasEnded = false;
         if (to.Listens)
@@ -33,7 +33,7 @@ internal sealed class Routes(Switchboard board, Connector connector, Relay relay
         foreach (PeerAddress via in ordered.Take(MostTried).TakeWhile(_ => !hasEnded))
             yield return stop => Through(via, to, stop);
 
-        Line Directly(CancellationToken stop)
+        ServiceConnection Directly(CancellationToken stop)
         {
             try
             {
@@ -48,7 +48,7 @@ internal sealed class Routes(Switchboard board, Connector connector, Relay relay
         }
     }
 
-    private Line Through(PeerAddress via, PeerAddress to, CancellationToken stop)
+    private ServiceConnection Through(PeerAddress via, PeerAddress to, CancellationToken stop)
     {
         try
         {

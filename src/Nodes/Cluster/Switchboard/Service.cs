@@ -1,6 +1,6 @@
 namespace Gossip.Nodes.Wire;
 
-/// <summary>What a line can be asked for. A request is the service, the caller's address and an argument (docs/adr/0033-one-port.md).</summary>
+/// <summary>What a connection can be asked for. A request is the service, the caller's address and an argument (docs/adr/0033-one-port.md).</summary>
 internal static class Service
 {
     /// <summary>Vectors, sums and reports.</summary>
@@ -9,13 +9,13 @@ internal static class Service
     /// <summary>The frames of Akka.Remote.</summary>
     public const string Membership = "akka";
 
-    /// <summary>The reply is the process's <see cref="Whereabouts"/>.</summary>
+    /// <summary>The reply is the process's <see cref="PeerInfo"/>.</summary>
     public const string Where = "where";
 
     /// <summary>Whether the caller can be dialled at its address.</summary>
     public const string DialBack = "dial-back";
 
-    /// <summary>The line stays open, so that a relay can ring the caller.</summary>
+    /// <summary>The connection stays open, so that a relay can ring the caller.</summary>
     public const string Hold = "hold";
 
     /// <summary>The caller was rung with a ticket.</summary>

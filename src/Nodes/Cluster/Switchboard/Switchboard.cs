@@ -6,7 +6,7 @@ using Gossip.Core;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// All connections of a process, on at most one port (docs/adr/0033-one-port.md). <see cref="Dial"/> gives a secured line to a service of
+/// All connections of a process, on at most one port (docs/adr/0033-one-port.md). <see cref="Dial"/> gives a secured connection to a service of
 /// any member, whether that listens or not. Each service has its own connections, so heartbeats never queue behind vectors. Calls block.
 /// </summary>
 internal sealed class Switchboard : IDisposable
@@ -20,7 +20,7 @@ internal sealed class Switchboard : IDisposable
     private readonly Connector _connector;
     private readonly Relay _relay;
     private readonly Routes _routes;
-    private IReadOnlyList<Acquaintance> _members = [];
+    private IReadOnlyList<KnownMember> _members = [];
 
     /// <exception cref="InputException">The host is unknown, the port is taken, or the listener would be open to everybody.</exception>
     public Switchboard(TransportOptions options, ushort version = HandshakeFrame.ThisVersion)
@@ -29,17 +29,17 @@ internal sealed class Switchboard : IDisposable
         (_options, _layers) = (options, MutualTls.Layers(options.Certificate, options.Secret, options.SecondSecret));
         _listener = options.Reach == Reach.Listens ? new(options) : null;
         _connector = new(HttpProxy.OfEnvironment(), version);
-        Lines = new(options.Identity, options.Certificate);
-        Reception = new(_layers, Lines, options, Tell);
-        Holds = new(this, Lines, options.HandshakeDeadline);
-        _relay = new(Lines, _connector, options);
-        _routes = new(this, _connector, _relay, Holds);
+        Connections = new(options.Identity, options.Certificate);
+        Acceptor = new(_layers, Connections, options, Tell);
+        Reservations = new(this, Connections, options.HandshakeDeadline);
+        _relay = new(Connections, _connector, options);
+        _routes = new(this, _connector, _relay, Reservations);
         Address = _listener?.Address ?? HiddenAddress.OfVisitor();
-        Reception.Serve(Service.Where, (line, _) => Reply(line, Own().ToString()));
-        Reception.Serve(Service.DialBack, (line, instance) => Reply(line, IsAt(line.Peer, instance) ? "yes" : "no"));
-        Reception.Serve(Service.Hold, _relay.Hold);
-        Reception.Serve(Service.Answer, _relay.Answer);
-        Reception.Serve(Service.Call, (line, member) => _relay.Call(line, Whereabouts.AddressOf(member)));
+        Acceptor.Serve(Service.Where, (connection, _) => Reply(connection, Own().ToString()));
+        Acceptor.Serve(Service.DialBack, (connection, instance) => Reply(connection, IsAt(connection.Peer, instance) ? "yes" : "no"));
+        Acceptor.Serve(Service.Hold, _relay.Hold);
+        Acceptor.Serve(Service.Answer, _relay.Answer);
+        Acceptor.Serve(Service.Call, (connection, member) => _relay.Call(connection, PeerInfo.AddressOf(member)));
         if (_listener is not null)
             Background.Start("accepting connections", _listener.Accept(socket => Take(socket, version)));
         if (options.Reach == Reach.OutboundOnly)
@@ -60,36 +60,36 @@ internal sealed class Switchboard : IDisposable
     /// <summary>Whether the process listens on an address that a firewall could shut off from the others.</summary>
     public bool MayBeShutOff => Address.Listens && !_listener!.IsLoopback;
 
-    public Lines Lines { get; }
+    public ConnectionTable Connections { get; }
 
-    public Reception Reception { get; }
+    public Acceptor Acceptor { get; }
 
-    public Holds Holds { get; }
+    public RelayReservations Reservations { get; }
 
-    /// <summary>A line to a service of a process, by any way.</summary>
+    /// <summary>A connection to a service of a process, by any way.</summary>
     /// <exception cref="WireException">Either end refuses the other.</exception>
     /// <exception cref="IOException">No way leads there.</exception>
-    public Line Dial(PeerAddress to, string service, CancellationToken stop)
+    public ServiceConnection Dial(PeerAddress to, string service, CancellationToken stop)
     {
         bool wasHeld = _relay.Holds(to);
-        Line line = Request(_routes.To(to, stop), service, "", stop);
+        ServiceConnection connection = Request(_routes.To(to, stop), service, "", stop);
         // A member that came to be held during the call needs no other relay.
-        bool isDetour = line.IsRelayedLane && !wasHeld && _relay.Holds(to);
+        bool isDetour = connection.IsRelayedLane && !wasHeld && _relay.Holds(to);
         if (!isDetour)
-            return line;
-        line.Dispose();
+            return connection;
+        connection.Dispose();
         return Dial(to, service, stop);
     }
 
     /// <summary>The same with an argument, to a process that listens, and never through a relay.</summary>
-    public Line Ask(PeerAddress to, string service, string argument, CancellationToken stop) =>
+    public ServiceConnection Ask(PeerAddress to, string service, string argument, CancellationToken stop) =>
         Request(_connector.Connect(to, stop), service, argument, stop);
 
     /// <summary>What a process says of itself. One that listens is asked directly, since it may be a stranger.</summary>
-    public Whereabouts Where(PeerAddress at, CancellationToken stop)
+    public PeerInfo Where(PeerAddress at, CancellationToken stop)
     {
-        using Line line = at.Listens ? Ask(at, Service.Where, "", stop) : Dial(at, Service.Where, stop);
-        Whereabouts found = Whereabouts.Parse(line.Reply);
+        using ServiceConnection connection = at.Listens ? Ask(at, Service.Where, "", stop) : Dial(at, Service.Where, stop);
+        PeerInfo found = PeerInfo.Parse(connection.Reply);
         if (!Address.Listens && at.Listens && found.Address.Listens)
             _connector.Alias(found.Address, at);
         return found;
@@ -98,8 +98,8 @@ internal sealed class Switchboard : IDisposable
     /// <summary>Whether another process can dial this one.</summary>
     public bool IsReachedBy(PeerAddress other, CancellationToken stop)
     {
-        using Line line = Ask(other, Service.DialBack, Instance, stop);
-        return line.Reply == "yes";
+        using ServiceConnection connection = Ask(other, Service.DialBack, Instance, stop);
+        return connection.Reply == "yes";
     }
 
     /// <summary>Closes the port, and goes by an address that is called through relays.</summary>
@@ -111,22 +111,24 @@ internal sealed class Switchboard : IDisposable
     }
 
     /// <summary>Takes the members of the cluster. Those that listen are the relays; a process without a port also counts on its seeds.</summary>
-    public void Meet(IReadOnlyList<Acquaintance> members)
+    public void Meet(IReadOnlyList<KnownMember> members)
     {
         _members = members;
-        Lines.Meet(members.DistinctBy(member => member.Address).ToImmutableDictionary(member => member.Address, member => member.Name));
-        Acquaintance[] others = [.. members.Where(member => member.Address.Listens && member.Address != Address)];
+        Connections.Meet(
+            members.DistinctBy(member => member.Address).ToImmutableDictionary(member => member.Address, member => member.Name)
+        );
+        KnownMember[] others = [.. members.Where(member => member.Address.Listens && member.Address != Address)];
         if (Address.Listens)
         {
             _routes.Relays = [.. others.Where(member => member.IsReachable).Select(member => member.Address)];
-            Lines.Cut(line => line.Via is { } via && !_routes.Relays.Contains(via));
+            Connections.Cut(connection => connection.Via is { } via && !_routes.Relays.Contains(via));
             return;
         }
         // A member that has lost all others keeps its last relays, to find the way back.
         IEnumerable<PeerAddress> known = others.Length > 0 ? others.Select(member => member.Address) : _routes.Relays;
         _routes.Relays = [.. known.Union(_options.Relays).Where(relay => relay.Listens)];
         if (Address.IsHidden)
-            Holds.Keep(_routes.Relays);
+            Reservations.Keep(_routes.Relays);
     }
 
     public void Tell(WireException why, string other) => Refused?.Invoke(why, other);
@@ -134,55 +136,56 @@ internal sealed class Switchboard : IDisposable
     public void Dispose()
     {
         _listener?.Dispose();
-        Holds.Keep([]);
-        Lines.Close();
+        Reservations.Keep([]);
+        Connections.Close();
     }
 
-    private static void Reply(Line line, string text)
+    private static void Reply(ServiceConnection connection, string text)
     {
-        line.Welcome(text);
-        line.Dispose();
+        connection.Welcome(text);
+        connection.Dispose();
     }
 
     private void Take(Socket socket, ushort version)
     {
-        Line line = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version);
-        line.After(_ => socket.NoDelay = true);
-        Reception.Queue(line);
-        Background.Start("greeting a caller", () => Reception.Greet(line));
+        ServiceConnection connection = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version);
+        connection.After(_ => socket.NoDelay = true);
+        Acceptor.Queue(connection);
+        Background.Start("greeting a caller", () => Acceptor.Greet(connection));
     }
 
     /// <summary>In TLS 1.3 the dialler is done before its certificate is judged. Only the reply says that it is in.</summary>
-    private Line Request(Line line, string service, string argument, CancellationToken stop) =>
-        line.After(_ =>
+    private ServiceConnection Request(ServiceConnection connection, string service, string argument, CancellationToken stop) =>
+        connection.After(_ =>
         {
-            if (!line.IsSecured)
-                line.Secure(_layers, dials: true, stop);
-            line.Service = service;
-            Lines.Add(line);
-            line.Say(GreetingType.Request, $"{service} {Address} {argument}", stop);
-            line.Reply = ReplyOn(line, stop);
+            if (!connection.IsSecured)
+                connection.Secure(_layers, dials: true, stop);
+            connection.Service = service;
+            Connections.Add(connection);
+            connection.Say(GreetingType.Request, $"{service} {Address} {argument}", stop);
+            connection.Reply = ReplyOn(connection, stop);
             // A visitor has no membership. It learns its relays by talking to them.
-            if (Address.IsVisitor && line is { Via: null, Peer.Listens: true })
-                _routes.Relays = [.. _routes.Relays.Union([line.Peer])];
+            if (Address.IsVisitor && connection is { Via: null, Peer.Listens: true })
+                _routes.Relays = [.. _routes.Relays.Union([connection.Peer])];
         });
 
     /// <summary>An earlier release passes TLS, takes the request for a frame of Akka, and hangs up.</summary>
-    private string ReplyOn(Line line, CancellationToken stop)
+    private string ReplyOn(ServiceConnection connection, CancellationToken stop)
     {
         try
         {
-            return line.Hear(GreetingType.Welcome, stop);
+            return connection.Hear(GreetingType.Welcome, stop);
         }
-        catch (WireException end) when (IsSecured && line.Service == Service.Where && end is { Cause: RefusalCause.Lost, ByPeer: false })
+        catch (WireException end)
+            when (IsSecured && connection.Service == Service.Where && end is { Cause: RefusalCause.Lost, ByPeer: false })
         {
             throw new WireException(RefusalCause.Version, "the process hangs up on requests of this version");
         }
     }
 
-    private Whereabouts Own()
+    private PeerInfo Own()
     {
-        IEnumerable<Acquaintance> present = _members.Where(member => member.IsReachable && member.Address != Address);
+        IEnumerable<KnownMember> present = _members.Where(member => member.IsReachable && member.Address != Address);
         IEnumerable<PeerAddress> entries = _options.OnlyRelays
             ? present.Where(member => !member.OnlyRelays).Select(member => member.Address)
             : [Address];
@@ -199,11 +202,11 @@ internal sealed class Switchboard : IDisposable
         {
             if (!address.Listens)
                 return false;
-            using Line line = _connector.Connect(address, patience.Token);
+            using ServiceConnection connection = _connector.Connect(address, patience.Token);
             hasAccepted = true;
-            return Whereabouts.Parse(Request(line, Service.Where, "", patience.Token).Reply).Instance == instance;
+            return PeerInfo.Parse(Request(connection, Service.Where, "", patience.Token).Reply).Instance == instance;
         }
-        catch (Exception cause) when (Line.IsFailure(cause))
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause))
         {
             return hasAccepted && patience.IsCancellationRequested;
         }

@@ -11,14 +11,14 @@ internal sealed class SwitchboardLinks : ILinks
     public SwitchboardLinks(Switchboard board, int mostWaiting)
     {
         (_board, _incoming) = (board, Channel.CreateBounded<IIncoming>(mostWaiting));
-        board.Reception.Serve(Service.Lane, Take);
+        board.Acceptor.Serve(Service.Lane, Take);
     }
 
     public PeerAddress Address => _board.Address;
 
     public bool Blocking => true;
 
-    public IReadOnlyList<RelayedLink> Relayed => _board.Lines.Relayed;
+    public IReadOnlyList<RelayedLink> Relayed => _board.Connections.Relayed;
 
     public Task<Stream> DialAsync(PeerAddress to, CancellationToken stop) => Task.FromResult(_board.Dial(to, Service.Lane, stop).Stream);
 
@@ -30,21 +30,21 @@ internal sealed class SwitchboardLinks : ILinks
         return ValueTask.CompletedTask;
     }
 
-    private void Take(Line line, string argument)
+    private void Take(ServiceConnection connection, string argument)
     {
-        line.Welcome();
-        if (!_incoming.Writer.TryWrite(new Incoming(line)))
-            line.Dispose();
+        connection.Welcome();
+        if (!_incoming.Writer.TryWrite(new Incoming(connection)))
+            connection.Dispose();
     }
 
-    private sealed class Incoming(Line line) : IIncoming
+    private sealed class Incoming(ServiceConnection connection) : IIncoming
     {
-        public string Remote => line.Remote;
+        public string Remote => connection.Remote;
 
-        public PeerAddress Caller => line.Peer;
+        public PeerAddress Caller => connection.Peer;
 
-        public Task<Stream> SecureAsync(CancellationToken stop) => Task.FromResult(line.Stream);
+        public Task<Stream> SecureAsync(CancellationToken stop) => Task.FromResult(connection.Stream);
 
-        public void Dispose() => line.Dispose();
+        public void Dispose() => connection.Dispose();
     }
 }

@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Authentication;
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 
@@ -123,5 +125,24 @@ internal sealed class MutualTls
         bool isOld = chain?.ChainStatus is [_, ..] faults && faults.All(each => each.Status == X509ChainStatusFlags.NotTimeValid);
         string subject = PeerText.Text(Encoding.UTF8.GetBytes(shown.Subject));
         return $"the certificate '{subject}' {(isOld ? "is out of date" : "is not from this cluster's authority")}";
+    }
+}
+
+/// <summary>The certificate that a secret stands for. All holders of the secret derive the same key, and so know each other in TLS.</summary>
+internal static class SecretCertificate
+{
+    private static readonly ConcurrentDictionary<string, X509Certificate2> s_derived = [];
+
+    public static X509Certificate2 Of(string secret) => s_derived.GetOrAdd(secret, Derive);
+
+    private static X509Certificate2 Derive(string secret)
+    {
+        byte[] scalar = SecretKey.Of(secret, "control"u8);
+        scalar[0] &= 0x7f; // below the order of the curve
+        using ECDsa key = ECDsa.Create(new ECParameters { Curve = ECCurve.NamedCurves.nistP256, D = scalar });
+        CertificateRequest request = new("CN=gossip", key, HashAlgorithmName.SHA256);
+        using X509Certificate2 made = request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddYears(10));
+        // Only a key that has gone through PKCS#12 can serve TLS on every system.
+        return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), null);
     }
 }

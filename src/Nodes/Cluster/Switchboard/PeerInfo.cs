@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Wire;
 /// <param name="Digest">The digest of its experiment, in hexadecimal digits.</param>
 /// <param name="Entries">Whom a visitor asks: the process itself, or the members that a mere relay knows.</param>
 /// <param name="Relays">Other members that listen.</param>
-internal sealed record Whereabouts(
+internal sealed record PeerInfo(
     string Instance,
     PeerAddress Address,
     string Digest,
@@ -19,7 +19,7 @@ internal sealed record Whereabouts(
     public override string ToString() => $"{Instance} {Address} {Digest} {string.Join(',', Entries)} {string.Join(',', Relays)}";
 
     /// <exception cref="WireException">The text is none.</exception>
-    public static Whereabouts Parse(string text) =>
+    public static PeerInfo Parse(string text) =>
         text.Split(' ') is [var instance, var address, { Length: 64 } digest, var entries, var relays] && digest.All(char.IsAsciiHexDigit)
             ? new(instance, AddressOf(address), digest, All(entries), All(relays))
             : throw WireException.Format("an answer that tells no address");

@@ -8,7 +8,7 @@ namespace Gossip.Nodes.Live;
 /// can ask. Both messages travel by a <see cref="Courier"/>, so they may have any length. An empty answer says that the process has failed.
 /// Other requests for files have channels of their own.
 /// </summary>
-internal static class ExportDesk
+internal static class RequestChannel
 {
     private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(0.5);
 

@@ -3,16 +3,16 @@ using Gossip.Nodes.Sums;
 namespace Gossip.Nodes.Studies;
 
 /// <summary>Who is in a round and who is missing, by the roster as far as there is one.</summary>
-internal sealed class Presence
+internal sealed class Quorum
 {
     private readonly StudyPlan _plan;
     private readonly IReadOnlyList<SumMember> _members;
     private readonly IReadOnlyDictionary<string, int>? _roster;
 
-    public Presence(StudyPlan plan, IReadOnlyList<SumMember> members, Minutes minutes)
+    public Quorum(StudyPlan plan, IReadOnlyList<SumMember> members, DecisionLog log)
     {
         (_plan, _members) = (plan, members);
-        Decision? sites = minutes.Decisions.Find(decision => decision.Topic == Decision.Sites);
+        Decision? sites = log.Decisions.Find(decision => decision.Topic == Decision.Sites);
         _roster = sites is null ? null : Roster.Of(sites.Members, plan.NodeNames, plan.Nodes);
         NodesOf = [.. members.Select(OwnNodes)];
         Count = AreSeated ? NodesOf.SelectMany(nodes => nodes).Distinct().Count() : members.Count;

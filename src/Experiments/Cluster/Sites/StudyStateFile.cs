@@ -1,22 +1,22 @@
 using Gossip.Core;
 using Gossip.Nodes.Studies;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>A site's <see cref="Notebook"/> on the disk, beside its nodes' checkpoints.</summary>
+/// <summary>A site's <see cref="StudyState"/> on the disk, beside its nodes' checkpoints.</summary>
 /// <param name="folder">The folder of checkpoints.</param>
 /// <param name="site">The site's name.</param>
 /// <param name="study">What tells this study from others.</param>
-internal sealed class NotebookFile(string folder, string site, string study)
+internal sealed class StudyStateFile(string folder, string site, string study)
 {
     private const string Mark = "gossip study 1";
 
     private readonly string _path = PathOf(folder, site);
 
-    /// <summary>Whether a folder has a notebook of a site, of any study.</summary>
+    /// <summary>Whether a folder has the state of a site, of any study.</summary>
     public static bool IsIn(string folder, string site) => Copies(folder, site).Any(File.Exists);
 
-    /// <summary>Whether the site's notebook in a folder is intact, and belongs to another invitation.</summary>
+    /// <summary>Whether the site's stored state in a folder is intact, and belongs to another invitation.</summary>
     public static bool IsOfOther(string folder, string site, string invitation)
     {
         if (ChecksummedFile.Newest(Copies(folder, site)) is not { } whole)
@@ -27,9 +27,9 @@ internal sealed class NotebookFile(string folder, string site, string study)
 
     public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), File.Delete);
 
-    /// <summary>The notebook of this study; null where there is none, or only one of another study with nothing to lose.</summary>
+    /// <summary>The stored state of this study; null where there is none, or only one of another study with nothing to lose.</summary>
     /// <exception cref="InputException">The file is damaged, or belongs to another study that has not finished.</exception>
-    public Notebook? Read()
+    public StudyState? Read()
     {
         if (ChecksummedFile.Newest(_path, $"{_path}.previous") is not { } whole)
             return File.Exists(_path)
@@ -39,13 +39,13 @@ internal sealed class NotebookFile(string folder, string site, string study)
         if (from.ReadString() != Mark)
             throw InputException.At(_path, "a checkpoint of another version", $"a '{Mark}'");
         string owner = from.ReadString();
-        Notebook notebook = new(IsOver: from.ReadBoolean(), Attempt: from.ReadInt64(), Minutes: Minutes.Read(from));
+        StudyState state = new(IsOver: from.ReadBoolean(), Attempt: from.ReadInt64(), Log: DecisionLog.Read(from));
         // Earlier releases end here.
         if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes)
-            notebook = notebook with { Informed = [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => from.ReadString())] };
+            state = state with { Informed = [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => from.ReadString())] };
         if (owner == study)
-            return notebook;
-        return notebook.IsOver || notebook.Minutes.Decisions.IsEmpty
+            return state;
+        return state.IsOver || state.Log.Decisions.IsEmpty
             ? null
             : throw InputException.At(
                 folder,
@@ -54,23 +54,23 @@ internal sealed class NotebookFile(string folder, string site, string study)
             );
     }
 
-    public void Write(Notebook notebook)
+    public void Write(StudyState state)
     {
         Directory.CreateDirectory(folder);
         ChecksummedFile.Write(_path, $"{_path}.previous", to =>
         {
             to.Write(Mark);
             to.Write(study);
-            to.Write(notebook.IsOver);
-            to.Write(notebook.Attempt);
-            notebook.Minutes.Write(to);
-            if (notebook.Informed is not { } informed)
+            to.Write(state.IsOver);
+            to.Write(state.Attempt);
+            state.Log.Write(to);
+            if (state.Informed is not { } informed)
                 return;
             to.Write(informed.Count);
             foreach (string member in informed)
                 to.Write(member);
         });
-        if (notebook.IsOver)
+        if (state.IsOver)
             File.Delete($"{_path}.previous");
     }
 

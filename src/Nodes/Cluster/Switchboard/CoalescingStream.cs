@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Wire;
 /// Lies under TLS, on a stream that blocks. What is written waits for a flush, so that many records take one call of the system, or fill
 /// the records of an outer TLS. One thread may read while another writes.
 /// </summary>
-internal sealed class GatheringStream(Stream inner) : LaneStream
+internal sealed class CoalescingStream(Stream inner) : LaneStream
 {
     private const int MostWaiting = 128 << 10;
 

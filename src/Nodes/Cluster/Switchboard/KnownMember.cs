@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Wire;
 
 /// <summary>A member of the cluster, as far as the <see cref="Switchboard"/> needs to know it.</summary>
-internal sealed record Acquaintance(PeerAddress Address, string Name)
+internal sealed record KnownMember(PeerAddress Address, string Name)
 {
     public bool IsReachable { get; init; } = true;
 

@@ -3,15 +3,15 @@ using System.Collections.Immutable;
 namespace Gossip.Nodes.Studies;
 
 /// <summary>
-/// What a study has decided, as one member has it. A decision is confirmed when more than half of the nodes have stored it. As in Paxos,
-/// the minutes with the highest ballot among any majority contain every confirmed decision.
+/// One member's copy of the replicated log of a study's decisions. A decision is confirmed when more than half of the nodes have stored it. As in Paxos,
+/// the log with the highest ballot among any majority contains every confirmed decision.
 /// </summary>
 /// <param name="Ballot">The attempt of the round that stored them.</param>
 /// <param name="Decisions">The decisions, oldest first.</param>
 /// <param name="Confirmed">How many of the first decisions are known to be confirmed.</param>
-internal sealed record Minutes(long Ballot, ImmutableList<Decision> Decisions, int Confirmed)
+internal sealed record DecisionLog(long Ballot, ImmutableList<Decision> Decisions, int Confirmed)
 {
-    public static Minutes Empty { get; } = new(0, [], 0);
+    public static DecisionLog Empty { get; } = new(0, [], 0);
 
     /// <summary>The confirmed decision on a topic; null while there is none.</summary>
     public Decision? On(string topic) => Decisions.Take(Confirmed).FirstOrDefault(decision => decision.Topic == topic);
@@ -24,7 +24,7 @@ internal sealed record Minutes(long Ballot, ImmutableList<Decision> Decisions, i
         return stream.ToArray();
     }
 
-    public static Minutes Parse(byte[] bytes)
+    public static DecisionLog Parse(byte[] bytes)
     {
         using BinaryReader from = new(new MemoryStream(bytes));
         return Read(from);
@@ -46,7 +46,7 @@ internal sealed record Minutes(long Ballot, ImmutableList<Decision> Decisions, i
         }
     }
 
-    public static Minutes Read(BinaryReader from)
+    public static DecisionLog Read(BinaryReader from)
     {
         long ballot = from.ReadInt64();
         int confirmed = from.ReadInt32();
@@ -56,4 +56,17 @@ internal sealed record Minutes(long Ballot, ImmutableList<Decision> Decisions, i
 
         T[] Counted<T>(Func<T> read) => [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => read())];
     }
+}
+
+/// <summary>Something that the members of a study have settled.</summary>
+/// <param name="Topic">What it is about; a study settles each topic once.</param>
+/// <param name="Members">The names of the members that settled it, in their order.</param>
+/// <param name="Value">The members' <see cref="Share"/>s, or the result of the study.</param>
+internal sealed record Decision(string Topic, IReadOnlyList<string> Members, byte[] Value)
+{
+    /// <summary>The topic whose members are the <see cref="Roster"/>.</summary>
+    public const string Sites = "sites";
+
+    /// <summary>The last topic.</summary>
+    public const string Result = "result";
 }

@@ -1,7 +1,7 @@
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>A smooth loss of linear predictions, with the statistics that belong to it where it is a likelihood.</summary>
-internal abstract class Family
+internal abstract class GlmFamily
 {
     /// <summary>Whether the loss is a negative log-likelihood, up to a factor and a constant. Only these have classical standard errors.</summary>
     public virtual bool IsLikelihood => false;
@@ -18,7 +18,7 @@ internal abstract class Family
     public virtual string? Ratio => null;
 
     /// <summary>The family of a loss; null where it has a kink, or is no loss of linear predictions.</summary>
-    public static Family? Of(RowsLoss? loss) =>
+    public static GlmFamily? Of(RowsLoss? loss) =>
         loss switch
         {
             SoftmaxLoss => new MultinomialFamily(),

@@ -1,12 +1,13 @@
 using System.Formats.Tar;
+using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Lets a visitor without data have the files of a model written by a process that knows the names of its numbers.</summary>
-internal static class SiteOutput
+internal static class ModelExport
 {
     /// <summary>A visitor's request for the files of a model, with the privacy that the model has cost.</summary>
     public static byte[] Request(double[] x, double? epsilon) => new Tally { Vector = x, Maxima = [epsilon ?? double.NaN] }.ToBytes();

@@ -4,7 +4,7 @@ using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives.Shares;
 
-namespace Gossip.Experiments.Studies;
+namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>Lets the builders of all families ask a study their questions, from the thread that builds.</summary>
 /// <param name="request">The site.</param>
@@ -12,7 +12,7 @@ namespace Gossip.Experiments.Studies;
 /// <param name="given">The nodes that the process was given; null for a site that the roster seats.</param>
 /// <param name="decided">The decision on a topic, if the site knows it already.</param>
 /// <param name="ask">Waits for the decision on a question.</param>
-internal sealed class Gathering(
+internal sealed class SetupExchange(
     SiteRequest request,
     StudyPlan plan,
     Func<IReadOnlyList<int>>? given,
@@ -35,8 +35,8 @@ internal sealed class Gathering(
         Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null
     )
     {
-        bool mustTell = misfits is not null || decided(topic) is null;
-        Share[] mine = mustTell
+        bool mustShare = misfits is not null || decided(topic) is null;
+        Share[] mine = mustShare
             ? [.. Own.Select(node => new Share(request.Name, node, JsonSerializer.SerializeToElement(own(node), Folds.Json)))]
             : [];
         Share[] shares = Folds.Items<Share>(ask(new(topic, mine, Objections)).Value);
@@ -44,7 +44,7 @@ internal sealed class Gathering(
             throw Late();
         if (
             misfits is not null
-            && mine.Any(share => !JsonElement.DeepEquals(share.Json, shares.First(told => told.Node == share.Node).Json))
+            && mine.Any(share => !JsonElement.DeepEquals(share.Json, shares.First(stored => stored.Node == share.Node).Json))
         )
             throw InputException.At(
                 request.Data ?? "problem.data",

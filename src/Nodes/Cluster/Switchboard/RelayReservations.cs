@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 
 namespace Gossip.Nodes.Wire;
 
-/// <summary>The lines that a member without a port keeps open, one to each relay, and its answers when it is rung.</summary>
-internal sealed class Holds(Switchboard board, Lines lines, TimeSpan patience)
+/// <summary>The connections that a member without a port keeps open, one to each relay, and its answers when it is rung.</summary>
+internal sealed class RelayReservations(Switchboard board, ConnectionTable connections, TimeSpan patience)
 {
     private const int RetryMilliseconds = 1000;
 
@@ -21,7 +21,7 @@ internal sealed class Holds(Switchboard board, Lines lines, TimeSpan patience)
 
     public bool At(PeerAddress relay) => _held.ContainsKey(relay);
 
-    /// <summary>Keeps lines to these relays from now on, and forgets all others.</summary>
+    /// <summary>Keeps connections to these relays from now on, and forgets all others.</summary>
     public void Keep(IReadOnlyCollection<PeerAddress> relays)
     {
         lock (_relays)
@@ -54,39 +54,39 @@ internal sealed class Holds(Switchboard board, Lines lines, TimeSpan patience)
                     Refusal = $"{relay} refuses this process: {refusal.Message}";
                 continue;
             }
-            catch (Exception cause) when (Line.IsFailure(cause))
+            catch (Exception cause) when (ServiceConnection.IsFailure(cause))
             {
-                if (cause is WireException { Cause: RefusalCause.Full or RefusalCause.Proxy } told)
-                    board.Tell(told, relay.ToString());
+                if (cause is WireException { Cause: RefusalCause.Full or RefusalCause.Proxy } refused)
+                    board.Tell(refused, relay.ToString());
             }
             welcomeAt = Environment.TickCount64;
         } while (!forgotten.WaitHandle.WaitOne(RetryMilliseconds));
     }
 
-    /// <summary>All lines to a relay and through it take the same way, so they end when the held one does.</summary>
+    /// <summary>All connections to a relay and through it take the same way, so they end when the held one does.</summary>
     private void Hold(PeerAddress relay, CancellationToken forgotten)
     {
-        Line line = Ask(relay, Service.Hold, board.Instance);
-        using CancellationTokenRegistration forgetting = forgotten.Register(line.Cut);
+        ServiceConnection connection = Ask(relay, Service.Hold, board.Instance);
+        using CancellationTokenRegistration forgetting = forgotten.Register(connection.Cut);
         _held[relay] = true;
-        new HeldLine(line).Listen(ring => Background.Start("answering a relayed call", () => Answer(relay, ring.Split(' '))));
+        new RelayReservation(connection).Listen(ring => Background.Start("answering a relayed call", () => Answer(relay, ring.Split(' '))));
         _held.TryRemove(relay, out _);
-        lines.Cut(other => (other.Via ?? other.Peer) == relay);
+        connections.Cut(other => (other.Via ?? other.Peer) == relay);
     }
 
     private void Answer(PeerAddress relay, string[] ring)
     {
         try
         {
-            Line line = Ask(relay, Service.Answer, ring[0]);
+            ServiceConnection connection = Ask(relay, Service.Answer, ring[0]);
             if (ring is not [_, Relay.Itself])
-                line.LeadOn(to: default);
-            board.Reception.Greet(line);
+                connection.LeadOn(to: default);
+            board.Acceptor.Greet(connection);
         }
-        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause)) { }
     }
 
-    private Line Ask(PeerAddress relay, string service, string argument)
+    private ServiceConnection Ask(PeerAddress relay, string service, string argument)
     {
         using CancellationTokenSource deadline = new(patience);
         return board.Ask(relay, service, argument, deadline.Token);

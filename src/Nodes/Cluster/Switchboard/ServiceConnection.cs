@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Wire;
 /// <param name="socket">The connected socket.</param>
 /// <param name="remote">The socket's far end, for people.</param>
 /// <param name="version">The version of the protocol.</param>
-internal sealed class Line(Socket socket, string remote, ushort version) : IDisposable
+internal sealed class ServiceConnection(Socket socket, string remote, ushort version) : IDisposable
 {
     public Stream Stream { get; private set; } = new BlockingStream(socket);
 
@@ -58,7 +58,7 @@ internal sealed class Line(Socket socket, string remote, ushort version) : IDisp
     {
         foreach (MutualTls layer in layers)
         {
-            SslStream tls = layer.Over(new GatheringStream(Stream), dials, stop).GetAwaiter().GetResult();
+            SslStream tls = layer.Over(new CoalescingStream(Stream), dials, stop).GetAwaiter().GetResult();
             Stream = tls;
             if (layer.IsOfSecret)
                 continue;
@@ -68,16 +68,16 @@ internal sealed class Line(Socket socket, string remote, ushort version) : IDisp
         IsSecured = true;
     }
 
-    /// <summary>From now on, the far end relays this line to another process, which has yet to pass TLS.</summary>
-    public Line LeadOn(PeerAddress to)
+    /// <summary>From now on, the far end relays this connection to another process, which has yet to pass TLS.</summary>
+    public ServiceConnection LeadOn(PeerAddress to)
     {
         IsSecured = false;
         (Via, Peer) = (Peer, to);
         return this;
     }
 
-    /// <summary>Takes a step in making the line, and disposes of the line if that step fails.</summary>
-    public Line After(Action<Line> step)
+    /// <summary>Takes a step in making the connection, and disposes of the connection if that step fails.</summary>
+    public ServiceConnection After(Action<ServiceConnection> step)
     {
         try
         {

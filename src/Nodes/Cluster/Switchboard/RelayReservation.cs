@@ -1,10 +1,10 @@
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// Either end of the line on which a relay rings a member that only dials out. Both ends send beats, which show a silent way and keep
+/// Either end of the connection on which a relay rings a member that only dials out. Both ends send beats, which show a silent way and keep
 /// the entry of a NAT alive.
 /// </summary>
-internal sealed class HeldLine(Line line)
+internal sealed class RelayReservation(ServiceConnection connection)
 {
     private const int BeatMilliseconds = 500;
 
@@ -14,15 +14,15 @@ internal sealed class HeldLine(Line line)
     private readonly Lock _speaking = new();
     private long _heardAt = Environment.TickCount64;
 
-    public Line Line => line;
+    public ServiceConnection ServiceConnection => connection;
 
     public void Say(string text)
     {
         lock (_speaking)
-            line.Say(GreetingType.Request, text);
+            connection.Say(GreetingType.Request, text);
     }
 
-    /// <summary>Hands on all that is no beat, until the line breaks or is silent.</summary>
+    /// <summary>Hands on all that is no beat, until the connection breaks or is silent.</summary>
     public void Listen(Action<string> heard)
     {
         Background.Start("keeping a connection open", Beat);
@@ -30,15 +30,15 @@ internal sealed class HeldLine(Line line)
         {
             while (true)
             {
-                string text = line.Hear(GreetingType.Request, default);
+                string text = connection.Hear(GreetingType.Request, default);
                 Volatile.Write(ref _heardAt, Environment.TickCount64);
                 if (text.Length > 0)
                     heard(text);
             }
         }
-        catch (Exception cause) when (Line.IsFailure(cause))
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause))
         {
-            line.Dispose();
+            connection.Dispose();
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class HeldLine(Line line)
                 Thread.Sleep(BeatMilliseconds);
             }
         }
-        catch (Exception cause) when (Line.IsFailure(cause)) { }
-        line.Cut();
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause)) { }
+        connection.Cut();
     }
 }

@@ -7,9 +7,9 @@ using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>Akka's frames on one line, each behind its length. Reading and writing have their own threads, so a busy pool delays no heartbeat.</summary>
+/// <summary>Akka's frames on one connection, each behind its length. Reading and writing have their own threads, so a busy pool delays no heartbeat.</summary>
 #pragma warning disable CA1001 // The queue has no handle, and Akka never disposes of an association.
-internal sealed class AssociationLine : AssociationHandle
+internal sealed class AkkaAssociation : AssociationHandle
 #pragma warning restore CA1001
 {
     public const int LongestFrame = 128_000;
@@ -17,12 +17,12 @@ internal sealed class AssociationLine : AssociationHandle
     private const int MostWaiting = 256;
 
     private readonly BlockingCollection<ByteString> _waiting = [];
-    private readonly Line _line;
+    private readonly ServiceConnection _connection;
 
-    public AssociationLine(Address local, Address remote, Line line, CancellationToken ended)
+    public AkkaAssociation(Address local, Address remote, ServiceConnection connection, CancellationToken ended)
         : base(local, remote)
     {
-        _line = line;
+        _connection = connection;
         Background.Start("sending to a member", Send);
         Background.Start("receiving from a member", () => Receive(ended));
     }
@@ -53,30 +53,30 @@ internal sealed class AssociationLine : AssociationHandle
                 byte[] frame = new byte[sizeof(int) + payload.Length];
                 BinaryPrimitives.WriteInt32LittleEndian(frame, payload.Length);
                 payload.CopyTo(frame, sizeof(int));
-                _line.Stream.Write(frame);
-                _line.Stream.Flush();
+                _connection.Stream.Write(frame);
+                _connection.Stream.Flush();
             }
         }
-        catch (Exception cause) when (Line.IsFailure(cause)) { }
-        _line.Cut();
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause)) { }
+        _connection.Cut();
     }
 
     private void Receive(CancellationToken ended)
     {
-        using CancellationTokenRegistration ending = ended.Register(_line.Cut);
+        using CancellationTokenRegistration ending = ended.Register(_connection.Cut);
         try
         {
             ReadHandlerSource.Task.Wait(ended);
-            for (int length = _line.FirstFrame ?? ReadLength(); length is >= 0 and <= LongestFrame; length = ReadLength())
+            for (int length = _connection.FirstFrame ?? ReadLength(); length is >= 0 and <= LongestFrame; length = ReadLength())
             {
                 byte[] frame = new byte[length];
-                _line.Stream.ReadExactly(frame);
+                _connection.Stream.ReadExactly(frame);
                 ReadHandlerSource.Task.Result.Notify(new InboundPayload(UnsafeByteOperations.UnsafeWrap(frame)));
             }
         }
-        catch (Exception cause) when (Line.IsFailure(cause)) { }
+        catch (Exception cause) when (ServiceConnection.IsFailure(cause)) { }
         EndWriting();
-        _line.Dispose();
+        _connection.Dispose();
         if (ReadHandlerSource.Task.IsCompletedSuccessfully)
             ReadHandlerSource.Task.Result.Notify(new Disassociated(DisassociateInfo.Unknown));
     }
@@ -84,7 +84,7 @@ internal sealed class AssociationLine : AssociationHandle
     private int ReadLength()
     {
         Span<byte> length = stackalloc byte[sizeof(int)];
-        _line.Stream.ReadExactly(length);
+        _connection.Stream.ReadExactly(length);
         return BinaryPrimitives.ReadInt32LittleEndian(length);
     }
 }

@@ -3,13 +3,13 @@ using System.Collections.Immutable;
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
-/// The open lines of a process, and who may be at their far ends. With an authority, a member's certificate must bear the member's name.
+/// The open connections of a process, and who may be at their far ends. With an authority, a member's certificate must bear the member's name.
 /// </summary>
 /// <param name="name">The name of this process.</param>
 /// <param name="own">Its certificate; null without an authority.</param>
-internal sealed class Lines(string name, ClusterCertificate? own)
+internal sealed class ConnectionTable(string name, ClusterCertificate? own)
 {
-    private readonly List<Line> _open = [];
+    private readonly List<ServiceConnection> _open = [];
     private readonly string? _thumbprint = own?.Own.Thumbprint;
     private ImmutableDictionary<PeerAddress, string> _members = [];
     private bool _isClosed;
@@ -24,38 +24,38 @@ internal sealed class Lines(string name, ClusterCertificate? own)
     public IReadOnlyList<RelayedLink> Relayed =>
         [
             .. Open()
-                .Where(line => line is { IsRelayedLane: true, Peer.IsVisitor: false })
-                .Select(line => new RelayedLink(name, NameOf(line.Peer), NameOf(line.Via!.Value))),
+                .Where(connection => connection is { IsRelayedLane: true, Peer.IsVisitor: false })
+                .Select(connection => new RelayedLink(name, NameOf(connection.Peer), NameOf(connection.Via!.Value))),
         ];
 
     public bool IsMember(PeerAddress address) => _members.ContainsKey(address);
 
-    /// <summary>Keeps a line whose far end has passed TLS.</summary>
+    /// <summary>Keeps a connection whose far end has passed TLS.</summary>
     /// <exception cref="WireException">The far end's certificate is not that of the member at its address.</exception>
-    public void Add(Line line)
+    public void Add(ServiceConnection connection)
     {
         lock (_open)
         {
             ObjectDisposedException.ThrowIf(_isClosed, this);
-            if (Imposture(line) is { } fault)
+            if (Imposture(connection) is { } fault)
                 throw new WireException(RefusalCause.Identity, fault);
-            _open.RemoveAll(each => each.IsClosed || each == line);
-            _open.Add(line);
+            _open.RemoveAll(each => each.IsClosed || each == connection);
+            _open.Add(connection);
         }
     }
 
-    /// <summary>Takes the members' names, and cuts the lines that came under a name that is not theirs.</summary>
+    /// <summary>Takes the members' names, and cuts the connections that came under a name that is not theirs.</summary>
     public void Meet(ImmutableDictionary<PeerAddress, string> members)
     {
         lock (_open)
             _members = members;
-        Cut(line => Imposture(line) is not null);
+        Cut(connection => Imposture(connection) is not null);
     }
 
-    public void Cut(Func<Line, bool> which)
+    public void Cut(Func<ServiceConnection, bool> which)
     {
-        foreach (Line line in Open().Where(which))
-            line.Cut();
+        foreach (ServiceConnection connection in Open().Where(which))
+            connection.Cut();
     }
 
     public void Close()
@@ -65,25 +65,25 @@ internal sealed class Lines(string name, ClusterCertificate? own)
         Cut(_ => true);
     }
 
-    private Line[] Open()
+    private ServiceConnection[] Open()
     {
         lock (_open)
-            return [.. _open.Where(line => !line.IsClosed)];
+            return [.. _open.Where(connection => !connection.IsClosed)];
     }
 
     private string NameOf(PeerAddress address) => _members.GetValueOrDefault(address) ?? address.ToString();
 
-    private string? Imposture(Line line)
+    private string? Imposture(ServiceConnection connection)
     {
         // Processes that share one certificate are one holder.
-        if (line is not { IsSecured: true, Names: { } names } || line.Thumbprint == _thumbprint || line.Peer.Host is null)
+        if (connection is not { IsSecured: true, Names: { } names } || connection.Thumbprint == _thumbprint || connection.Peer.Host is null)
             return null;
-        bool isItsOwn = line.Peer.IsHidden
-            ? names.Any(each => HiddenAddress.OfMember(each) == line.Peer)
+        bool isItsOwn = connection.Peer.IsHidden
+            ? names.Any(each => HiddenAddress.OfMember(each) == connection.Peer)
             : !BindsNames
-                || !_members.TryGetValue(line.Peer, out string? member)
+                || !_members.TryGetValue(connection.Peer, out string? member)
                 || names.Contains(member, StringComparer.OrdinalIgnoreCase);
         string bearer = PeerText.Text(PeerText.Bytes(string.Join(", ", names)));
-        return isItsOwn ? null : $"the certificate of '{bearer}' does not bear the name of the member '{NameOf(line.Peer)}'";
+        return isItsOwn ? null : $"the certificate of '{bearer}' does not bear the name of the member '{NameOf(connection.Peer)}'";
     }
 }

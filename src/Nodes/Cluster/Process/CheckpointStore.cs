@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>A folder of nodes' checkpoints as whole files, for processes that bring each other's folders up to date.</summary>
 /// <param name="folder">The folder.</param>
 /// <param name="digest">The experiment. Files of other experiments count as missing, and are never replaced.</param>
-internal sealed class CheckpointShelf(string folder, ReadOnlyMemory<byte> digest)
+internal sealed class CheckpointStore(string folder, ReadOnlyMemory<byte> digest)
 {
     /// <summary>The most bytes of files in one answer.</summary>
     private const int MostBytes = 1 << 30;

@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Live;
 /// Lets checkpoints follow their nodes between replicas that each have their own disk (docs/adr/0020-shares-follow-the-number-of-processes.md).
 /// A replica that leaves gives its checkpoints to the lowest others, which outlive any scaling. One that starts asks all others for later ones.
 /// </summary>
-internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf, IReadOnlyList<int> own, int dimension)
+internal sealed class CheckpointTransfer(HostOptions options, CheckpointStore shelf, IReadOnlyList<int> own, int dimension)
 {
     /// <summary>How many others get a copy: one of them may be restarting when the copy is asked for.</summary>
     private const int Keepers = 3;
@@ -24,7 +24,7 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
     public TimeSpan Patience { get; } = TimeSpan.FromSeconds(6) + ClusterClient.TimeFor((long)own.Count * dimension);
 
     /// <summary>The desk of a replica with a name and a fixed port; null for other processes, and for those that end with a result.</summary>
-    public static CheckpointDesk? Of(HostOptions options, ReadOnlyMemory<byte>? digest, IReadOnlyList<int> own, int dimension) =>
+    public static CheckpointTransfer? Of(HostOptions options, ReadOnlyMemory<byte>? digest, IReadOnlyList<int> own, int dimension) =>
         options is { Layout: not null, PublicHost: not null, Port: > 0, CheckpointFolder: { } folder, Site: not { EndsWithResult: true } }
         && digest is { } experiment
             ? new(options, new(folder, experiment), own, dimension)
@@ -43,7 +43,7 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
     /// <summary>Answers the other replicas, and hands over when the host leaves.</summary>
     public void Open(ProcessHost host)
     {
-        ExportDesk.Open(host, ControlChannel.Checkpoints, Answer);
+        RequestChannel.Open(host, ControlChannel.Checkpoints, Answer);
         host.HandOver = others => HandOver(host, others);
     }
 
@@ -109,7 +109,7 @@ internal sealed class CheckpointDesk(HostOptions options, CheckpointShelf shelf,
     private Task<byte[]?> Ask(PeerAddress other, byte[] request)
     {
         TransportOptions visitor = options.Visitor($"{options.Name}, for checkpoints");
-        return ExportDesk.Ask(visitor, other, request, Patience, default, ControlChannel.Checkpoints);
+        return RequestChannel.Ask(visitor, other, request, Patience, default, ControlChannel.Checkpoints);
     }
 
     private static byte[] Bytes(Action<BinaryWriter> write)
