@@ -16,35 +16,17 @@ public sealed class A_simulated_straggler : IDisposable
     private const double Units = 100;
     private readonly Lab _lab = new();
 
+    private static string Problem => $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\n";
+
     public void Dispose() => _lab.Dispose();
 
     [FullFact]
-    public async Task Takes_as_many_gradients_as_a_real_one()
+    public async Task Takes_as_many_gradients_as_a_real_one_whose_neighbour_stays_busy()
     {
         CancellationToken ended = TestContext.Current.CancellationToken;
         (double fast, double slow) = Simulated();
-        _lab.Write(
-            "model.py",
-            """
-            import time, numpy as np, gossip
-            class Sleeper:
-                mu = l = 1
-                def __init__(self, node):
-                    self.node = node
-                def start(self):
-                    return np.ones(3)
-                def gradient(self, x, draw):
-                    time.sleep([0.15, 0.75][self.node])
-                    return x - self.node
-                def measure(self, x):
-                    return ((x - self.node) ** 2).sum() / 2
-            gossip.serve(Sleeper)
-            """
-        );
-        _lab.Write(
-            "real.yaml",
-            $"problem: {{ loss: process, command: [{Python.With("numpy")}, model.py] }}\ngraph: complete:2\nstop: {{ time: 1000000 }}"
-        );
+        WriteModel(0.15);
+        _lab.Write("real.yaml", $"{Problem}stop: {{ time: 1000000 }}");
         string seed = JsonNode.Parse(Node("0").Prints("^{"))!["address"]!.GetValue<string>();
         Node("1", "--seeds", seed).Tells("2 of 2 nodes");
         PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
@@ -72,8 +54,26 @@ public sealed class A_simulated_straggler : IDisposable
         real[0].ShouldBe(fast, 0.1);
         real[1].ShouldBe(slow, 0.04);
 
+        // a fast node's gradient lasts 0.8 units
+        Dictionary<string, string> secret = new() { ["GOSSIP_SECRET"] = Secret };
+        JsonNode nodes = JsonNode.Parse(InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed, "--json").Out)!["node_list"]!;
+        nodes[0]!["busy"]!.GetValue<double>().ShouldBe(0.8 * fast, 0.23);
+        nodes[1]!["busy"]!.GetValue<double>().ShouldBeGreaterThan(0.85);
+        InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed).Out.ShouldMatch(@" busy\n.* \d+ %\n");
+
         async Task<NodeReport[]> Nodes() =>
             [.. (await visit.Ask(false, ended)).SelectMany(report => report.Nodes).OrderBy(node => node.Node)];
+    }
+
+    [FullFact]
+    public void Weighs_less_in_ad_psgd_as_the_result_says()
+    {
+        WriteModel(0.05);
+        _lab.Write("real.yaml", $"{Problem}method: {{ name: ad-psgd, step-size: 0.05 }}\nstop: {{ time: 200 }}");
+        Running run = _lab.Start("cluster", "real.yaml", "--processes", "2", "--out", "out");
+        run.Code().ShouldBe(0, run.Said);
+        run.Tells("node 1 has time for only");
+        run.Tells("the data of node 1 weigh less in the model");
     }
 
     /// <summary>The gradients per unit of time of both nodes, in virtual time.</summary>
@@ -90,6 +90,26 @@ public sealed class A_simulated_straggler : IDisposable
         run.Advance(Time);
         return (run.State.GradientsOf(0) / Time, run.State.GradientsOf(1) / Time);
     }
+
+    private void WriteModel(double seconds) =>
+        _lab.Write(
+            "model.py",
+            FormattableString.Invariant($"""
+            import time, numpy as np, gossip
+            class Sleeper:
+                mu = l = 1
+                def __init__(self, node):
+                    self.node = node
+                def start(self):
+                    return np.ones(3)
+                def gradient(self, x, draw):
+                    time.sleep({seconds} * [1, 5][self.node])
+                    return x - self.node
+                def measure(self, x):
+                    return ((x - self.node) ** 2).sum() / 2
+            gossip.serve(Sleeper)
+            """)
+        );
 
     private Running Node(string nodes, params string[] more) =>
         _lab.Start(

@@ -72,7 +72,9 @@ public static class ClusterDigest
     {
         KeyValuePair<string, string>[] settings = [.. experiment.HashedSettings().Where(pair => IsAgreed(pair.Key))];
         byte[] digest = Of(settings);
-        EarlierDigests.Add(digest, Earlier.FirstReleaseSettings.Of(settings).Select(Of));
+        // a checkpoint holds only an estimate, which suits any constants: the chart's unchanged example has taken other ones
+        KeyValuePair<string, string>[] withoutConstants = [.. settings.Where(pair => pair.Key != "method.constants")];
+        EarlierDigests.Add(digest, Earlier.FirstReleaseSettings.Of(withoutConstants).Select(Of).Prepend(Of(withoutConstants)));
         return digest;
 
         bool IsAgreed(string key) => agreed.Any(a => a.EndsWith('.') ? key.StartsWith(a, StringComparison.Ordinal) : key == a) && !Own.Contains(key);

@@ -122,12 +122,13 @@ public sealed class What_releases_stored : IDisposable
     [InlineData(First, "cluster", "cluster", "stop.time=0.001")]
     [InlineData(First, "federated-cluster", "federated", "stop.time=40")]
     [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001")]
+    [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001", "method.constants=tuned")]
     [InlineData("6176e78f", "federated-cluster", "federated", "stop.time=40")]
-    public void A_cluster_continues_from_its_checkpoints(string release, string run, string file, string end)
+    public void A_cluster_continues_from_its_checkpoints(string release, string run, string file, string end, string more = "record.every=1")
     {
         Open(release);
         string[] cluster = ["cluster", $"files/{file}.yaml", "--processes", "2", "--checkpoint", $"stored/{run}-checkpoints"];
-        Finished finished = _shell.Gossip([.. cluster, "--set", end, "--set", "record.every=1", "--out", "again"]);
+        Finished finished = _shell.Gossip([.. cluster, "--set", end, "--set", "record.every=1", "--set", more, "--out", "again"]);
         finished.Code.ShouldBe(0, finished.Error);
         Number("again", "mean_squared_distance").ShouldBeLessThan(3 * Number($"stored/{run}", "mean_squared_distance") + 1e-6);
     }

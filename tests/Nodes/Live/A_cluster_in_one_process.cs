@@ -96,6 +96,23 @@ public class A_cluster_in_one_process
         kept.Delete(recursive: true);
     }
 
+    [FullFact]
+    public async Task Goes_on_from_its_checkpoints_with_the_error_that_it_had()
+    {
+        DirectoryInfo kept = Directory.CreateTempSubdirectory("gossip-");
+        await using Hosts hosts = new("path:2");
+        await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName });
+        await hosts.Reach(1e-5, [0, 1]);
+        await hosts.Stop();
+        LiveHost again = await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName, LeastUnit = 0.05 });
+        // dual rows that begin at zero have their largest error about now
+        while (again.Clock.Now < 20) await Task.Delay(20, TestContext.Current.CancellationToken);
+        again.Hold();
+        await hosts.Reach(1e-4, [0, 1], seconds: 10);
+        await hosts.Stop();
+        kept.Delete(recursive: true);
+    }
+
     [Fact]
     public async Task Without_the_secret_nobody_joins_or_reads()
     {

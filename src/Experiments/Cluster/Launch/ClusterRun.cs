@@ -85,7 +85,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             if (end.Point.Time > _points[^1].Time) Add(end.Point);
         }
         Shortfall shortfall = reason == StopReason.Time ? ShortfallOf(living) : Shortfall.None;
-        string[] notes = [.. shortfall.Notes(setup.Words.Node)];
+        string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"node {node}")];
+        string[] notes = [.. shortfall.Notes(setup.Words.Node), .. RealTimeNotes.OfWeights(slow)];
         if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports, living) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
         foreach (string note in notes) options.Notice?.Invoke(note);
         return new()

@@ -31,6 +31,9 @@ internal sealed record SiteResult(
     /// <summary>The privacy that each node has spent; empty without privacy, and in results of earlier releases.</summary>
     public IReadOnlyList<SitePrivacy> Privacy { get; init; } = [];
 
+    /// <summary>The names of the sites or nodes whose data weigh less in the model, because they were slow.</summary>
+    public IReadOnlyList<string> Underweighted { get; init; } = [];
+
     public byte[] ToBytes() => AgreedResult.Pack(this, new Tally { Vector = Model }.ToBytes());
 
     public static SiteResult Parse(byte[] bytes) =>

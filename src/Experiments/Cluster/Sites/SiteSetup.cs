@@ -51,6 +51,7 @@ internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings,
         return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, _record!.Close(agreed.Last), agreed.Seconds) with
         {
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
+            Warnings = [.. RealTimeNotes.OfWeights(agreed.Underweighted)],
             Privacy = ledger?.Account is { } account ? SitePrivacy.Facts(account, agreed) : null,
         };
     }

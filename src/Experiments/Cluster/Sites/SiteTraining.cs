@@ -268,6 +268,7 @@ internal sealed class SiteTraining : ISiteRun
             IEnumerable<int> own = _model.Own.Intersect(account.Opened);
             spent = await round.Union(own.Select(node => SitePrivacy.Of(_ledger, node, quorum.NameOf(node), last)).ToArray());
         }
+        int[] slow = await round.Union([.. report.Underweighted]);
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach (SitePrivacy node in spent)
@@ -275,6 +276,7 @@ internal sealed class SiteTraining : ISiteRun
         return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(report.Excluded.Select(quorum.NameOf))])
         {
             Privacy = [.. spent.OrderBy(node => node.Node)],
+            Underweighted = [.. slow.Order().Select(quorum.NameOf).Distinct()],
             Model = measured.Model,
             Confusion = measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,

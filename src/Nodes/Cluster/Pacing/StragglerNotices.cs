@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Gossip.Nodes.Simulated;
 using static System.FormattableString;
 
@@ -14,6 +15,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
 
     private readonly Condition _lengthens = new();
     private readonly Condition _weighsLess = new();
+
+    /// <summary>The nodes that were named for weighing less.</summary>
+    public ImmutableHashSet<int> Underweighted => _weighsLess.Named;
 
     /// <summary>Looks at the seconds of all nodes' gradients.</summary>
     /// <param name="gradients">The seconds, by node.</param>
@@ -43,16 +47,20 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
 
     private sealed class Condition
     {
-        private readonly HashSet<int> _named = [];
         private int? _node;
         private double _since;
+
+        public ImmutableHashSet<int> Named { get; private set; } = [];
 
         /// <summary>Takes the node of which the condition holds now, if any. True once for each node, when it has lasted.</summary>
         public bool IsNews(int? node, double now)
         {
             if (node != _node)
                 (_node, _since) = (node, now);
-            return node is { } slow && now >= _since + Lasting && _named.Add(slow);
+            if (node is not { } slow || now < _since + Lasting || Named.Contains(slow))
+                return false;
+            Named = Named.Add(slow);
+            return true;
         }
     }
 }

@@ -61,6 +61,9 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The paces of all processes.</summary>
     public PaceTable Paces { get; } = new();
 
+    /// <inheritdoc cref="StragglerNotices.Underweighted"/>
+    public IEnumerable<int> Underweighted => _stragglers.Underweighted;
+
     private static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
 
     /// <summary>The unit that a link needs. It has one exchange under way at a time, and should not be busy for more than half of the time.</summary>

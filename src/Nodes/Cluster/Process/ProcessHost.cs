@@ -219,6 +219,7 @@ public abstract class ProcessHost : ClusterHost
         {
             Lane = Lane,
             Seconds = Clock.Seconds,
+            Underweighted = [.. Units.Underweighted],
             Standing = epoch == 0 ? Standing : "",
             AllNodes = AllNodes,
             IsHeld = IsHeld,

@@ -42,6 +42,9 @@ public sealed record ProcessReport(
     /// <summary>The seconds for which its clocks have run.</summary>
     public double Seconds { get; init; }
 
+    /// <summary>The nodes that it has found to weigh less in the model, because they were too slow for their ticks.</summary>
+    public ImmutableArray<int> Underweighted { get; init; } = [];
+
     /// <summary>Epochs that it has entered.</summary>
     public long Epochs { get; init; }
 
