@@ -430,7 +430,7 @@ privacy:                    # differential privacy; default: none (docs/how-to/p
 
 cluster:                    # options of a cluster in real time
   time-scale: 0.02          # seconds per unit of time at the start; it adapts to the duration of gradients and exchanges
-  min-time-scale: 0.002     # the minimum seconds per unit of time
+  min-time-scale: 0.0002    # the minimum seconds per unit of time
   float32: false            # replaced by messages: float32, which also applies in virtual time
   checkpoint: null          # a folder for checkpoints, from which the next start continues
   checkpoint-every: 2       # seconds between two checkpoints
