@@ -94,21 +94,23 @@ public sealed class A_simulated_straggler : IDisposable
     private void WriteModel(double seconds) =>
         _lab.Write(
             "model.py",
-            FormattableString.Invariant($"""
-            import time, numpy as np, gossip
-            class Sleeper:
-                mu = l = 1
-                def __init__(self, node):
-                    self.node = node
-                def start(self):
-                    return np.ones(3)
-                def gradient(self, x, draw):
-                    time.sleep({seconds} * [1, 5][self.node])
-                    return x - self.node
-                def measure(self, x):
-                    return ((x - self.node) ** 2).sum() / 2
-            gossip.serve(Sleeper)
-            """)
+            FormattableString.Invariant(
+                $"""
+                import time, numpy as np, gossip
+                class Sleeper:
+                    mu = l = 1
+                    def __init__(self, node):
+                        self.node = node
+                    def start(self):
+                        return np.ones(3)
+                    def gradient(self, x, draw):
+                        time.sleep({seconds} * [1, 5][self.node])
+                        return x - self.node
+                    def measure(self, x):
+                        return ((x - self.node) ** 2).sum() / 2
+                gossip.serve(Sleeper)
+                """
+            )
         );
 
     private Running Node(string nodes, params string[] more) =>

@@ -18,6 +18,7 @@ public sealed class Learners_on_a_cluster : IDisposable
         method: { name: sea-omd, schedule: asynchronous, mixing: gradient-tracking }
         stop: { rounds: 150 }
         record: { every: 10 }
+        cluster: { min-time-scale: 0.02 }
         """);
 
     public void Dispose() => _lab.Dispose();

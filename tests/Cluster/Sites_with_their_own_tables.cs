@@ -58,7 +58,7 @@ public class Sites_with_their_own_tables
     public void Continue_when_one_is_killed_in_the_set_up_in_the_training_and_at_the_end()
     {
         using ThreeSites sites = new(apart: Spaces.Missing() is null);
-        sites.Invite(Dadao + "cluster: { wait-for-return: 90 }\n");
+        sites.Invite(Dadao + "cluster: { wait-for-return: 90, min-time-scale: 0.01 }\n");
         (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
         graz.Tells("all 3 sites are here");
@@ -86,7 +86,7 @@ public class Sites_with_their_own_tables
     public void Hear_which_column_differs_and_finish_without_a_site_that_stays_away()
     {
         using ThreeSites sites = new(apart: false);
-        sites.Invite(Dadao + "cluster: { wait-for-return: 1 }\n");
+        sites.Invite(Dadao + "cluster: { wait-for-return: 1, min-time-scale: 0.01 }\n");
         string table = File.ReadAllText(sites["graz/patients.csv"]);
         File.WriteAllText(sites["graz/patients.csv"], table.Replace("mean_area", "size"));
         (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));

@@ -124,7 +124,13 @@ public sealed class What_releases_stored : IDisposable
     [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001")]
     [InlineData("6176e78f", "cluster", "cluster", "stop.time=0.001", "method.constants=tuned")]
     [InlineData("6176e78f", "federated-cluster", "federated", "stop.time=40")]
-    public void A_cluster_continues_from_its_checkpoints(string release, string run, string file, string end, string more = "record.every=1")
+    public void A_cluster_continues_from_its_checkpoints(
+        string release,
+        string run,
+        string file,
+        string end,
+        string more = "record.every=1"
+    )
     {
         Open(release);
         string[] cluster = ["cluster", $"files/{file}.yaml", "--processes", "2", "--checkpoint", $"stored/{run}-checkpoints"];

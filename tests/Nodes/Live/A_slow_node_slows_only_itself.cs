@@ -73,7 +73,7 @@ public class A_slow_node_slows_only_itself
     [InlineData(
         0.8,
         false,
-        "node 1 is 8 times slower than a typical node, and slows all: its gradient takes 800 ms, so a unit of time lasts 200 ms"
+        "node 1 is 8 times slower than a typical node, and slows all: its gradient takes 800 ms, and a unit of time at least a quarter of that"
     )]
     [InlineData(0.1, true, null)]
     [InlineData(
@@ -97,6 +97,18 @@ public class A_slow_node_slows_only_itself
             notices.ShouldBeEmpty();
         else
             notices.ShouldHaveSingleItem().ShouldStartWith(expected);
+    }
+
+    [Fact]
+    public void Slow_nodes_that_take_turns_at_being_the_slowest_are_all_found()
+    {
+        StragglerNotices stragglers = new(node => $"node {node}", _ => { });
+        for (int beat = 0; beat < 20; beat++)
+        {
+            double[] seconds = [0.1, 0.1, 0.1, 0.4 + 0.01 * (beat % 2), 0.405];
+            stragglers.Look(seconds.Index().ToDictionary(), 0.125, weighsByGradients: true, beat / 4.0);
+        }
+        stragglers.Underweighted.Order().ShouldBe([3, 4]);
     }
 
     [Theory]

@@ -73,6 +73,36 @@ public class An_absence_undoes_nothing
         });
 
     [Fact]
+    public void Nor_one_in_which_the_majority_has_gone_on_before_the_last_comes()
+    {
+        using Simulation run = Start("dadao", 5, s_storm);
+        RunUntil(run, () => run.Error() < 1e-8);
+        double before = run.Error();
+        double[][] saved = [.. run.Alive.Select(node => node.Row(0).ToArray())];
+        for (int node = 0; node < saved.Length; node++)
+            run.Kill(node);
+        for (int node = 1; node < saved.Length; node++)
+            run.Join(node, 2, saved[node]);
+        run.Run(run.Now + 300);
+        run.Join(0, 2, saved[0]);
+        run.Run(run.Now + 30);
+        WorstError(run, 100).ShouldBeLessThan(3 * before);
+    }
+
+    [Fact]
+    public void An_estimate_that_the_screen_forbids_stays_out_of_the_mean()
+    {
+        using Simulation run = Start("dadao", 5, s_storm);
+        run.Screening = new() { Longest = 1e3 };
+        for (int node = 0; node < run.Graph.Nodes; node++)
+            run.Kill(node);
+        for (int node = 0; node < run.Graph.Nodes; node++)
+            run.Join(node, 2, node == 3 ? [1e30, 0, 0] : [0, 0, 0]);
+        run.Run(run.Now + 30);
+        run.Error().ShouldBeLessThan(10);
+    }
+
+    [Fact]
     public void With_a_penalty_too_whose_optimum_has_a_gradient()
     {
         IProximal term = new ElasticNet(0.2, 1, false);

@@ -64,6 +64,9 @@ internal sealed class Simulation : IDisposable
 
     public double Now { get; private set; }
 
+    /// <summary>The rules by which nodes that join from now on screen vectors.</summary>
+    public Screening? Screening { get; set; }
+
     public int Dimension => _objectives[0].Dimension;
 
     public long Exchanges { get; private set; }
@@ -163,7 +166,7 @@ internal sealed class Simulation : IDisposable
 
     private LiveNode Make(int id, MembershipView epoch)
     {
-        LiveNode node = new(id, epoch, new Post(this), new(0.05, 0.05)) { Memory = _objectives[id] as ILiveState, Term = (_objectives[id] as Composite)?.Term, Applied = (_, link) => Check(id, link) };
+        LiveNode node = new(id, epoch, new Post(this), new(0.05, 0.05)) { Memory = _objectives[id] as ILiveState, Term = (_objectives[id] as Composite)?.Term, Screen = Screening is null ? null : new(Screening, (_, _) => { }), Applied = (_, link) => Check(id, link) };
         node.Start(_starts.Length > 0 ? _starts[id] : new double[6 * Dimension], Now);
         return node;
     }

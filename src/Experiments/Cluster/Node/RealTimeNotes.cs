@@ -3,9 +3,16 @@ namespace Gossip.Experiments.Processes;
 /// <summary>What a user should know of a run on a cluster in real time.</summary>
 internal static class RealTimeNotes
 {
+    private const int MostNamed = 8;
+
     /// <summary>The warning of a result in which slow nodes have weighed less; none without such nodes.</summary>
     public static IEnumerable<string> OfWeights(IReadOnlyCollection<string> slow) =>
-        slow.Count == 0 ? [] : [$"the data of {string.Join(", ", slow)} weigh less in the model, for lack of speed; a longer cluster.min-time-scale gives equal weights"];
+        slow.Count == 0
+            ? []
+            :
+            [
+                $"the data of {string.Join(", ", slow.Take(MostNamed))}{(slow.Count > MostNamed ? " and others" : "")} weigh less in the model, for lack of speed; a longer cluster.min-time-scale gives equal weights",
+            ];
 
     public static IEnumerable<string> Of(Experiment experiment)
     {

@@ -213,12 +213,12 @@ public sealed class LiveHost : ProcessHost
         }
     }
 
-    /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that.</summary>
+    /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so is its sum at the start of an era.</summary>
     private static int Numbers(LiveRun definition, IObjective objective)
     {
         Methods.Linear.LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        return Math.Max((int)numbers, method.Compression?.Words(definition.Dimension) ?? 0);
+        return Math.Max(Math.Max((int)numbers, definition.Dimension + TreeMean.Head), method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

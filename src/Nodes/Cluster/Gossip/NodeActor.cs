@@ -12,6 +12,9 @@ internal sealed class NodeActor : UntypedActor
 {
     private const int LongVector = 200_000;
 
+    /// <summary>A link that has missed so many exchanges in a row is silent.</summary>
+    private const int MostMissed = 100;
+
     /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
     private const int MostGathered = 32;
     private readonly Methods.Linear.DeviceSteps? _device;
@@ -88,7 +91,7 @@ internal sealed class NodeActor : UntypedActor
                 _node.Unit = _around.Units.Asked;
                 _lag.Add(check.Take());
                 double age = !_node.Epoch.Has(_node.Id) ? 0 : _age.Value > 0 ? _age.Value : _around.ExpectedSeconds;
-                _around.Units.Learn(_node.Id, age, UnitOfLinks(now), Load(now), _lag.Value, IsUnmeasured());
+                _around.Units.Learn(_node.Id, age, UnitOfLinks(now), Load(now), _lag.Value, IsUnmeasured(time));
                 _node.Resend(time, now);
                 break;
             case SwitchTo to:
@@ -173,8 +176,12 @@ internal sealed class NodeActor : UntypedActor
         return longest * Math.Min(1, rate);
     }
 
-    /// <summary>Whether the node waits for the first exchange of a link, or for its very first.</summary>
-    private bool IsUnmeasured() => _node.Links.Any(link => link is { Initiates: true, Typical.Value: 0 } && (link.IsInFlight || _node.Exchanges == 0) && _node.Rate(link) > 0);
+    /// <summary>
+    /// Whether a link has yet to time its first exchange, or has fallen silent. Until a dead neighbour is expelled, the method runs with
+    /// the constants of another graph, and short units would use up the run's time.
+    /// </summary>
+    private bool IsUnmeasured(double time) => _node.Links.Any(link => _node.Rate(link) is > 0 and var rate
+        && ((link is { Initiates: true, Typical.Value: 0 } && (link.IsInFlight || _node.Exchanges == 0)) || rate * (time - link.UsedAt) > MostMissed));
 
     private NodeLoad Load(double now) => _node.Links.Aggregate(new NodeLoad(_node.Epoch.Chi1), (load, link) => load.With(_node.Rate(link), Seconds(link, now)));
 

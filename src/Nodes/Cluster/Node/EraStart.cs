@@ -23,8 +23,9 @@ internal enum EstimateSource
 /// How the members of an era find the rows that a method with dual rows starts from (docs/adr/0012-eras.md). They agree on a point: the
 /// mean of their estimates. Each takes a gradient there, and one sum tells each how far its gradient deviates from the mean gradient.
 /// <para>
-/// If the same members have run together before, the mean of their estimates at that time is a second point. The others may have moved
-/// far from it meanwhile, towards their own optimum. The members start from it if its gradient is less than half as long.
+/// If the same members have run together before, the mean of their estimates at that time is a second point; or else that of the
+/// checkpoints which members bring. The others may have moved far from it meanwhile, towards their own optimum. The members start from it
+/// if its gradient is less than half as long.
 /// </para>
 /// </summary>
 internal sealed class EraStart
@@ -78,11 +79,11 @@ internal sealed class EraStart
     /// <summary>A point by its number.</summary>
     public ReadOnlySpan<double> Point(int number) => _means[number].Mean;
 
-    /// <summary>Gives the node's estimate, and the one that it had when these members last ran together, or an empty one.</summary>
-    public void Begin(ReadOnlySpan<double> estimate, EstimateSource source, ReadOnlySpan<double> earlier)
+    /// <summary>Gives the node's present estimate, and its earlier one. An empty estimate counts as none.</summary>
+    public void Begin(ReadOnlySpan<double> present, EstimateSource source, ReadOnlySpan<double> earlier, EstimateSource ofEarlier)
     {
-        _means[Present].Give(source == EstimateSource.None ? [] : estimate, (int)source);
-        _means[Earlier].Give(earlier);
+        _means[Present].Give(present, (int)source);
+        _means[Earlier].Give(earlier, (int)ofEarlier);
         // The question also tells a child of this era.
         _means[Present].AskChildren();
     }

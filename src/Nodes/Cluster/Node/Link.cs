@@ -49,6 +49,9 @@ internal sealed unsafe class Link : IDisposable
 
     public int Resends { get; set; }
 
+    /// <summary>When the link was made, or this end last applied an exchange, in units of time.</summary>
+    public double UsedAt { get; set; }
+
     public RoundTrip RoundTrip;
 
     /// <summary>At the initiator: the seconds of a typical exchange. Deadlines must allow for a hiccup, but the unit of time need not.</summary>

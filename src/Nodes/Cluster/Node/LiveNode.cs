@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
+using Gossip.Methods;
 using Gossip.Methods.Kernels;
 using Gossip.Nodes.Wire;
 
@@ -43,6 +44,9 @@ internal sealed unsafe class LiveNode : IDisposable
     private readonly EarlierEstimates _earlier = new();
     private EraStart? _start;
     private EstimateSource _source;
+
+    /// <summary>The estimate of its checkpoint, until a start has considered it.</summary>
+    private double[] _checkpoint = [];
 
     /// <summary>Whether the members have yet to agree on the start of the present era.</summary>
     private bool _isStarting;
@@ -146,6 +150,7 @@ internal sealed unsafe class LiveNode : IDisposable
     public void Resume(ReadOnlySpan<double> x, double time, long gradients)
     {
         (Time, Gradients, EarlierGradients, _source) = (time, gradients, gradients, EstimateSource.Checkpoint);
+        if (Kernel.Method.Rest is not null) _checkpoint = LongVectors.Copy(x[..Dimension]);
         Begin(x);
     }
 
@@ -199,7 +204,7 @@ internal sealed unsafe class LiveNode : IDisposable
             // it moves no row, but counts: it may have spent privacy
             Gradients += steps;
             if (asker != _start) return;
-            _start!.GiveGradient(gradient[..Dimension]);
+            _start!.GiveGradient(Screened(gradient[..Dimension]));
             FollowStart(time);
             return;
         }
@@ -291,7 +296,7 @@ internal sealed unsafe class LiveNode : IDisposable
     public void Switch(MembershipView epoch, double time)
     {
         Advance(time);
-        bool needsStart = _isStarting || (_source == EstimateSource.Checkpoint && Kernel.Method.Rest is not null);
+        bool needsStart = _isStarting || _checkpoint.Length > 0;
         bool isEra = needsStart || !epoch.Incarnations.SequenceEqual(Epoch.Incarnations);
         if (Kernel.Method.Rest is not null && IsUnderWay && !Epoch.Members.All(epoch.Has)) _earlier.Keep(Epoch.Members, PresentEstimate()[..Dimension]);
         foreach (Link link in _links.Values.Where(l => isEra && epoch.Rated.Graph.IndexOf(Id, l.Peer) < 0).ToList())
@@ -320,7 +325,7 @@ internal sealed unsafe class LiveNode : IDisposable
         KeepGains();
         foreach (Topology.Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(Id))
             if (!_links.ContainsKey(neighbour.Node))
-                _links[neighbour.Node] = new(Id, neighbour.Node, Dimension, _options.FirstRoundTrip, _options.LeastDeadline, Kernel.Method.Compression);
+                _links[neighbour.Node] = new(Id, neighbour.Node, Dimension, _options.FirstRoundTrip, _options.LeastDeadline, Kernel.Method.Compression) { UsedAt = Time };
     }
 
     /// <summary>An era begins: the method starts anew from the estimate; every link begins to count again.</summary>
@@ -341,7 +346,8 @@ internal sealed unsafe class LiveNode : IDisposable
         (_start, _isStarting) = (null, Kernel.Method.Rest is not null && Epoch.Has(Id));
         if (!_isStarting) return;
         _start = new(Id, Epoch, Header(EdgeMessageKind.Subtotal, Id, Epoch.Id, 0), _post, _options, Term is null ? null : Epoch.Pooling.Scaled(Term));
-        _start.Begin(HasLearned ? x.AsSpan(0, Dimension) : [], _source, _earlier.Of(Epoch.Members));
+        (double[] earlier, EstimateSource ofEarlier) = _earlier.Of(Epoch.Members) is [_, ..] kept ? (kept, EstimateSource.Running) : (_checkpoint, EstimateSource.Checkpoint);
+        _start.Begin(Screened(HasLearned ? x.AsSpan(0, Dimension) : []), _source, Screened(earlier), ofEarlier);
         FollowStart(Time);
     }
 
@@ -355,7 +361,7 @@ internal sealed unsafe class LiveNode : IDisposable
             _source = EstimateSource.Running;
         }
         if (!_start!.IsAgreed) return;
-        _isStarting = false;
+        (_isStarting, _checkpoint) = (false, []);
         (double[] x, double[] deviation) = _start.Finish();
         if (x.Length == 0) return;
         Advance(time);
@@ -366,6 +372,9 @@ internal sealed unsafe class LiveNode : IDisposable
         double message = last.Message.Zip(last.Rest!.Point).Sum(row => row.First * row.Second);
         foreach (Link link in _links.Values.Where(link => Epoch.Rated.Graph.IndexOf(Id, link.Peer) >= 0)) link.Coded?.Begin(message, x);
     }
+
+    /// <summary>An own vector for a sum, or none if the screen forbids its length: a broken objective would else move all nodes.</summary>
+    private ReadOnlySpan<double> Screened(ReadOnlySpan<double> vector) => Screen?.IsForbidden(Vectors.Norm(Padding.Copy(vector))) == true ? [] : vector;
 
     /// <summary>The estimate at the rows' own time, padded.</summary>
     private double[] PresentEstimate()
@@ -501,6 +510,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Leaves of a link's w what this node is willing to apply.</summary>
     private void Examine(Link link)
     {
+        link.UsedAt = Time;
         // at rest, messages differ by rounding alone, which says nothing of usual lengths
         if (_isAtRest) Screen?.Forget();
         if (Wary.Suspects(link, Padded(link.W)))

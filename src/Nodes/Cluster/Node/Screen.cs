@@ -33,5 +33,6 @@ internal sealed class Screen(Screening rules, Action<int, string> report)
     /// <summary>With other members the optimum moves, and honest vectors may be far longer than those before.</summary>
     public void Forget() => _seen.Clear();
 
-    private bool IsForbidden(double length) => !double.IsFinite(length) || length > rules.Longest;
+    /// <summary>Whether a vector of this length is dropped in any case.</summary>
+    public bool IsForbidden(double length) => !double.IsFinite(length) || length > rules.Longest;
 }

@@ -13,9 +13,11 @@ namespace Gossip.Nodes.Live;
 /// <param name="wire">Rounds a message to what arrives.</param>
 internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKind, int, double[]> send, IMessageSender wire)
 {
+    /// <summary>The numbers of a message before its vector.</summary>
+    public const int Head = 2;
+
     private const int Rank = 0,
-        Count = 1,
-        Head = 2;
+        Count = 1;
 
     private readonly SortedDictionary<int, double[]> _below = [];
     private double[]? _own;

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>Names the slowest node once, when it has lengthened the unit of time or biased the model for some seconds.</summary>
+/// <summary>Names slow nodes once, when they have lengthened the unit of time or biased the model for some seconds.</summary>
 internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> notice)
 {
     /// <summary>Seconds for which a node must have been so slow.</summary>
@@ -28,39 +28,44 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
     {
         if (gradients.Count == 0)
             return;
-        (int node, double slowest) = gradients.MaxBy(one => one.Value);
         double typical = UnitRule.Typical(gradients.Values);
-        double asked = slowest / UnitRule.LongestGradient;
-        bool lengthens = asked > 1.1 * UnitRule.TypicalGradients * typical && asked > 0.9 * unit;
-        if (_lengthens.IsNews(lengthens ? node : null, now))
+        double tooSlow = UnitRule.LongestGradient * Math.Max(1.1 * UnitRule.TypicalGradients * typical, 0.9 * unit);
+        if (_lengthens.News(gradients, tooSlow, now) is var (node, seconds))
             notice(
-                Invariant($"{nameOf(node)} is {slowest / typical:0} times slower than a typical node, and slows all: ")
-                    + Invariant($"its gradient takes {1e3 * slowest:0.#} ms, so a unit of time lasts {1e3 * asked:0.#} ms")
+                Invariant($"{nameOf(node)} is {seconds / typical:0} times slower than a typical node, and slows all: ")
+                    + Invariant($"its gradient takes {1e3 * seconds:0.#} ms, and a unit of time at least a quarter of that")
             );
-        if (_weighsLess.IsNews(weighsByGradients && unit < FairShare * slowest ? node : null, now))
+        if (weighsByGradients && _weighsLess.News(gradients, unit / FairShare, now) is var (light, its))
             notice(
                 Invariant(
-                    $"{nameOf(node)} has time for only {100 * unit / slowest:0} % of its gradients, so its data weigh less in the model; "
-                ) + Invariant($"with 'cluster.min-time-scale: {UnitRule.TypicalGradients * slowest:G2}', all nodes keep its pace")
+                    $"{nameOf(light)} has time for only {100 * unit / its:0} % of its gradients, so its data weigh less in the model; "
+                )
+                    + Invariant(
+                        $"with 'cluster.min-time-scale: {UnitRule.TypicalGradients * gradients.Values.Max():G2}', all nodes keep the slowest pace"
+                    )
             );
     }
 
+    /// <summary>Follows for how long each node's gradients have been above a limit.</summary>
     private sealed class Condition
     {
-        private int? _node;
-        private double _since;
+        private Dictionary<int, double> _since = [];
 
+        /// <summary>The nodes of which that has lasted, at any time.</summary>
         public ImmutableHashSet<int> Named { get; private set; } = [];
 
-        /// <summary>Takes the node of which the condition holds now, if any. True once for each node, when it has lasted.</summary>
-        public bool IsNews(int? node, double now)
+        /// <summary>The slowest of the nodes that have just joined <see cref="Named"/>; null if none has.</summary>
+        public (int Node, double Seconds)? News(IReadOnlyDictionary<int, double> gradients, double limit, double now)
         {
-            if (node != _node)
-                (_node, _since) = (node, now);
-            if (node is not { } slow || now < _since + Lasting || Named.Contains(slow))
-                return false;
-            Named = Named.Add(slow);
-            return true;
+            _since = gradients
+                .Where(node => node.Value > limit)
+                .ToDictionary(node => node.Key, node => _since.GetValueOrDefault(node.Key, now));
+            int[] news = [.. _since.Keys.Where(node => now >= _since[node] + Lasting && !Named.Contains(node))];
+            if (news.Length == 0)
+                return null;
+            Named = Named.Union(news);
+            int slowest = news.MaxBy(node => gradients[node]);
+            return (slowest, gradients[slowest]);
         }
     }
 }

@@ -80,7 +80,7 @@ internal sealed class TimeScaleController : IDisposable
     /// <param name="links">The unit that its links need.</param>
     /// <param name="load">Its exchanges in a unit.</param>
     /// <param name="lag">How long messages wait in its mailbox.</param>
-    /// <param name="isUnmeasured">Whether it has exchanges that nobody has timed yet. They keep the unit of the start.</param>
+    /// <param name="isUnmeasured">Whether it has exchanges that nobody has timed yet, or that have ceased. They keep the unit of the start.</param>
     public void Learn(int node, double gradient, double links, NodeLoad load, double lag, bool isUnmeasured)
     {
         double inTurn = gradient + load.Sum, stable = IsAccelerated ? load.Stable : 0;
@@ -106,7 +106,7 @@ internal sealed class TimeScaleController : IDisposable
 
     /// <summary>
     /// Members or links have come. Their exchanges are slow at first, over connections that are being made, and nobody has measured
-    /// them yet: the unit is at least the one that a run begins with, and shrinks from there.
+    /// them yet: the unit is at least the one that a run begins with, until the nodes have said what they need.
     /// </summary>
     public void BeginAnew()
     {
