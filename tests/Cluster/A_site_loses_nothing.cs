@@ -74,6 +74,22 @@ public class A_site_loses_nothing
         bern.Said.ShouldNotContain("has not reached");
     }
 
+    [FullFact]
+    public void Not_even_the_reason_why_an_export_fails()
+    {
+        using Lab lab = new();
+        string port = $"{ThreeSites.FreePort()}";
+        Dictionary<string, string> variables = new() { ["TMPDIR"] = lab["no-such-folder"] };
+        Running node = lab.Start(variables, "node", "lab.yaml", "--nodes", "0-7", "--port", port);
+        node.Tells("8 of 8");
+
+        Running export = lab.Start("export", "--seeds", $"127.0.0.1:{port}", "--out", "now");
+
+        export.Code().ShouldBe(1, export.Said);
+        export.Said.ShouldContain("its log says why");
+        node.Tells("export failed: the temporary folder .*no-such-folder");
+    }
+
     private static void SwapLabels(string table)
     {
         string[][] rows = [.. File.ReadLines(table).Select(line => line.Split(','))];

@@ -92,6 +92,35 @@ public sealed class An_invitation : IDisposable
         _shell.ShouldRefuse(Refusal, _shell.Inside, "invite", "run.yaml", "--seeds", "127.0.0.1:1", "--set", "method=dgd");
     }
 
+    [Theory]
+    [InlineData("a median needs the rows of all sites", "problem.missing=median")]
+    [InlineData("not strongly convex", "problem.l2=0", "method=dadao")]
+    [InlineData("at least 3 sites", "method=newton", "graph=complete:2", "exchange.secure=true")]
+    [InlineData("stop.error needs exact gradients", "problem.l2=0", "method=ad-psgd", "stop.error=0.001")]
+    public void Is_not_written_if_no_site_could_join(string refusal, params string[] changes)
+    {
+        string[] invite = ["invite", "run.yaml", "--seeds", "127.0.0.1:1", .. changes.SelectMany(change => (string[])["--set", change])];
+
+        _shell.ShouldRefuse(refusal, _shell.Inside, invite);
+
+        File.Exists(_shell["run.gossip"]).ShouldBeFalse();
+    }
+
+    [Theory]
+    [InlineData("events.csv", "which the run would replace"), InlineData("own.csv", "a file that no run has written")]
+    public void Is_not_joined_where_a_file_of_the_site_would_be_replaced(string table, string refusal)
+    {
+        Invite();
+        File.WriteAllText(_shell["events.csv"], Table);
+        File.WriteAllText(_shell["report.html"], "our own report");
+        string[] before = Directory.GetFileSystemEntries(_shell["."]);
+
+        _shell.ShouldRefuse(refusal, _shell.Inside, "join", "run.gossip", "--data", table, "--name", "bern", "--out", ".");
+
+        Directory.GetFileSystemEntries(_shell["."]).ShouldBe(before, ignoreOrder: true);
+        File.ReadAllText(_shell["events.csv"]).ShouldBe(Table);
+    }
+
     private Finished Invite(params string[] changes) =>
         Done(_shell.Inside(["invite", "run.yaml", "--seeds", "127.0.0.1:1", .. changes.SelectMany(change => (string[])["--set", change])]));
 

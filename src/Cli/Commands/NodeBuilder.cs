@@ -57,7 +57,7 @@ internal sealed class NodeBuilder(Experiment experiment, Func<NodeAssignment?, N
                 string trouble = mistake.Column is { } column
                     ? $"its table has a problem with column '{column}'"
                     : "its table cannot be used";
-                progress($"{trouble}; telling the other sites");
+                progress("telling the other sites why this one cannot take part");
                 site.Withdraw(trouble).Wait(s_telling, options.Stop);
                 throw;
             }

@@ -34,6 +34,7 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     private Setup? _setup;
     private ISiteRun? _run;
     private bool _hasBegun;
+    private bool _isLeaving;
     private volatile string? _settingsHash;
     private string _standing = "";
 
@@ -116,6 +117,8 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
     public Task Withdraw(string trouble)
     {
+        _isLeaving = true;
+        Notice($"{_request.Name}: {trouble}; telling the other sites");
         Join();
         return _lane!.Run(() => _study!.Withdraw(trouble));
     }
@@ -180,6 +183,8 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public void Stand(Quorum quorum, double patience, bool ends)
     {
+        if (_isLeaving)
+            return;
         string standing = State.Standing = SiteWords.Waiting(quorum);
         if (ends)
             (_host is null ? null : _run)?.Pause($"paused: {standing}");
@@ -204,7 +209,10 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     public Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
-        if (ends && !quorum.IsComplete)
+        // What was said of an absence is news again at the next one.
+        if (quorum.IsComplete)
+            _said.Clear();
+        else if (ends)
             Tell($"going on without {string.Join(", ", quorum.Missing)}");
         return _run!.Train(round, quorum, ends);
     }
