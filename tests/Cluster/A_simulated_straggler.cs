@@ -65,6 +65,36 @@ public sealed class A_simulated_straggler : IDisposable
             [.. (await visit.Ask(false, ended)).SelectMany(report => report.Nodes).OrderBy(node => node.Node)];
     }
 
+    /// <summary>Every fourth gradient of node 1 lasts 24 units. If the rows flowed on meanwhile, the error would grow without bound.</summary>
+    [FullFact]
+    public void That_hiccups_does_not_make_tuned_dadao_diverge()
+    {
+        _lab.Write(
+            "model.py",
+            """
+            import time, numpy as np, gossip
+            class Hiccups:
+                mu, l = 0.01, 1
+                def __init__(self, node):
+                    self.node, self.curvature = node, np.array([0.01, 0.1, 0.3, 1])
+                def start(self):
+                    return np.full(4, 5.0)
+                def gradient(self, x, draw):
+                    time.sleep(0.45 if self.node == 1 and draw % 4 == 3 else 0.015)
+                    return self.curvature * (x - self.node)
+                def measure(self, x):
+                    return ((x - 0.5) ** 2).mean()
+            gossip.serve(Hiccups)
+            """
+        );
+        _lab.Write("real.yaml", $"{Problem}method: {{ name: dadao, constants: tuned }}\nstop: {{ time: 600 }}");
+        Running run = _lab.Start("cluster", "real.yaml", "--processes", "2", "--out", "out");
+        run.Code().ShouldBe(0, run.Said);
+        JsonNode summary = _lab.Summary("out");
+        ((double)summary["loss"]!).ShouldBeLessThan(1e-2);
+        ((double)summary["time"]!).ShouldBe(600);
+    }
+
     [FullFact]
     public void Weighs_less_in_ad_psgd_as_the_result_says()
     {

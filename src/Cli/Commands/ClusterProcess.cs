@@ -197,6 +197,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
             LeastUnit = experiment.Cluster.MinTimeScale,
+            EndsAt = (WithParent ? experiment.Stop.Time : null) ?? double.PositiveInfinity,
         };
 
     /// <summary>A process looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>

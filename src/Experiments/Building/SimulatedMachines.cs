@@ -22,7 +22,7 @@ internal static class SimulatedMachines
             ExchangeTimes = OnUnion(EdgeTimes.OfExchanges),
             Overlap = experiment.Overlaps,
             // in rounds, gradients always take time
-            TimesGradients = experiment is { Nodes.TimedGradients: true, Method: EventOptions },
+            TimesGradients = experiment is { Nodes.TimedGradients: true, Profile: { IsOnGraph: true, IsInRounds: false } },
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,
             Seed = experiment.Seed,

@@ -29,13 +29,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
 
-    /// <summary>Seconds since the first measurement of the cluster.</summary>
-    private double Watched => _ranFrom == 0 ? 0 : Stopwatch.GetElapsedTime(_ranFrom).TotalSeconds;
+    /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
+    private double Seconds => _ranFrom == 0 ? 0 : _unseen + Stopwatch.GetElapsedTime(_ranFrom).TotalSeconds;
 
-    /// <summary>Seconds since the first clock began to run: a short run may be half over when it is first measured.</summary>
-    private double Seconds => _unseen + Watched;
-
-    private double EventsPerSecond => Watched > 0 && _reading is { } reading ? (reading.Events - _before) / Watched : 0;
+    private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
@@ -204,8 +201,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         Show(watch, reports, now, isDue);
         if (now is not null)
         {
-            if (_ranFrom == 0) (_ranFrom, _before) = (Stopwatch.GetTimestamp(), now.Events);
-            _unseen = Math.Max(_unseen, reports.Max(report => report.Seconds) - Watched);
+            if (_ranFrom == 0) (_ranFrom, _before) = (Stopwatch.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
+            _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
             _reading = now;
             Tell(now);
             _isPaused = now.State.Paused.Length > 0;
@@ -222,6 +219,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
         return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;
     }
+
+    /// <summary>Whether the counts include those of an earlier run.</summary>
+    private bool IsContinued(IReadOnlyList<ProcessReport> reports) => _points[^1].Time > 0 || reports.Any(report => report.Server is not null);
 
     private void Show(ClusterPoller watch, IReadOnlyList<ProcessReport> reports, Measurement? reading, bool isDue)
     {

@@ -202,6 +202,9 @@ internal sealed class SiteTraining : ISiteRun
     private async Task RunClocks(SumRound round, double ahead, double next, double? end, double seconds)
     {
         Volatile.Write(ref _limit, end + ahead ?? double.PositiveInfinity);
+        // The timer may come many short units late. The half unit keeps rounding from stopping the clock short of the end.
+        if (Host is LiveHost)
+            Host.Clock.KeepWithin(0, _limit + 0.5);
         if (_site.State.Pause is not null)
         {
             _site.State.Pause = null;

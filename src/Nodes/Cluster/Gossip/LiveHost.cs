@@ -32,8 +32,10 @@ public sealed class LiveHost : ProcessHost
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
         (Units.Overlap, Units.IsAccelerated, Units.WeighsByGradients) = (definition.Overlap, definition.IsAccelerated, definition.WeighsByGradients);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
+        Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
-        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated)) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Simulated.UnitRule.LongestGradient };
+        _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -103,16 +105,20 @@ public sealed class LiveHost : ProcessHost
         };
     }
 
-    /// <summary>Compiles an epoch's method, and connects to the neighbours before the first epoch. In a node's actor, both would cost many short units.</summary>
+    /// <summary>
+    /// Compiles an epoch's method, which would cost a node's actor many short units. Before the first epoch, it also gives the neighbours
+    /// a second to connect and to tell their pace, so that all clocks start together.
+    /// </summary>
     internal async Task<MembershipView> Prepare(MembershipView epoch, Member?[] owners)
     {
         IEnumerable<int> neighbours = OwnNodes.SelectMany(node => epoch.Rated.Graph.NeighboursOf(node).ToArray()).Select(neighbour => neighbour.Node).Except(OwnNodes);
-        PeerAddress[] lanes = _epoch is null ? [.. neighbours.Select(node => MemberRoles.LaneOf(owners[node]!)).Distinct().Where(lane => lane != Lane)] : [];
-        bool AreConnected() => lanes.Count(Wire.Connect) == lanes.Length;
-        AreConnected();
+        Member[] awaited = _epoch is null ? [.. neighbours.Select(node => owners[node]!).Distinct().Where(owner => MemberRoles.LaneOf(owner) != Lane)] : [];
+        foreach (Member owner in awaited) Wire.Connect(MemberRoles.LaneOf(owner));
         epoch.Kernel.OfStage(0).Compile();
-        for (int looks = 0; looks < 200 && !AreConnected(); looks++) await Task.Delay(5).ConfigureAwait(false);
+        for (int looks = 0; looks < 200 && !awaited.All(IsThere); looks++) await Task.Delay(5).ConfigureAwait(false);
         return epoch;
+
+        bool IsThere(Member owner) => Wire.Connect(MemberRoles.LaneOf(owner)) && Units.Paces.HasHeard(owner.Address);
     }
 
     /// <summary>Goes over to an epoch.</summary>

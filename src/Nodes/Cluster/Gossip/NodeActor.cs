@@ -74,7 +74,7 @@ internal sealed class NodeActor : UntypedActor
                     break;
                 }
                 if (_gradientSeconds == 0) _gradientSeconds = _around.ExpectedSeconds;
-                _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 16);
+                _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 8);
                 _age.Add((now - _begunAt) / _steps);
                 _busy.Add(done.Seconds * _steps, now);
                 _node.Epoch.Pooling.Correct(_x, _gradient, _steps);

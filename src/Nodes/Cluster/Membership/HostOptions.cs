@@ -87,6 +87,9 @@ public sealed record HostOptions
     /// <summary>The unit never falls below.</summary>
     public double LeastUnit { get; init; } = 0.002;
 
+    /// <summary>The time at which Poisson clocks stand still. Whoever ends the run from outside would come hundreds of short units too late.</summary>
+    internal double EndsAt { get; init; } = double.PositiveInfinity;
+
     /// <summary>Told every gradient of this process's nodes, and every exchange that they accept; by several threads. Null records nothing.</summary>
     public Action<RecordedEvent>? Record { get; init; }
 

@@ -21,6 +21,9 @@ namespace Gossip.Nodes.Live;
 /// of one epoch, since some may have seen more changes than others.
 /// </para>
 /// <para>
+/// Only gradients damp the momentum of the flow. So the rows stop flowing while a gradient is overdue, or the process has stalled; exchanges go on.
+/// </para>
+/// <para>
 /// A newcomer may have to wait for a neighbour's model, see <see cref="Adoption"/>. It gives nothing until then.
 /// </para>
 /// <para>
@@ -44,6 +47,9 @@ internal sealed unsafe class LiveNode : IDisposable
     private readonly EarlierEstimates _earlier = new();
     private EraStart? _start;
     private EstimateSource _source;
+
+    /// <summary>The time beyond which the rows do not flow, unless a gradient begins or ends.</summary>
+    private double _flowsUntil = double.PositiveInfinity;
 
     /// <summary>The estimate of its checkpoint, until a start has considered it.</summary>
     private double[] _checkpoint = [];
@@ -167,7 +173,7 @@ internal sealed unsafe class LiveNode : IDisposable
     {
         if (!(time > Time)) return;
         Reach(time);
-        Evaluate(Kernel, time - Time);
+        EvaluateFlow(time);
         Kernel.Flow(_rows, _entries.Pointer, null);
         Time = time;
     }
@@ -176,7 +182,7 @@ internal sealed unsafe class LiveNode : IDisposable
     public void Estimate(double time, Span<double> x)
     {
         Reach(time);
-        Evaluate(Kernel, Math.Max(0, time - Time));
+        EvaluateFlow(time);
         Kernel.Estimate(_rows, _entries.Pointer, _message);
         Vector(_message).CopyTo(x);
     }
@@ -192,6 +198,8 @@ internal sealed unsafe class LiveNode : IDisposable
             _start.Point(point).CopyTo(x);
             return _start;
         }
+        if (time > _flowsUntil) Advance(time);
+        _flowsUntil = time + _options.LongestGradient;
         Estimate(time, x);
         return null;
     }
@@ -210,9 +218,10 @@ internal sealed unsafe class LiveNode : IDisposable
         }
         _isAtRest = false;
         Reach(time);
-        Evaluate(Kernel, Math.Max(0, time - Time));
+        EvaluateFlow(time);
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
         Kernel.Step(_rows, _entries.Pointer, _message, time);
+        _flowsUntil = time + 2 * _options.LongestGradient;
         if (Term is not null) Kernel.Prox(_rows, Epoch.Pooling.Scaled(Term), _message, time);
         Time = Math.Max(Time, time);
         Gradients += steps;
@@ -525,7 +534,7 @@ internal sealed unsafe class LiveNode : IDisposable
     private void Message(double time, double* m)
     {
         Reach(time);
-        Evaluate(Kernel, Math.Max(0, time - Time));
+        EvaluateFlow(time);
         Kernel.Message(_rows, _entries.Pointer, m);
         Time = Math.Max(Time, time);
     }
@@ -546,7 +555,8 @@ internal sealed unsafe class LiveNode : IDisposable
             Vector512.FusedMultiplyAdd(f, Vector512.Load(x + c), Vector512.Load(y + c)).Store(y + c);
     }
 
-    private void Evaluate(LinearKernel kernel, double span) => kernel.Method.Flow.Evaluate(Vector512.Create(span), _entries.Pointer);
+    /// <summary>The flow from the rows' time to a later one, for the kernel's next call.</summary>
+    private void EvaluateFlow(double time) => Kernel.Method.Flow.Evaluate(Vector512.Create(Math.Max(0, Math.Min(time, _flowsUntil) - Time)), _entries.Pointer);
 
     private EdgeHeader Header(EdgeMessageKind kind, Link link, ulong epoch) => Header(kind, link.Peer, epoch, link.Sequence);
 

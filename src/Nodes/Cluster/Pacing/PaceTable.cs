@@ -105,6 +105,13 @@ internal sealed class PaceTable
         }
     }
 
+    /// <summary>Whether a process has told its pace, and so knows that it is a member.</summary>
+    public bool HasHeard(Address member)
+    {
+        lock (_gate)
+            return _others.ContainsKey(member);
+    }
+
     /// <summary>Takes the pace of another process.</summary>
     public void Hear(Address member, Pace pace, double now)
     {

@@ -15,9 +15,6 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal sealed class TimeScaleController : IDisposable
 {
-    /// <summary>A unit is at least so many round trips: ten one-way delays.</summary>
-    public const double PerRoundTrip = 5;
-
     /// <summary>Seconds of a round trip that are the waking of threads, and no delay of a link.</summary>
     private const double Waking = 0.0005;
 
@@ -69,7 +66,7 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>The unit that a link needs. It has one exchange under way at a time, and should not be busy for more than half of the time.</summary>
     /// <param name="roundTrip">The seconds of an exchange.</param>
     /// <param name="rate">Its exchanges in a unit.</param>
-    public static double OfLink(double roundTrip, double rate) => Math.Max(PerRoundTrip * (roundTrip - Waking), 2 * roundTrip * Math.Max(1, rate));
+    public static double OfLink(double roundTrip, double rate) => Math.Max(UnitRule.RoundTrips * (roundTrip - Waking), 2 * roundTrip * Math.Max(1, rate));
 
     /// <summary>Of a server's clients here, in seconds: how long a local round may take, and how long messages wait in the mailbox.</summary>
     public void Learn(double round, double lag) => _work[0] = new(UnitRule.TypicalGradients * round, lag);

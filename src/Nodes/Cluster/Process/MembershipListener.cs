@@ -99,8 +99,8 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
 
     private void Look()
     {
-        SharePace();
         if (Cluster.SelfMember.Status != MemberStatus.Up) return;
+        SharePace();
         Member?[] owners = Owners();
         // where all are there nobody else is to be waited for
         bool isWhole = Cluster.State.Unreachable.IsEmpty && !owners.Contains(null);

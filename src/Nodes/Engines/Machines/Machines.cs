@@ -49,8 +49,25 @@ public sealed record Machines
     /// <summary>The units of time that a gradient takes on each node, with <see cref="TimesGradients"/>.</summary>
     internal double[] Durations(TimeVaryingGraph schedule)
     {
-        double unit = EventTimingModel.Overlapping(schedule, this);
+        double unit = OverlappingUnit(schedule);
         return [.. Speeds.Select(speed => 1 / speed / unit)];
+    }
+
+    /// <summary>The unit where nodes exchange while they compute.</summary>
+    internal double OverlappingUnit(TimeVaryingGraph schedule)
+    {
+        Graph union = schedule.Union;
+        double slowest = 0;
+        foreach (RatedGraph graph in Latency.Any(latency => latency > 0) ? schedule.Graphs : [])
+            for (int i = 0; i < union.Nodes; i++)
+            {
+                double rate = 0, latency = 0;
+                foreach (Neighbour other in graph.Graph.NeighboursOf(i))
+                    if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, Latency[union.IndexOf(i, other.Node)]));
+                slowest = Math.Max(slowest, latency * Math.Min(1, rate));
+            }
+        double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed)) : 1;
+        return Math.Max(ofGradients, 2 * UnitRule.RoundTrips * slowest);
     }
 
     /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>

@@ -1,5 +1,4 @@
 using Gossip.Nodes.Live;
-using Gossip.Topology;
 
 namespace Gossip.Nodes.Simulated;
 
@@ -16,25 +15,8 @@ public sealed class EventTimingModel : TimingModel
 
     /// <summary>The clock of a run without rounds.</summary>
     public EventTimingModel(RunDefinition definition, Machines machines) =>
-        _unit = machines.Overlap ? Overlapping(definition.Schedule, machines) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
+        _unit = machines.Overlap ? machines.OverlappingUnit(definition.Schedule) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
 
     /// <inheritdoc/>
     public override double At(double time) => _unit * time;
-
-    /// <summary>The unit where nodes exchange while they compute.</summary>
-    internal static double Overlapping(TimeVaryingGraph schedule, Machines machines)
-    {
-        Graph union = schedule.Union;
-        double slowest = 0;
-        foreach (RatedGraph graph in machines.Latency.Any(latency => latency > 0) ? schedule.Graphs : [])
-            for (int i = 0; i < union.Nodes; i++)
-            {
-                double rate = 0, latency = 0;
-                foreach (Neighbour other in graph.Graph.NeighboursOf(i))
-                    if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, machines.Latency[union.IndexOf(i, other.Node)]));
-                slowest = Math.Max(slowest, latency * Math.Min(1, rate));
-            }
-        double ofGradients = machines.TimesGradients ? UnitRule.OfGradients(machines.Speeds.Select(speed => 1 / speed)) : 1;
-        return Math.Max(ofGradients, 2 * TimeScaleController.PerRoundTrip * slowest);
-    }
 }

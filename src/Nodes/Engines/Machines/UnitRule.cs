@@ -9,6 +9,9 @@ internal static class UnitRule
     /// <summary>No gradient lasts more than so many units: with older gradients, accelerated methods diverge.</summary>
     public const double LongestGradient = 4;
 
+    /// <summary>A unit lasts at least so many round trips of the slowest link: ten one-way delays.</summary>
+    public const double RoundTrips = 5;
+
     /// <summary>So many ticks wait while a node is busy; further ticks are dropped.</summary>
     public const int MostWaitingTicks = 4;
 
