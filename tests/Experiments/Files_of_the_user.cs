@@ -15,6 +15,7 @@ public sealed class Files_of_the_user : IDisposable
 
     [Theory]
     [InlineData("predictions.csv"), InlineData("events.csv"), InlineData("state.csv"), InlineData("coefficients.csv")]
+    [InlineData("plan.json"), InlineData("model.safetensors"), InlineData("convergence.png"), InlineData("metrics.parquet")]
     public void Stay_through_runs_that_do_not_write_them(string name)
     {
         _bench.Write($"out/{name}", Own);
@@ -40,10 +41,21 @@ public sealed class Files_of_the_user : IDisposable
     [Fact]
     public void Are_not_those_of_an_earlier_run()
     {
-        _bench.Run("record={ events: true, state: true }", "problem.regulariser={ l1: 0.1 }");
+        _bench.Run(
+            "record={ events: true, state: true, formats: [parquet, tensorboard], pictures: [png] }",
+            "problem.regulariser={ l1: 0.1 }",
+            "edge-rates=optimal"
+        );
 
         _bench.Run();
 
-        Directory.GetFiles(_bench["out"], "*.csv").Select(Path.GetFileName).ShouldBe(["metrics.csv"]);
+        Directory
+            .GetFiles(_bench["out"])
+            .Select(Path.GetFileName)
+            .Where(name => !name!.StartsWith('.'))
+            .ShouldBe(
+                ["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"],
+                ignoreOrder: true
+            );
     }
 }

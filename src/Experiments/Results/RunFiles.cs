@@ -21,13 +21,15 @@ internal static partial class RunFiles
         [RunFolder.Learners] = ["learner,rounds,loss,"],
     };
 
-    /// <summary>Whether a run or an export has written a file that exists. Files without a header count only beside a run's other files.</summary>
+    /// <summary>Whether a run or an export has written a file that exists. Files without a header count only beside a run that has asked for them.</summary>
     public static bool IsOwn(RunFolder folder, string file)
     {
         if (file == RunFolder.Experiment)
             return IsResolved(folder);
         if (file is RunFolder.Checkpoint or RunFolder.PreviousCheckpoint)
             return true;
+        if (IsResolved(folder) && KeyThatAsksFor(file) is { } key)
+            return Regex.IsMatch(Head(folder[RunFolder.Experiment], most: 1 << 24), key, RegexOptions.Multiline);
         bool hasRun = IsResolved(folder) || HasHeader(folder, RunFolder.Metrics) || HasHeader(folder, RunFolder.State);
         // A crash may leave a table without its header.
         return hasRun && (!s_headers.ContainsKey(file) || HasHeader(folder, file) || Head(folder[file]).Trim('\0').Length == 0);
@@ -54,6 +56,25 @@ internal static partial class RunFiles
             ? line[StudyMark.Length..]
             : null;
 
+    /// <summary>Whether a site has left its files here. Sites of the third release have no stamp, but their checkpoint.</summary>
+    public static bool HasStudy(RunFolder folder) =>
+        StudyOf(folder) is not null
+        || (Directory.Exists(folder[RunFolder.Checkpoints]) && Directory.EnumerateFiles(folder[RunFolder.Checkpoints], "*.study").Any());
+
+    /// <summary>
+    /// What the resolved experiment of any release says if its run writes a file that has no header; null for files that every run writes.
+    /// The experiment is not read as one, since that would load its plug-ins.
+    /// </summary>
+    private static string? KeyThatAsksFor(string file) =>
+        file switch
+        {
+            RunFolder.Parameters => @"^ +(dtype|command):",
+            RunFolder.PngPlot => @"[ \[]png\b",
+            RunFolder.ParquetMetrics => @"[ \[]parquet\b",
+            RunFolder.TensorBoard => @"[ \[]tensorboard\b",
+            _ => file.StartsWith("plan", StringComparison.Ordinal) ? @": optimal\b" : null,
+        };
+
     private static bool IsResolved(RunFolder folder) =>
         Head(folder[RunFolder.Experiment]) is var head && SeedKey().IsMatch(head) && FolderKey().IsMatch(head);
 
@@ -61,12 +82,12 @@ internal static partial class RunFiles
         Head(folder[file]) is var head && s_headers[file].Any(header => head.StartsWith(header, StringComparison.Ordinal));
 
     /// <summary>The beginning of a file, which its writer may keep open; empty where there is no file.</summary>
-    private static string Head(string path)
+    private static string Head(string path, int most = 16_384)
     {
-        if (new FileInfo(path) is not { Exists: true, Length: > 0 })
+        if (new FileInfo(path) is not { Exists: true, Length: > 0 and var length })
             return "";
         using StreamReader text = new(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-        char[] head = new char[16_384];
+        char[] head = new char[Math.Min(length, most)];
         return new(head, 0, text.ReadBlock(head));
     }
 

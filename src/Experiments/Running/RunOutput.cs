@@ -14,7 +14,7 @@ internal static class RunOutput
     {
         Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
         if (isNew)
-            MakeRoom(setup, folder, options, keepsNodes);
+            MakeRoom(folder, options, isStudy: setup.Study is not null, keepsNodes);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
         folder.Write(RunFolder.Experiment, text => text.Write(stamp + setup.Experiment.ResolvedFor(folder.Path)));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
@@ -100,14 +100,14 @@ internal static class RunOutput
     }
 
     /// <summary>Removes an earlier run. One that can be resumed is moved aside instead, and so is whatever a study leaves or finds.</summary>
-    private static void MakeRoom(Setup setup, RunFolder folder, RunOptions options, bool keepsNodes)
+    public static void MakeRoom(RunFolder folder, RunOptions options, bool isStudy = false, bool keepsNodes = false)
     {
         if (!keepsNodes && UnfinishedRun.IsIn(folder))
         {
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetAside(folder));
             options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {kept}");
         }
-        else if ((setup.Study ?? RunFiles.StudyOf(folder)) is not null && folder.Files().Any())
+        else if ((isStudy || RunFiles.HasStudy(folder)) && folder.Files().Any())
         {
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder));
             options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");

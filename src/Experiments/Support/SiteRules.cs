@@ -70,7 +70,7 @@ internal static class SiteRules
             Where = RunsOn.Sites,
             Example = Example.Graph("method=ad-psgd", "problem={ data: rows.csv, loss: logistic }", "stop={ error: 0.001 }"),
             Check = (e, _) =>
-                e is { Stop: { Time: null, Goals: null }, Profile.EndsByItself: false } && IsNeverStronglyConvex(e)
+                e is { Stop: { Time: null, Goals: null }, Privacy: null, Profile.EndsByItself: false } && IsNeverStronglyConvex(e)
                     ? new("stop.time", NeedsTime)
                     : null,
         },

@@ -62,7 +62,7 @@ public sealed class LearnerComparison
         using LineSource source = OnlineSetup.LinesOf(_whole.Problem.Stream!);
         RunFolder folder = new(options.Folder);
         if (!options.Resume) RunFiles.RefuseToReplace(folder, [RunFolder.Experiment, RunFolder.Learners, RunFolder.Plot]);
-        if (!options.Resume) folder.Clear();
+        if (!options.Resume) RunOutput.MakeRoom(folder, options);
         string resolved = _whole.ResolvedFor(folder.Path);
         folder.Write(RunFolder.Experiment, text => text.Write(resolved));
 

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
@@ -56,7 +57,7 @@ internal static class ClusterRunner
             {
                 await supervisor.Leave(TimeSpan.Zero).ConfigureAwait(false);
                 folder.Clear();
-                if (recordings is not null) Directory.Delete(recordings, recursive: true);
+                if (recordings is not null) Remove(recordings);
                 if (kept is null) NodeCheckpoints.Remove(checkpoints);
                 throw;
             }
@@ -76,8 +77,8 @@ internal static class ClusterRunner
         }
         if (recordings is not null)
         {
-            folder.Write(RunFolder.Events, text => meter.Merge(text, Directory.EnumerateFiles(recordings).Order(StringComparer.Ordinal)));
-            Directory.Delete(recordings, recursive: true);
+            folder.Write(RunFolder.Events, text => meter.Merge(text, RecordingsIn(recordings)));
+            Remove(recordings);
         }
         // nodes have gone on since they were last measured
         if (experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(checkpoints).All() is var spent)
@@ -133,7 +134,18 @@ internal static class ClusterRunner
 
     private static void Renew(string recordings)
     {
-        if (Directory.Exists(recordings)) Directory.Delete(recordings, recursive: true);
+        if (Directory.Exists(recordings)) Remove(recordings);
         Directory.CreateDirectory(recordings);
     }
+
+    /// <summary>Removes the processes' files, and the folder unless it has files of the user.</summary>
+    private static void Remove(string recordings)
+    {
+        foreach (string file in RecordingsIn(recordings)) File.Delete(file);
+        if (!Directory.EnumerateFileSystemEntries(recordings).Any()) Directory.Delete(recordings);
+    }
+
+    /// <summary>The files that processes record into, one for each life.</summary>
+    private static string[] RecordingsIn(string folder) =>
+        [.. Directory.EnumerateFiles(folder).Where(file => Regex.IsMatch(Path.GetFileName(file), @"^p\d+-\d+\.csv$")).Order(StringComparer.Ordinal)];
 }

@@ -59,15 +59,21 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>Makes the folder of the cells.</summary>
     public void Open() => Directory.CreateDirectory(_folder[Cells]);
 
-    /// <summary>Refuses a folder without a sweep that has files of a sweep's names: these are the user's.</summary>
-    internal void RefuseToReplace() => RunFiles.RefuseToReplace(_folder, HasSweep ? [] : s_files.Except([Inputs]));
+    /// <summary>Refuses a folder without a sweep that has files of a sweep's names: these are the user's. A sweep.yaml alone is the user's too.</summary>
+    internal void RefuseToReplace()
+    {
+        bool hasCells = Directory.Exists(_folder[Cells]);
+        if (HasSweep && (hasCells || File.Exists(_folder[Inputs]))) return;
+        // a sweep makes the folder of its cells first, and then its inputs
+        RunFiles.RefuseToReplace(_folder, hasCells ? s_files.Except([Inputs]) : s_files);
+    }
 
     /// <summary>Removes what an earlier sweep left.</summary>
     public void Clear()
     {
         foreach (string file in s_files) File.Delete(_folder[file]);
         if (!Directory.Exists(_folder[Cells])) return;
-        foreach (string cell in Directory.EnumerateFiles(_folder[Cells], "*.json")) File.Delete(cell);
+        foreach (string cell in Directory.EnumerateFiles(_folder[Cells], "*.json").Where(cell => System.IO.Path.GetFileNameWithoutExtension(cell) is { Length: >= 6 } name && name.All(char.IsAsciiDigit))) File.Delete(cell);
     }
 
     /// <summary>The same, and the folder of the cells.</summary>
