@@ -30,6 +30,8 @@ internal static class ResultFiles
     public static void Copy(string folder, string target)
     {
         using FolderLock held = FolderLock.Take(target);
+        if (RunFiles.StudyOf(new(folder)) is { } study)
+            RunFiles.KeepStudy(new(target), study);
         // The files of a script may have any names.
         if (File.Exists(Path.Combine(folder, RunFolder.Experiment)))
             RunFiles.RefuseToReplace(new(target), Of(folder));

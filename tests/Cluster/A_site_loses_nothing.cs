@@ -52,6 +52,18 @@ public class A_site_loses_nothing
         Directory.Exists(sites["graz/out"]).ShouldBeFalse();
     }
 
+    /// <summary>A second wait, as for a return, would outlast the test's patience.</summary>
+    [FullFact]
+    public void When_one_never_comes_and_the_others_have_waited_once()
+    {
+        using ThreeSites sites = new(apart: false);
+        sites.Invite(Newton + "cluster: { wait-to-start: 1, wait-for-return: 100000 }\n");
+
+        sites.ShouldAllEndWell(sites.Join("bern"), sites.Join("graz"));
+
+        sites.TheModel("bern", "graz").ShouldContain("lacks_data_of");
+    }
+
     [FullFact]
     public void When_it_returns_after_the_others_have_finished()
     {

@@ -84,6 +84,9 @@ public sealed class Files_as_people_save_them : IDisposable
         _shell.Write("new.csv", "pain\nNone\n");
         Run("problem: { data: t.csv, loss: least-squares }\nclients: 1\n" + Server);
         _shell.Inside("score", "o", "new.csv", "--out", "p.csv").Code.ShouldBe(0);
+        _shell.Inside("score", "o", "new.csv", "--out", "new.csv").Code.ShouldBe(2);
+        _shell.Inside("score", "o", "new.csv", "--out", "o/model.json").Code.ShouldBe(2);
+        _shell.Inside("score", "o", "new.csv", "--out", "p.csv").Code.ShouldBe(0);
         double.Parse(_shell.Read("p.csv").Split('\n')[1], System.Globalization.CultureInfo.InvariantCulture).ShouldBe(5, 1e-5);
     }
 

@@ -42,6 +42,7 @@ internal static class ExportCommand
             if (!status.Processes.IsEmpty)
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
+                RunFiles.KeepStudy(folder);
                 RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients]);
                 try
                 {

@@ -32,6 +32,7 @@ internal static class ScoreCommand
         foreach (string? argument in (string?[])[file, data]) Options.RefuseAsArgument(argument, parsed.CommandResult.Command);
         OutputFile? predictions = OutputFile.Of(parsed, Out), onnx = OutputFile.Of(parsed, Onnx);
         if (data is null && (onnx is null || predictions is not null)) throw InputException.At("DATA", "nothing", "a file with rows");
+        if (predictions is not null) PredictionTable.RefuseToReplace(parsed.GetValue(Out)!, data!);
         (IPredictor model, ModelRows? rows, ModelScore? score) = ProgressView.Watch("score", "reading", (told, _) =>
         {
             IPredictor read = TrainedModels.Read(file);

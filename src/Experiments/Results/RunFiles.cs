@@ -46,6 +46,14 @@ internal static partial class RunFiles
             );
     }
 
+    /// <summary>Refuses to export into a folder with the model of a study, unless the export is of that study.</summary>
+    public static void KeepStudy(RunFolder folder, string? exported = null)
+    {
+        bool isOther = HasStudy(folder) && (exported is null || exported != StudyOf(folder));
+        if (isOther && (File.Exists(folder[RunFolder.Model]) || File.Exists(folder[RunFolder.Parameters])))
+            throw InputException.At(folder.Path, "the model of a study, which the export would replace", "another output folder");
+    }
+
     /// <summary>The first lines of a site's experiment.yaml, by which its files are known as those of one study.</summary>
     public static string Stamp(string study) =>
         $"{StudyMark}{study}\n# This is the part of one site. Only all sites together repeat the study.\n";
@@ -82,7 +90,7 @@ internal static partial class RunFiles
         Head(folder[file]) is var head && s_headers[file].Any(header => head.StartsWith(header, StringComparison.Ordinal));
 
     /// <summary>The beginning of a file, which its writer may keep open; empty where there is no file.</summary>
-    private static string Head(string path, int most = 16_384)
+    public static string Head(string path, int most = 16_384)
     {
         if (new FileInfo(path) is not { Exists: true, Length: > 0 and var length })
             return "";

@@ -8,6 +8,7 @@ internal sealed class Patience(StudyPlan plan)
     private double _since;
     private bool _hasSeenAll;
     private bool _awaitsReturn;
+    private bool _awaitsNobody;
 
     /// <summary>Takes who is present now, in seconds.</summary>
     /// <param name="quorum">Who is present.</param>
@@ -18,6 +19,7 @@ internal sealed class Patience(StudyPlan plan)
         if (quorum.Count != _present)
             (_present, _since) = (quorum.Count, now);
         _hasSeenAll |= quorum.IsComplete;
+        _awaitsNobody = quorum.IsClosed;
         _awaitsReturn = (_hasSeenAll || hasBegun) && _mending.IsSubsetOf(quorum.Names);
     }
 
@@ -31,5 +33,5 @@ internal sealed class Patience(StudyPlan plan)
     public double Waited(double now) => now - _since;
 
     /// <summary>Seconds until the member would go on without the missing ones; 0 or less when it would now.</summary>
-    public double Left(double now) => (_awaitsReturn ? plan.WaitForReturn : plan.WaitToStart) - Waited(now);
+    public double Left(double now) => _awaitsNobody ? 0 : (_awaitsReturn ? plan.WaitForReturn : plan.WaitToStart) - Waited(now);
 }

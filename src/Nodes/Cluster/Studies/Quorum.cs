@@ -34,6 +34,9 @@ internal sealed class Quorum
     /// <summary>Whether the missing nodes are enough to finish the study without those that are present.</summary>
     public bool IsMinority => 2 * Count < All;
 
+    /// <summary>Whether the study has begun without the missing sites, which therefore cannot come.</summary>
+    public bool IsClosed => !IsComplete && _roster?.Keys.All(Names.Contains) == true;
+
     public bool IsAlone => _members.Count == 1;
 
     /// <summary>The names of the members of the round.</summary>

@@ -94,7 +94,7 @@ internal sealed class ClassLabels(IReadOnlyList<Table> tables, bool isWhole, Lis
     /// <summary>A refusal at the first row with a label; a fraction is probably a feature.</summary>
     private InputException Refused(double label, string expected)
     {
-        Table table = tables.First(each => each.Targets.Contains(label));
+        if (tables.FirstOrDefault(each => each.Targets.Contains(label)) is not { } table) return InputException.At(tables[0].Source, $"that another site has the label {Text(label)}", expected);
         return InputException.At(table.Place(Array.IndexOf(table.Targets, label)), $"label {Text(label)}", expected + (double.IsInteger(label) ? "" : "; problem.target selects the column of labels"));
     }
 
