@@ -27,15 +27,23 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     /// <summary>How long a process may still write that has lost its parent.</summary>
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(20);
 
+    private readonly DashboardState _board = new();
+    private readonly ExportRoom _download = new();
+    private ProgressView _view = null!;
+    private OutsideMeter? _meter;
+
+    /// <summary>The metrics of the page; null without a page.</summary>
+    private Telemetry? _pageMetrics;
+
+    /// <summary>Sets the progress line of a process with <see cref="Out"/>, which has that line from start to end; else null.</summary>
+    private Action<string>? _progress;
+
     public required SiteAddress Address { get; init; }
 
     public required ClusterSecurity Security { get; init; }
 
     /// <summary>The process's place among equal ones; null for none.</summary>
     public NodeAssignment? Layout { get; init; }
-
-    /// <summary>The process's nodes in a layout; null for a site, which the roster seats.</summary>
-    public Func<NodeAssignment?, NodeSetup.OwnOf>? Nodes { get; init; }
 
     /// <inheritdoc cref="SiteRequest.Out"/>
     public string? Out { get; init; }
@@ -76,11 +84,9 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             throw InputException.At("--out", "nothing", $"a folder for the results: {experiment.Method.Name} ends by itself");
         using Signals signals = new(ignoreInterrupt: WithParent);
         using ProgressView view = new();
+        _view = view;
         (int code, Summary? summary) = ExitCode.UndoingBadInput(
-            () =>
-                Out is null
-                    ? Live(checkpoints, signals, view, progress: null)
-                    : view.Show(experiment.Name, "reading", progress => Live(checkpoints, signals, view, progress)),
+            () => Out is null ? Live(checkpoints, signals, progress: null) : Show(progress => Live(checkpoints, signals, progress)),
             ended => ended.Code,
             () => checkpoints?.DiscardUnused(isShared: kept is not null)
         );
@@ -93,22 +99,33 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         return Conclude(summary, new(Out));
     }
 
-    private (int Code, Summary? Summary) Live(StudyCheckpoints? study, Signals signals, ProgressView view, Action<string>? progress)
+    /// <summary>The process's nodes in a layout; null for a site, which the roster seats.</summary>
+    public NodeSetup.OwnOf? NodesIn(NodeAssignment? layout) =>
+        Invitation is not null ? null
+        : layout is null ? NodeSetup.NodesOf(NodeOptions.Nodes.Of(parsed)!, NodeOptions.Nodes.Place(parsed))
+        : NodeSetup.NodesOf(layout, NodeOptions.Replicas.Place(parsed));
+
+    /// <summary>Runs work, and shows its progress.</summary>
+    public T Show<T>(Func<Action<string>, T> work) => _progress is null ? _view.Show(experiment.Name, "reading", work) : work(_progress);
+
+    /// <summary>Prints a line that stays.</summary>
+    public void Tell(string line) => (_progress is null ? Console.Error.WriteLine : (Action<string>)_view.Line)(line);
+
+    /// <summary>Opens the page, the locks and the logs, and runs the stages.</summary>
+    private (int Code, Summary? Summary) Live(StudyCheckpoints? study, Signals signals, Action<string>? progress)
     {
+        _progress = progress;
         string? checkpoints = study?.Folder;
         using Health health = new();
         SiteOptions? page = SiteSettings.Of(parsed);
         using Telemetry? telemetry = page is not null || Telemetry.IsWanted ? new(name, health) : null;
         using MemoryLimit? memory = MemoryLimit.Watch(Tell);
-        DashboardState board = new();
-        ExportRoom download = new();
         using TemporaryPageHost hosted = TemporaryPageHost.Start(
             page,
-            telemetry is null ? [] : [new PageRoom(board), new HealthRoom(health), telemetry, download]
+            telemetry is null ? [] : [new PageRoom(_board), new HealthRoom(health), telemetry, _download]
         );
-        OutsideMeter? meter = MeasuresError
-            ? Shown(told => OutsideMeter.Of(experiment, new() { Told = told, Stop = signals.Token }))
-            : null;
+        _pageMetrics = hosted.IsOpen ? telemetry : null;
+        _meter = MeasuresError ? Show(told => OutsideMeter.Of(experiment, new() { Told = told, Stop = signals.Token })) : null;
         bool isFederated = experiment.Profile.HasServer;
         using FolderLock? locked = checkpoints is null ? null : FolderLock.Take(checkpoints, name, s_endPatience, signals.Token);
         using FolderLock? recorded = Events is null
@@ -117,73 +134,52 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
         using EventRecorder? recorder = Events is not null && !isFederated ? new(Events) : null;
         using UpdateLog? updates = Events is not null && isFederated ? new(Events) : null;
         Ledger? ledger = checkpoints is null || IsVirtual ? null : new(checkpoints);
-        NodeHostLoop loop = new()
+        HostOptions options = HostOptions(checkpoints, ledger) with
         {
-            Builder = new(
-                experiment,
-                Nodes,
-                new()
-                {
-                    Folder = Plans,
-                    Log = Tell,
-                    Ledger = ledger,
-                    Advises = !WithParent,
-                    Secret = Security.Secret,
-                    Stop = signals.Token,
-                }
-            )
-            {
-                Show = Shown,
-            },
-            Request =
-                (WithParent || IsVirtual) && !experiment.Profile.EndsByItself
-                    ? null
-                    : new(name, Notice, progress ?? (_ => { }))
-                    {
-                        Out = Out ?? (WithParent ? Path.Combine(checkpoints!, name) : null),
-                        WithParent = WithParent,
-                        Checkpoints = study,
-                        Ledger = ledger,
-                        Invitation = Invitation,
-                        Data = Data,
-                    },
-            Experiment = experiment,
-            Options = HostOptions(checkpoints, ledger) with
-            {
-                Notice = Notice,
-                NoticeOfKind = NoticeOfKind,
-                Record = recorder is null ? null : recorder.Add,
-                Traces = telemetry?.Traces,
-            },
-            Updates = updates?.Recording,
-            Health = health,
-            Memory = memory,
-            Ledger = ledger,
-            Watch = hosted.IsOpen ? (setup, options, lane) => Watch(board, telemetry!, download, setup, options, lane, meter) : null,
-            Signals = signals,
-            WithParent = WithParent,
-            Tell = Tell,
+            Record = recorder is null ? null : recorder.Add,
+            Traces = telemetry?.Traces,
         };
-        return (loop.Run().GetAwaiter().GetResult(), loop.Summary);
-
-        T Shown<T>(Func<Action<string>, T> work) => progress is null ? view.Show(experiment.Name, "reading", work) : work(progress);
-
-        void Tell(string line) => (progress is null ? Console.Error.WriteLine : (Action<string>)view.Line)(line);
-
-        void Notice(string line) => NoticeOfKind(NoticeKind.General, line);
-
-        void NoticeOfKind(NoticeKind kind, string line)
+        SetupOptions building = new()
         {
-            // A site says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
-            if (Invitation is null || kind == NoticeKind.General)
-                Tell(line);
-            board.Note(Invitation is null ? NodeOptions.Name.Of(parsed) ?? "" : name, line);
-        }
+            Folder = Plans,
+            Log = Tell,
+            Ledger = ledger,
+            Advises = !WithParent,
+            Secret = Security.Secret,
+            Stop = signals.Token,
+        };
+        ProcessStages stages = new(this, experiment, options, building, signals, health) { Updates = updates?.Recording, Memory = memory };
+        return stages.Run(RequestAsSite(study, ledger)).GetAwaiter().GetResult();
+    }
+
+    private SiteRequest? RequestAsSite(StudyCheckpoints? checkpoints, Ledger? ledger) =>
+        (WithParent || IsVirtual) && !experiment.Profile.EndsByItself
+            ? null
+            : new(name, Notice, _progress ?? (_ => { }))
+            {
+                Out = Out ?? (WithParent ? Path.Combine(checkpoints!.Folder, name) : null),
+                WithParent = WithParent,
+                Checkpoints = checkpoints,
+                Ledger = ledger,
+                Invitation = Invitation,
+                Data = Data,
+            };
+
+    private void Notice(string line) => Notice(NoticeKind.General, line);
+
+    private void Notice(NoticeKind kind, string line)
+    {
+        // A site says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
+        if (Invitation is null || kind == NoticeKind.General)
+            Tell(line);
+        _board.Note(Invitation is null ? NodeOptions.Name.Of(parsed) ?? "" : name, line);
     }
 
     private HostOptions HostOptions(string? checkpoints, Ledger? ledger) =>
         Address.OptionsOf(name, Security) with
         {
+            Notice = Notice,
+            NoticeOfKind = Notice,
             Layout = Layout,
             LanePort = NodeOptions.DataPort.Port(parsed),
             Insecure = IsInsecure,
@@ -200,31 +196,28 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             EndsAt = (WithParent ? experiment.Stop.Time : null) ?? double.PositiveInfinity,
         };
 
-    /// <summary>A process looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>
-    private ClusterSource Watch(
-        DashboardState board,
-        Telemetry telemetry,
-        ExportRoom download,
-        NodeSetup setup,
-        HostOptions options,
-        Func<PeerAddress> lane,
-        OutsideMeter? meter
-    )
+    /// <summary>Feeds the page, if any. It looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>
+    public ClusterSource? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
     {
-        download.Prepare = async (scratch, stop) =>
+        if (_pageMetrics is not { } telemetry)
+            return null;
+        _download.Prepare = async (scratch, stop) =>
         {
             ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
-            await using ClusterInspector visit = ClusterInspector.Through(client, lane(), options);
+            await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
             return await ExportRoom.OfCluster(visit, scratch, stop);
         };
-        ClusterFeed feed = new(board, experiment.Name, $"{experiment.Method.Name}, seen by {options.Name}")
+        ClusterFeed feed = new(_board, experiment.Name, $"{experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
         };
-        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [lane()], feed, setup.Live?.Graph, meter) { Own = lane };
+        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [host.Lane], feed, setup.Live?.Graph, _meter)
+        {
+            Own = () => host.Lane,
+        };
 
         // The process has its own metrics of time and counts. With a meter, the counts of the cluster stand beside them.
-        bool IsNew(string column) => column != "time" && (meter is not null || !Column.Of(column).IsCount);
+        bool IsNew(string column) => column != "time" && (_meter is not null || !Column.Of(column).IsCount);
     }
 
     /// <summary>Code 0 means that the folder has the result.</summary>
@@ -244,10 +237,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             Console.Out.WriteLine(line);
         if (summary.Advice is { } advice)
             Console.Out.WriteLine($"warning: {advice}");
-        if (
-            ((string[])[RunFolder.Model, RunFolder.Parameters, RunFolder.State]).FirstOrDefault(file => File.Exists(folder[file])) is
-            { } model
-        )
+        string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
+        if (models.FirstOrDefault(file => File.Exists(folder[file])) is { } model)
             Console.Out.WriteLine($"model: {Path.Combine(Out!, model)}");
         Console.Out.WriteLine($"report: {Path.Combine(Out!, RunFolder.Report)}");
         return ExitCode.Of(summary);

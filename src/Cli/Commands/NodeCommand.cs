@@ -58,7 +58,6 @@ internal static class NodeCommand
                 ?? new(NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host.Host(parsed) ?? "127.0.0.1", NodeOptions.PublicHost.Host(parsed), NodeOptions.Port.Port(parsed)),
             Security = security,
             Layout = layout,
-            Nodes = of => of is null ? NodeSetup.NodesOf(NodeOptions.Nodes.Of(parsed)!, NodeOptions.Nodes.Place(parsed)) : NodeSetup.NodesOf(of, NodeOptions.Replicas.Place(parsed)),
             Out = folder,
             Events = events,
             IsInsecure = parsed.GetValue(NodeOptions.Insecure),
