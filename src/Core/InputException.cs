@@ -12,8 +12,14 @@ public sealed class InputException(string message) : Exception(ControlCharacters
     /// <summary>The column of a table that the mistake is about; null for other mistakes.</summary>
     internal string? Column { get; private init; }
 
+    /// <summary>Whether the message lists the other sheets of a workbook.</summary>
+    internal bool ListsSheets { get; private init; }
+
     /// <summary>The same mistake, known to be about a column.</summary>
-    internal InputException In(string? column) => new(Message) { Column = column };
+    internal InputException In(string? column) => new(Message) { Column = column, ListsSheets = ListsSheets };
+
+    /// <summary>The same mistake, with the sentence that lists the other sheets of its workbook.</summary>
+    internal InputException WithSheets(string choice) => new($"{Message}; {choice}") { Column = Column, ListsSheets = true };
 
     /// <summary>
     /// "{place}: found {found}, expected {expected}". Where no such key is expected, as in "no bias: networks have their own", it reads

@@ -55,6 +55,21 @@ public sealed class Sheets_of_workbooks : IDisposable
         Should.Throw<InputException>(() => options.ReadTables()).Message.ShouldEndWith("problem.sheet selects another: Data");
     }
 
+    [Theory]
+    [InlineData("a|y\n1|2\n3|4", "sheet 'z")]
+    [InlineData("sheet 'a|y\n|2\n|4", "y")]
+    public void The_other_sheets_are_listed_once_whatever_a_column_is_called(string rows, string target)
+    {
+        ProblemOptions options = new()
+        {
+            Data = _folder.Write("t.xlsx", Sheets.Workbook(("First", false, rows), ("Data", false, Data))),
+            Target = target,
+            Loss = "least-squares",
+            Nodes = 1,
+        };
+        Should.Throw<InputException>(() => options.ReadTables()).Message.Split("problem.sheet selects another").Length.ShouldBe(2);
+    }
+
     [Fact]
     public void A_sheet_of_another_file_is_refused() =>
         Should

@@ -8,9 +8,9 @@ internal static class ExcelFile
     /// <summary>A mistake in the rows of a workbook, with the list of its other sheets; null for other mistakes.</summary>
     public static InputException? WithOtherSheets(InputException mistake, string path, ColumnOptions options)
     {
-        bool isOfSheet = FileKind.OfName(path) == FileKind.Excel && mistake.Message.StartsWith(path, StringComparison.Ordinal) && !mistake.Message.Contains("sheet '", StringComparison.Ordinal);
+        bool isOfSheet = FileKind.OfName(path) == FileKind.Excel && mistake.Message.StartsWith(path, StringComparison.Ordinal) && !mistake.ListsSheets;
         // in a filter of exceptions, a workbook that fails again leaves the first mistake as it is
-        return isOfSheet && DataFile.ReadRaw(path, options).SheetChoice is { } choice ? new InputException($"{mistake.Message}; {choice}").In(mistake.Column) : null;
+        return isOfSheet && DataFile.ReadRaw(path, options).SheetChoice is { } choice ? mistake.WithSheets(choice) : null;
     }
 
     public static RawData Read(string path, ColumnOptions options, ReadOptions? reading)
@@ -26,7 +26,7 @@ internal static class ExcelFile
         }
         catch (InputException mistake) when (choice is not null)
         {
-            throw new InputException($"{mistake.Message}; {choice}");
+            throw mistake.WithSheets(choice);
         }
     }
 }

@@ -29,7 +29,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
         }
         catch (InputException mistake) when (files[0].SheetChoice is { } choice)
         {
-            throw new InputException($"{mistake.Message}; {choice}").In(mistake.Column);
+            throw mistake.WithSheets(choice);
         }
     }
 
