@@ -32,7 +32,7 @@ internal static class FitRules
                     : null
             ),
             Fit("fit-among-liars", Reason.Unsound, ["exchange.clip=1"], (e, method) =>
-                First(
+                Rule.FirstGiven(
                     ("nodes.attack", e.Nodes.Attack is not null),
                     (e.Exchange.Clip is null ? "exchange.adaptive-clip" : "exchange.clip", e.Exchange.Radius is not null),
                     ("cluster.screening", e.Cluster.Screening is not null)
@@ -62,7 +62,7 @@ internal static class FitRules
                     : null
             ),
             Fit("fit-with-other-term", Reason.NotBuilt, ["problem.regulariser={ group: 0.1 }"], (e, method) =>
-                First(
+                Rule.FirstGiven(
                     ("problem.regulariser", e.Problem.Regulariser is not (null or Lasso or ElasticNet)),
                     ("problem.domain", e.Problem.Domain is not (null or AllSpace or Nonnegative or Box or Bounds)),
                     ("local.domain", e.Local.Domain is not null)
@@ -72,7 +72,7 @@ internal static class FitRules
                     : null
             ),
             Fit("fit-of-changed-rows", Reason.NotBuilt, ["problem.features.gates=2"], (e, method) =>
-                First(
+                Rule.FirstGiven(
                     ("problem.features", e.Problem.Features?.Gates is not null),
                     ("problem.perturbation", e.Problem.Perturbation is not null)
                 )
@@ -90,7 +90,7 @@ internal static class FitRules
                     : null
             ),
             Fit("compressed-fit", Reason.Unsound, ["exchange.bits=4"], (e, method) =>
-                First(
+                Rule.FirstGiven(
                     ("exchange.bits", e.Exchange.Bits is not null),
                     ("cluster.float32", e.Cluster.Float32),
                     ("messages", e.Messages is not null),
@@ -101,7 +101,7 @@ internal static class FitRules
                     : null
             ),
             Fit("fit-with-clocks", Reason.NoEffect, ["record.events=true"], (e, method) =>
-                First(
+                Rule.FirstGiven(
                     ("graph.schedule", e.Graph.Schedule is not null),
                     ("links", e.Links != new LinkSettings()),
                     ("nodes.downtime", e.Nodes.IsSimulated),
@@ -169,12 +169,10 @@ internal static class FitRules
         new(name, why) { Example = Example.Graph(["method=newton", .. changes]), Check = check };
 
     private static string? KeyOfFit(ProblemSettings problem) =>
-        First(
+        Rule.FirstGiven(
             ("problem.free-intercept", problem.FreeIntercept == true),
             ("problem.offset", problem.Offset is not null),
             ("problem.row-weights", problem.RowWeights is not null),
             ("problem.reference", problem.Reference is not null)
         );
-
-    private static string? First(params (string Key, bool IsGiven)[] keys) => Array.Find(keys, each => each.IsGiven).Key;
 }

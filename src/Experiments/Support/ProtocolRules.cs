@@ -89,7 +89,7 @@ internal static class ProtocolRules
 
     /// <summary>The first key that makes a client's update more than one plain gradient.</summary>
     private static string? KeyOfLocalWork(Experiment e, ServerOptions method) =>
-        FirstGiven(
+        Rule.FirstGiven(
             ("method.local.steps", method.Local.Steps > 1),
             ("method.local.epochs", method.Local.Epochs is not null),
             ("method.local.optimizer", method.Local.Optimizer is not Sgd),
@@ -108,7 +108,7 @@ internal static class ProtocolRules
 
     /// <summary>The first key that decides which clients count in a round.</summary>
     private static string? KeyOfCohorts(Experiment e, FedAvg method) =>
-        FirstGiven(
+        Rule.FirstGiven(
             ("method.sampling", method.Sampling is not (null or SamplingKind.All)),
             ("clients.round-times", e.Clients.Spread != 0),
             ("clients.lost-updates", e.Clients.LostUpdates > 0),
@@ -116,6 +116,4 @@ internal static class ProtocolRules
             ("method.aggregator.kind", method.Aggregator is not null),
             ("nodes.attack.kind", e.Nodes.Attack is not null)
         );
-
-    private static string? FirstGiven(params (string Key, bool IsGiven)[] keys) => Array.Find(keys, each => each.IsGiven).Key;
 }

@@ -19,6 +19,9 @@ internal abstract record Rule(string Name, Reason Why)
     /// <summary>Rules that are first asked at the same moment.</summary>
     public static Rule[] At(Moment moment, Rule[] rules) => Array.ConvertAll(rules, rule => rule with { When = moment });
 
+    /// <summary>The first of some keys that the file gives; null for none.</summary>
+    public static string? FirstGiven(params (string Key, bool IsGiven)[] keys) => Array.Find(keys, each => each.IsGiven).Key;
+
     /// <summary>The rule's message for an experiment; null where the experiment keeps the rule.</summary>
     public abstract Objection? Ask(Experiment experiment);
 }
