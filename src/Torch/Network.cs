@@ -50,6 +50,9 @@ public sealed class Network : IModel
         ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options), .. _notes]
         : _notes;
 
+    /// <summary>The notes that only a process with the devices can give.</summary>
+    internal IReadOnlyList<string> DeviceNotes => _notes;
+
     /// <summary>The parameters' names and shapes in their order in x.</summary>
     public IReadOnlyList<NamedArray> Parameters { get; }
 

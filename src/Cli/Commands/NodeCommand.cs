@@ -52,6 +52,7 @@ internal static class NodeCommand
         bool hasPage = SiteSettings.Of(parsed) is not null;
         if (parsed.GetValue(Measure) && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
         using FolderLock? held = folder is null ? null : FolderLock.Take(folder);
+        if (parsed.GetValue(WithParent)) experiment = experiment with { DeviceNotes = [] };
         return new ClusterProcess(parsed, experiment, NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout))
         {
             Address = NodeOptions.WithoutPort(parsed, NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host, NodeOptions.PublicHost, NodeOptions.Port)

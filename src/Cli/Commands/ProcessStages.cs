@@ -66,7 +66,7 @@ internal sealed class ProcessStages(
             if (setup is null)
                 return (Report(failure), null);
             // A parent has printed all notes, but it opens no device.
-            foreach (string note in isFirst ? setup.Warnings.Where(note => !process.WithParent || DeviceChoice.IsOfDevice(note)) : [])
+            foreach (string note in isFirst ? setup.Warnings.Where(note => experiment.DeviceNotes?.Contains(note) ?? true) : [])
                 process.Tell($"note: {note}");
             if (isFirst && request is { Out: null })
                 process.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");

@@ -17,10 +17,6 @@ internal static class DeviceChoice
     public static ILinearDevices? OfLinear(Experiment experiment, int firstNode) =>
         experiment.Problem.Device is null or Cpu || experiment.OnlyMeasures ? null : Open(experiment, firstNode);
 
-    /// <summary>Whether a note is one that only a process with a device can give. These begin with the key, or with the device's name.</summary>
-    public static bool IsOfDevice(string note) =>
-        ((string[])["problem.device: ", "cuda:", "mps"]).Any(start => note.StartsWith(start, StringComparison.Ordinal));
-
     /// <summary>The table of a stream with its devices, and their notes.</summary>
     public static TableReader? For(Experiment experiment, TableReader? table, int firstNode)
     {
@@ -37,11 +33,12 @@ internal static class DeviceChoice
 
     [MethodImpl(MethodImplOptions.NoInlining)]
     [SuppressMessage("Performance", "CA1859", Justification = "A type of the project Torch in the signature would load it in every run.")]
-    private static ILinearDevices Open(Experiment experiment, int firstNode) =>
-        new LinearDevices(
-            experiment.Problem.Device!,
-            experiment.Place("problem", "device"),
-            experiment.Problem.Deterministic ?? true,
-            firstNode
-        );
+    private static ILinearDevices Open(Experiment experiment, int firstNode)
+    {
+        string place = experiment.Place("problem", "device");
+        LinearDevices devices = new(experiment.Problem.Device!, place, experiment.Problem.Deterministic ?? true, firstNode);
+        foreach (string note in devices.Notes)
+            experiment.DeviceNotes?.Add(note);
+        return devices;
+    }
 }

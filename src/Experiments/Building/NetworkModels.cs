@@ -15,7 +15,12 @@ internal static class NetworkModels
     public static Func<int, int, IModel> Of(Experiment experiment, int firstNode = 0)
     {
         NetworkOptions options = Options(experiment) with { FirstNode = firstNode };
-        return (features, classes) => new Network(options, features, classes);
+        return (features, classes) =>
+        {
+            Network network = new(options, features, classes);
+            foreach (string note in network.DeviceNotes) experiment.DeviceNotes?.Add(note);
+            return network;
+        };
     }
 
     /// <summary>The network that an experiment trained, with the parameters in a file.</summary>

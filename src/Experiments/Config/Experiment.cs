@@ -147,6 +147,9 @@ public sealed record Experiment
     /// <summary>Whether other processes run the nodes. This one then computes on the CPU, and leaves the devices to them.</summary>
     internal bool OnlyMeasures { get; init; }
 
+    /// <summary>Collects the notes of the devices that are opened for the experiment; null where nobody asks for them apart.</summary>
+    internal System.Collections.Concurrent.ConcurrentBag<string>? DeviceNotes { get; init; }
+
     /// <summary>Whether χ₁ and χ₂ are computed exactly however long that takes, as earlier releases did.</summary>
     internal bool NeedsExactChi { get; init; }
 
@@ -201,7 +204,7 @@ public sealed record Experiment
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, NeedsExactChi = NeedsExactChi };
+    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi };
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give
