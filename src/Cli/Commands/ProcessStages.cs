@@ -164,12 +164,8 @@ internal sealed class ProcessStages(
     {
         Memory?.Require(setup);
         int dimension = setup.Model?.Dimension ?? 0;
-        CheckpointTransfer? transfer = CheckpointTransfer.Of(
-            options,
-            setup.Live?.Digest ?? setup.Federated?.Digest,
-            setup.OwnNodes,
-            dimension
-        );
+        ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
+        CheckpointTransfer? transfer = CheckpointTransfer.Of(options, digest, setup.OwnNodes, dimension);
         if (transfer is not null)
             await transfer.FetchOwn();
         bool staysInLobby = setup.InLobby is not null || site is { WasOver: true };
@@ -203,7 +199,7 @@ internal sealed class ProcessStages(
         return await VirtualHost.Start(all, setup.Own, own, new(threads, experiment.Actors.NodesPerActor ?? 0));
     }
 
-    /// <summary>Waits for a reason to end, and stops the host. Returns the exit code, and the layout in which the process is to return.</summary>
+    /// <summary>Waits for a reason to end, and stops the host. Returns the exit code, and the process's next layout, if any.</summary>
     private async Task<(int Code, NodeAssignment? Next)> End(ClusterHost host, NodeSetup setup, Site? site, TimeSpan saving)
     {
         Task study = EndOf(site);

@@ -89,13 +89,6 @@ public sealed class SharedSpending(IReadOnlyDictionary<int, Spending> stored, Ac
         }
     }
 
-    /// <summary>The releases of a node that are known here.</summary>
-    internal long ReleasesOf(int node)
-    {
-        lock (_gate)
-            return _table.GetValueOrDefault(node).Releases;
-    }
-
     /// <summary>Raises the spending of one of the process's nodes, and asks the members to store it.</summary>
     internal void Announce(int node, Spending spent)
     {

@@ -107,11 +107,6 @@ internal sealed class SendQueue(ChunkPool pool, TransportOptions options)
         pool.Return(chain);
     }
 
-    public void CountDropped()
-    {
-        lock (_gate) _dropped++;
-    }
-
     private bool TryAddLong(in EdgeHeader header, ReadOnlySpan<double> vector, long size)
     {
         lock (_gate)
