@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;

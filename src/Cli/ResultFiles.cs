@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Cli;

@@ -1,5 +1,6 @@
 using System.Text;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Cli;
 

@@ -1,3 +1,5 @@
+using Gossip.Core.Texts;
+
 namespace Gossip.Core;
 
 /// <summary>

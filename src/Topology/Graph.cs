@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Gossip.Core.Texts;
 
 namespace Gossip.Topology;
 
@@ -72,7 +73,7 @@ public sealed class Graph
     /// <summary>The node of a name, or else of a number where names are none; −1 where there is no such node.</summary>
     public int Find(string name)
     {
-        if (_byName.Value.TryGetValue(name, out int found) || _byName.Value.TryGetValue(Core.SameText.Normalise(name), out found)) return found;
+        if (_byName.Value.TryGetValue(name, out int found) || _byName.Value.TryGetValue(SameText.Normalise(name), out found)) return found;
         return TryNumber(name, out int number) && number < Nodes && !Names.Any(other => TryNumber(other, out _)) ? number : -1;
 
         static bool TryNumber(string text, out int number) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out number);

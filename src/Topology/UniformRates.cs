@@ -1,3 +1,5 @@
+using Gossip.Topology.Spectra;
+
 namespace Gossip.Topology;
 
 /// <summary>Rates that are equal on all edges of a graph.</summary>

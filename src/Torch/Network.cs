@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Gossip.Objectives;
+using Gossip.Torch.Devices;
 using TorchSharp;
 using TorchSharp.Modules;
 

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

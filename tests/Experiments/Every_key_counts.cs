@@ -1,6 +1,8 @@
 using Gossip.Core;
+using Gossip.Experiments.Families.Fits;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Tests;
@@ -169,7 +171,7 @@ public sealed class Every_key_counts : IDisposable
         try
         {
             experiment = Experiment.Parse(s_kinds[kind], _temp["run.yaml"], changes);
-            if (experiment.Method is Methods.Fits.FitOptions && Fits.FitNotes.Before(experiment).Any()) return null;
+            if (experiment.Method is Methods.Fits.FitOptions && FitNotes.Before(experiment).Any()) return null;
             told = comesOut(experiment);
         }
         catch (InputException)
@@ -188,7 +190,7 @@ public sealed class Every_key_counts : IDisposable
     private static Summary Summarised(Experiment experiment)
     {
         CancellationToken stop = TestContext.Current.CancellationToken;
-        Support.SupportTable.Require(experiment, Support.RunsOn.OneProcess);
+        Support.SupportTable.Require(experiment, RunsOn.OneProcess);
         using Setup setup = Setup.Of(experiment, new() { Predicts = false });
         using Session session = new(setup);
         return Summaries.Of(setup, session.Outcome(session.Run(stop), stop), "", stop);

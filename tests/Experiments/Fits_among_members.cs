@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
-using Gossip.Experiments.Fits;
+using Gossip.Experiments.Families.Fits;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;

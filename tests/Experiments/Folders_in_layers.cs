@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Tests;
@@ -166,7 +167,7 @@ public partial class Folders_in_layers
             + "RunTrials Runner SiteCluster SiteMeter SiteRecord SiteTable Terms Tuning Valuation";
         Dictionary<string, string> folders = FoldersOfTypes("Experiments");
         IEnumerable<string> askers =
-            from type in TypeUses.Readers(typeof(Support.MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")
+            from type in TypeUses.Readers(typeof(MethodProfile), "IsFit", "IsOfPeers", "HasServer", "IsOnline")
             let folder = folders.GetValueOrDefault($"{type.Namespace}.{NameOf(type)}")
             where folder is not null && folder.Split('/')[0] is not ("Support" or "Families") && !NameOf(type).EndsWith("Rules")
             select NameOf(type);

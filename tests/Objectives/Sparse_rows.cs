@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;

@@ -11,6 +11,8 @@ using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Reports;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
@@ -233,7 +235,7 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     {
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
         (hasDiverged ? Console.Error : Console.Out).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
-        foreach (string line in summary.Fit is { } fit ? Experiments.Report.CoefficientText.Lines(fit) : [])
+        foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : [])
             Console.Out.WriteLine(line);
         if (summary.Advice is { } advice)
             Console.Out.WriteLine($"warning: {advice}");

@@ -4,6 +4,7 @@ using Gossip.Experiments;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Reports;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Cli.Commands;

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Dashboard.Operation;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Cli.Commands;

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Wire;
 

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;

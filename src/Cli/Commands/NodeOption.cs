@@ -1,5 +1,5 @@
 using System.CommandLine;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cli.Commands;

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Nodes.Live;

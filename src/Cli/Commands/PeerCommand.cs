@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text;
-using Gossip.Experiments.Peers;
+using Gossip.Experiments.Cluster.Peers;
 
 namespace Gossip.Cli.Commands;
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Objectives.Models;
 using Gossip.Topology;

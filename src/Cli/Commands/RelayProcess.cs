@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Gossip.Experiments.Cluster.Peers;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Live;
@@ -16,7 +17,7 @@ internal static class RelayProcess
         await using RelayHost host = await RelayHost.Start(options, digest);
         Console.Error.WriteLine($"{name} relays at {host.Address}; Ctrl-C ends it");
         if (await Task.WhenAny(host.Ended, signals.First) == host.Ended && await host.Ended is { Code: not ExitCode.Done } end)
-            throw Experiments.Peers.PeerStart.FailureOf(end);
+            throw PeerStart.FailureOf(end);
         return signals.First is { IsCompleted: true, Result: PosixSignal.SIGINT } ? ExitCode.Interrupted : ExitCode.Done;
     }
 }

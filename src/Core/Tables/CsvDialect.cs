@@ -1,4 +1,5 @@
 using System.Buffers;
+using Gossip.Core.Tables;
 
 namespace Gossip.Core;
 

@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>
 /// Cuts a text into lines and fields. A quoted field may have several lines. Comments begin with # above the first row, and with # and a blank below it.

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>The values of a workbook's cells, which refer to its shared texts and to its styles.</summary>
 /// <param name="sharedTexts">The part sharedStrings.xml.</param>

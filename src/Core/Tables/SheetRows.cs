@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Xml;
 using System.Xml.Linq;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>Turns the rows of a sheet into lines with equally many fields.</summary>
 internal static class SheetRows

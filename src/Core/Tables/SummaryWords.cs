@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>The words with which spreadsheets and people label a row of totals or means.</summary>
 internal static class SummaryWords

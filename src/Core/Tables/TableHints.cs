@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>What is known of a table in text before it is read; null leaves a point to detection.</summary>
 internal sealed record TableHints

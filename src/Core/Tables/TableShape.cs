@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>The separator and the columns of a table, found from the rows in its middle: the lines above and below may be prose.</summary>
 internal sealed class TableShape

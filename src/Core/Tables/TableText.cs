@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>
 /// The reader of tables in text, for samples and for links. It finds the dialect and passes on the header and the rows.

@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>The lines above the rows of a table: titles, the header, and further captions such as units.</summary>
 /// <param name="Header">The index of the header; −1 where only the rows can tell whether there is one.</param>

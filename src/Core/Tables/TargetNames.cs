@@ -1,4 +1,4 @@
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>The names that people give to the column that is to be predicted.</summary>
 internal static class TargetNames

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Core.Texts;
 
 namespace Gossip.Core;
 

@@ -1,8 +1,9 @@
 using System.IO.Compression;
 using System.Xml;
 using System.Xml.Linq;
+using Gossip.Core.Texts;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Tables;
 
 /// <summary>One sheet of an Excel workbook (.xlsx, ISO/IEC 29500: XML in a zip archive), as lines of fields with tabs between them.</summary>
 /// <param name="Sheet">The name of the sheet.</param>

@@ -2,7 +2,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Texts;
 
 /// <summary>Makes control characters visible, so that a name from somebody's file cannot command a terminal.</summary>
 internal static class ControlCharacters

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Texts;
 
 /// <summary>Keeps a text in a CSV file from becoming a formula: spreadsheets show a cell that begins with an apostrophe as text.</summary>
 internal static class FormulaGuard

@@ -1,6 +1,6 @@
 using ADRaffy.ENSNormalize;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Texts;
 
 /// <summary>Gives texts that look the same one spelling, so that they name one category, label, site or node.</summary>
 internal static class SameText

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace Gossip.Core;
+namespace Gossip.Core.Texts;
 
 /// <summary>The encoding of one text file: the one that the user names, or else UTF-8, with Windows-1252 for bytes that are no UTF-8.</summary>
 internal sealed class TextDecoding

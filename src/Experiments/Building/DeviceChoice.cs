@@ -1,10 +1,11 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
+using Gossip.Experiments.Config.Earlier;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Streams;
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Building;
 
 /// <summary>From <c>problem.device</c> to the devices of linear losses. Runs on the CPU never load the project Torch.</summary>
 internal static class DeviceChoice
@@ -22,7 +23,7 @@ internal static class DeviceChoice
     {
         if (table is null || OfLinear(experiment, firstNode) is not { } devices)
             return table;
-        return table.Loss is Earlier.HalvedLoss
+        return table.Loss is HalvedLoss
             ? throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved")
             : table with
             {

@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;

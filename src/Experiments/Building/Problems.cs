@@ -1,10 +1,13 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Features.Privacy;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Settings;
-using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Experiments.Running;
 
@@ -82,14 +85,14 @@ internal static class Problems
     }
 
     /// <summary>The options of a process that takes gradients. It opens the device of the given node, and others only when they are used.</summary>
-    private static ProblemOptions OnDevices(Experiment experiment, int? nodes, Objectives.Shares.ISites? sites, int firstNode) => Options(experiment, nodes, sites) with
+    private static ProblemOptions OnDevices(Experiment experiment, int? nodes, ISites? sites, int firstNode) => Options(experiment, nodes, sites) with
     {
         Model = experiment.Problem.Network is null ? null : NetworkModels.Of(experiment, firstNode),
         Devices = DeviceChoice.OfLinear(experiment, firstNode),
     };
 
     /// <summary>All that makes the problem; <paramref name="nodes"/> is null where the data say how many there are.</summary>
-    public static ProblemOptions Options(Experiment experiment, int? nodes, Objectives.Shares.ISites? sites = null)
+    public static ProblemOptions Options(Experiment experiment, int? nodes, ISites? sites = null)
     {
         ProblemSettings settings = experiment.Problem;
         DataSource data = DataSource.Find(experiment.Locate(settings.Data));

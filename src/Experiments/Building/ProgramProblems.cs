@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;

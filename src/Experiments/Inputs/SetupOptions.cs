@@ -1,6 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Running;
@@ -21,7 +22,7 @@ public sealed record SetupOptions
     internal ReadCache? Parsed { get; init; }
 
     /// <summary>The other processes, of a process that builds its own nodes from its own data; null where there are none to ask.</summary>
-    internal Objectives.Shares.ISites? Sites { get; init; }
+    internal ISites? Sites { get; init; }
 
     /// <summary>The tasks that wait for this one, by their paths.</summary>
     internal IReadOnlyList<string> Later { get; init; } = [];

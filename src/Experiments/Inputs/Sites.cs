@@ -1,9 +1,12 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 
-namespace Gossip.Experiments.Settings;
+namespace Gossip.Experiments.Inputs;
 
 /// <summary>The sites of an experiment by name, so that weights, times and speeds need not rely on the order of files.</summary>
 internal static class Sites

@@ -1,9 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 
-namespace Gossip.Experiments.Report;
+namespace Gossip.Experiments.Reports;
 
 /// <summary>The coefficients and deviances of a fit for a terminal, laid out as R's <c>summary(glm(...))</c>.</summary>
 internal static class CoefficientText

@@ -1,7 +1,8 @@
+using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 
-namespace Gossip.Experiments.Report;
+namespace Gossip.Experiments.Reports;
 
 /// <summary>The sections that only the report of a fit has.</summary>
 internal static class FitSections

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Reports;
 
 namespace Gossip.Experiments.Report;
 

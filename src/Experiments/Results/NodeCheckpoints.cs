@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Results;
 
 /// <summary>The files that the processes of a cluster in real time keep in a folder of checkpoints.</summary>
 internal static class NodeCheckpoints

@@ -1,6 +1,7 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Results;
 
 /// <summary>The measurements that an unfinished run has left. A power cut may have taken the end of their file, or all of it.</summary>
 internal static class RecordedRows

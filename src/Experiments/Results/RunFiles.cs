@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Results;
 
 /// <summary>Tells the files that a run has written from a user's files of the same names, which no command deletes or replaces.</summary>
 internal static partial class RunFiles

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 

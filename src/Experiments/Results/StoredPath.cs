@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Results;
 
 /// <summary>Output files are passed on to others, so they name no absolute path.</summary>
 internal static class StoredPath

@@ -1,7 +1,9 @@
 using System.Text.RegularExpressions;
+using Gossip.Experiments.Config.Yaml;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Results;
 
 /// <summary>Keeps a run that can be resumed, or the result of a study, when a new run begins in its folder.</summary>
 internal static partial class UnfinishedRun

@@ -1,5 +1,7 @@
 using Gossip.Core;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Running;

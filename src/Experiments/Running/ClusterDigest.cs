@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Config.Earlier;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Federated;
@@ -74,7 +75,7 @@ public static class ClusterDigest
         byte[] digest = Of(settings);
         // a checkpoint holds only an estimate, which suits any constants: the chart's unchanged example has taken other ones
         KeyValuePair<string, string>[] withoutConstants = [.. settings.Where(pair => pair.Key != "method.constants")];
-        EarlierDigests.Add(digest, Earlier.FirstReleaseSettings.Of(withoutConstants).Select(Of).Prepend(Of(withoutConstants)));
+        EarlierDigests.Add(digest, FirstReleaseSettings.Of(withoutConstants).Select(Of).Prepend(Of(withoutConstants)));
         return digest;
 
         bool IsAgreed(string key) => agreed.Any(a => a.EndsWith('.') ? key.StartsWith(a, StringComparison.Ordinal) : key == a) && !Own.Contains(key);

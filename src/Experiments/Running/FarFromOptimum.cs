@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;

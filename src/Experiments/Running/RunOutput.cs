@@ -1,5 +1,7 @@
 using Gossip.Core;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Sdp;

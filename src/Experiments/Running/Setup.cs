@@ -1,3 +1,5 @@
+using Gossip.Experiments.Families.Fits;
+using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
@@ -112,8 +114,8 @@ public abstract class Setup : IDisposable
     {
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),
-        Methods.Fits.FitOptions => Fits.FitSetup.Of(experiment, options),
-        Methods.Peers.PeerMethod => Peers.PeerSetup.Of(experiment, options),
+        Methods.Fits.FitOptions => FitSetup.Of(experiment, options),
+        Methods.Peers.PeerMethod => PeerSetup.Of(experiment, options),
         _ => GossipSetup.Of(experiment, options),
     };
 

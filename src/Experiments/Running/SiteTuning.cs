@@ -1,9 +1,10 @@
 using Gossip.Core;
-using Gossip.Experiments.Running;
+using Gossip.Experiments.Training;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Shares;
 
-namespace Gossip.Experiments.Training;
+namespace Gossip.Experiments.Running;
 
 /// <summary>
 /// <see cref="Tuning"/> for processes that have only their own rows. Each judges its own rows, and the processes take the scale that

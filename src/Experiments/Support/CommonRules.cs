@@ -1,5 +1,6 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Support;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;

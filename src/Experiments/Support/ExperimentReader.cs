@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Experiments.Earlier;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Training;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Federated;

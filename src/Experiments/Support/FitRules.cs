@@ -1,4 +1,5 @@
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Fits;
 using Gossip.Methods.Online;

@@ -1,10 +1,11 @@
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 
-namespace Gossip.Experiments.Earlier;
+namespace Gossip.Experiments.Support;
 
 /// <summary>
 /// Keys that the first release accepted although they had no effect. Files that have them still run: the key is ignored, with a note.

@@ -2,6 +2,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Objectives;
 using YamlDotNet.RepresentationModel;
 
@@ -36,7 +37,7 @@ internal sealed class NetworkDefaults(Document file)
     private IEnumerable<(string Key, object Value)> OfPeers()
     {
         yield return ("graph", "complete:8");
-        if (LeavesRatesOpen) yield return ("edge-rates.local-steps", Nodes.Peers.PeerSettings.UsualEvery);
+        if (LeavesRatesOpen) yield return ("edge-rates.local-steps", PeerSettings.UsualEvery);
         yield return ("problem.batch", Batch);
         foreach ((string, object) usual in Course("method", Gradients, 1)) yield return usual;
     }

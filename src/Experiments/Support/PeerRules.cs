@@ -1,4 +1,5 @@
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods.Peers;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;

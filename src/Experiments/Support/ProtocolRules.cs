@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods.Federated;
 
 namespace Gossip.Experiments.Support;

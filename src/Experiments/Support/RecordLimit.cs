@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Methods.Online;
 
-namespace Gossip.Experiments.Settings;
+namespace Gossip.Experiments.Support;
 
 /// <summary>Refuses a <c>record.every</c> so small that metrics.csv would fill the disk.</summary>
 internal static class RecordLimit

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Objectives;
 

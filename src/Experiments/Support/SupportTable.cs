@@ -1,6 +1,8 @@
 using Gossip.Core;
-using Gossip.Experiments.Constraints;
-using Gossip.Experiments.Trust;
+using Gossip.Experiments.Features.Constraints;
+using Gossip.Experiments.Features.Privacy;
+using Gossip.Experiments.Features.Robustness;
+using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments.Support;
 

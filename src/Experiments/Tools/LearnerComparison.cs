@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Streams;

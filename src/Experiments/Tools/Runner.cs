@@ -1,5 +1,7 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Launch;
 using Gossip.Experiments.Exports;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
@@ -38,7 +40,7 @@ public static class Runner
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
         experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
-        if (checkpoint is null) Trust.ExactStatistics.Refuse(setup.Experiment);
+        if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
         checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder

@@ -1,8 +1,9 @@
 using Gossip.Core;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
-using Gossip.Experiments.Trust;
+using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments;
 

@@ -1,4 +1,5 @@
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
 
 namespace Gossip.Methods.Linear;

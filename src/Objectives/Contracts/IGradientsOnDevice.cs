@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>Rows whose gradients a device sums.</summary>
 internal interface IGradientsOnDevice

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>An objective whose own optimizer can go on where it was. The caller keeps the state, so checkpoints have it too.</summary>
 internal interface IKeepingTrainer

@@ -1,4 +1,6 @@
-namespace Gossip.Objectives.Shares;
+using Gossip.Objectives.Shares;
+
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>The other processes of a run, as a process sees them that builds its own nodes from its own data.</summary>
 internal interface ISites

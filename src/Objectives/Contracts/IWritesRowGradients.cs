@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>A finite sum with so many parameters that a pass over them is worth saving.</summary>
 internal interface IWritesRowGradients

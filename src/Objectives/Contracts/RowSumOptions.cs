@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Contracts;
 
 /// <summary>What a sum of gradients on a device does beside adding.</summary>
 /// <param name="WantsLoss">Whether the losses are summed too.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Kernels;
 
 /// <summary>Lanczos' method with three vectors. Lost orthogonality repeats eigenvalues, but does not move the greatest (Paige, 1976).</summary>
 internal static class ShortLanczos

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+
 namespace Gossip.Objectives.Likelihoods;
 
 /// <summary>The rows of a linear loss on a device, such as a GPU. Only the parameters go there, and only sums come back.</summary>

@@ -1,3 +1,6 @@
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives;
 
 /// <summary>What step sizes follow from: how curved the nodes' objectives are, and how much more of it a minibatch may show at once.</summary>
@@ -10,7 +13,7 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
     private (double Ascent, double L)? _batch;
 
     /// <summary>The processes of the other nodes, whose minibatches count too; null where all nodes are here.</summary>
-    internal Shares.ISites? Sites { get; init; }
+    internal ISites? Sites { get; init; }
 
     /// <summary>What has become of the objectives since nodes have left.</summary>
     internal Pooling Pooling { get; private init; } = Pooling.None;

@@ -1,7 +1,8 @@
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// A linear loss whose gradients come from a device. All that describes or measures it stays with the objective on the host:

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// Keeps loss and penalties in balance when weighted nodes leave a graph. Node i minimises wᵢℓᵢ + (l2/2)|x|² + r, and the wᵢ of all nodes

@@ -1,5 +1,7 @@
 using System.Buffers;
 using System.Runtime.CompilerServices;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 

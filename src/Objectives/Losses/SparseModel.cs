@@ -1,8 +1,9 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Privacy;
 using MathNet.Numerics.LinearAlgebra;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>
 /// f(x) = (1/m) Σᵣ φᵣ(t) + (l2/2)|x|² on compressed rows, with the predictions t_c = aᵣᵀx_c of C outputs. The parameters of output c stand at

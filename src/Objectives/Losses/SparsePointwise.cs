@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>Compressed rows whose loss is the sum of φ(t_c; b_c) over their targets.</summary>
 internal abstract class SparsePointwise<TLink>(Table data, double l2, TLink link) : SparseModel(data, data.Outputs, l2, link.MaxCurvature)

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>Compressed rows with numbers as targets, of which a prediction t says <paramref name="response"/>(t).</summary>
 internal sealed class SparseRegression<TLink>(Table data, double l2, TLink link, Func<double, double> response)

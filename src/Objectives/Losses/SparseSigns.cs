@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary>Compressed rows with the targets −1 and 1, between which the sign of a prediction decides.</summary>
 internal sealed class SparseSigns<TLink> : SparsePointwise<TLink>, IClassifier

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Losses;
 
 /// <summary><see cref="Softmax"/> on compressed rows.</summary>
 internal sealed class SparseSoftmax : SparseModel, IClassifier

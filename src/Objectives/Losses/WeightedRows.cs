@@ -1,3 +1,4 @@
+using Gossip.Objectives.Losses;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;

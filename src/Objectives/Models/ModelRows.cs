@@ -1,5 +1,8 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Models;
 

@@ -1,4 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Shares;
 

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives;

@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives.Shares;
 

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Streams;

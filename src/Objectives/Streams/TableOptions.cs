@@ -1,3 +1,5 @@
+using Gossip.Objectives.Contracts;
+
 namespace Gossip.Objectives.Streams;
 
 /// <summary>How the rows of a table become a stream.</summary>

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Topology.Files;
 

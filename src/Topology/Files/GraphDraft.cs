@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Topology.Files;
 

@@ -4,6 +4,7 @@ using System.Text.Unicode;
 using System.Xml;
 using System.Xml.Linq;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Topology.Files;
 

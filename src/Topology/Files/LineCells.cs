@@ -1,5 +1,7 @@
 using System.Buffers;
 using Gossip.Core;
+using Gossip.Core.Tables;
+using Gossip.Core.Texts;
 
 namespace Gossip.Topology;
 

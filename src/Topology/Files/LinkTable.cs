@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
 
 namespace Gossip.Topology.Files;
 

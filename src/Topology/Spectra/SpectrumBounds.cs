@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Topology;
+namespace Gossip.Topology.Spectra;
 
 /// <summary>
 /// Upper bounds on χ₁ and χ₂, for large graphs whose exact values would take minutes. They are on the safe side of χ₁χ₂ ≤ κ, and DADAO's

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.Devices;
 
 /// <summary>Measures for <c>gossip doctor</c> how long devices compute. It does nothing in other commands, since it has to wait for the device.</summary>
 internal static class BusyClock

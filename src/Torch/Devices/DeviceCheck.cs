@@ -2,7 +2,7 @@ using Gossip.Core;
 using Gossip.Objectives;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.Devices;
 
 /// <summary>What users are told of a device before a run.</summary>
 internal static class DeviceCheck

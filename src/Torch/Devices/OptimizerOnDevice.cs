@@ -1,7 +1,7 @@
 using Gossip.Methods.Federated;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.Devices;
 
 /// <summary>The built-in <see cref="LocalOptimizer"/>s for flat tensors, with the same formulas and the same rows of state.</summary>
 internal static class OptimizerOnDevice

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.Devices;
 
 /// <summary>Settings of libtorch. TorchSharp lacks most of them, so they are called by their exported names, which Windows spells otherwise.</summary>
 internal static unsafe class Switches

@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -1,6 +1,9 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Losses;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

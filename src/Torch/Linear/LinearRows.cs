@@ -1,6 +1,8 @@
 using System.Runtime.InteropServices;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -1,4 +1,5 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using TorchSharp;
 
 namespace Gossip.Torch;

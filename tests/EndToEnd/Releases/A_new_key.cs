@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.EndToEnd.Tests;

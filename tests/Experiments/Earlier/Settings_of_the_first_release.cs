@@ -1,5 +1,5 @@
 using System.Text.Json;
-using Gossip.Experiments.Earlier;
+using Gossip.Experiments.Config.Earlier;
 
 namespace Gossip.Experiments.Tests;
 

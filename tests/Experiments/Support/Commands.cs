@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Tests;

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Tests;

@@ -1,5 +1,6 @@
 using System.Text;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 

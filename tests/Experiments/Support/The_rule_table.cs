@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments.Tests;
 

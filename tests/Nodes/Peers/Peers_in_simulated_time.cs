@@ -1,4 +1,4 @@
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using static Gossip.Nodes.Tests.SimulatedPeers;
 
 namespace Gossip.Nodes.Tests;

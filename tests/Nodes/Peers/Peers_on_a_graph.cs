@@ -1,4 +1,4 @@
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;

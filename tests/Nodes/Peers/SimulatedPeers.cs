@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 
 namespace Gossip.Nodes.Tests;
 

@@ -1,7 +1,9 @@
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Torch.Tests;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;

@@ -1,5 +1,8 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Features.Privacy;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Online;

@@ -1,10 +1,13 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Families.Peers;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Experiments.Processes;
+namespace Gossip.Experiments.Cluster.Launch;
 
 /// <summary>
 /// Runs a fit or peers on processes of this machine. The processes train as the sites of a study do, and the first that has the agreed
@@ -117,7 +120,7 @@ internal sealed class SiteCluster(Setup setup, ClusterLaunch launch, ClusterSecu
         Measures.Row? measured = SiteRecord.RowOf(SiteRecord.Latest(reports));
         launch.Seen?.Invoke(new(reports) { Point = measured, Tell = poller.Tell });
         double time = reports.Select(report => report.Time).DefaultIfEmpty().Average();
-        options.Planning?.Invoke(Peers.PeerLog.Words(time, _experiment, measured));
+        options.Planning?.Invoke(PeerLog.Words(time, _experiment, measured));
         if (!options.Stop.IsCancellationRequested)
             return;
         if (time == 0)

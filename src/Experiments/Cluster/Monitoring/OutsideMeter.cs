@@ -1,9 +1,12 @@
 using System.ComponentModel;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Experiments.Outside;
 
@@ -35,8 +38,8 @@ public sealed class OutsideMeter
     {
         if (experiment.Problem is not { Data: { } data, IsOfNodes: false }) return experiment.Problem.Program is not null;
         string path = experiment.Locate(data);
-        if (!Path.Exists(path) && !Objectives.SiteFiles.HasWildcard(path)) return true;
-        return Objectives.DataSource.Find(path) is { PerNode: true } source && source.Files.Count < Processes.SiteCount.Of(experiment);
+        if (!Path.Exists(path) && !SiteFiles.HasWildcard(path)) return true;
+        return Objectives.DataSource.Find(path) is { PerNode: true } source && source.Files.Count < SiteCount.Of(experiment);
     }
 
     /// <summary>Measures; null while no epoch has begun, or nobody holds the server.</summary>
@@ -52,6 +55,6 @@ public sealed class OutsideMeter
     /// <summary>Writes the model, with the privacy that it has cost where that is not null; nothing where the run has none.</summary>
     public void WriteModel(RunFolder folder, ReadOnlySpan<double> x, double? epsilon = null)
     {
-        _setup.WriteModel(epsilon is { } ε ? new Trust.ModelStamp(_setup.Experiment, ε).On(folder) : folder, x);
+        _setup.WriteModel(epsilon is { } ε ? new ModelStamp(_setup.Experiment, ε).On(folder) : folder, x);
     }
 }

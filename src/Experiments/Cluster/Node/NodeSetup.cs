@@ -1,11 +1,13 @@
 using System.ComponentModel;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Families.Fits;
+using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
-using Gossip.Experiments.Training;
 using Gossip.Experiments.Trust;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
@@ -36,9 +38,9 @@ public sealed class NodeSetup
     private NodeSetup(LiveFederation federated, IReadOnlyList<int> own, IReadOnlyList<string> warnings) =>
         (Federated, Own, OwnNodes, Warnings) = (federated, [], own, warnings);
 
-    private NodeSetup(Fits.FitSetup fit) => (InLobby, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
+    private NodeSetup(FitSetup fit) => (InLobby, Own, OwnNodes, Warnings) = (fit, [], fit.Parts.Own, fit.Warnings);
 
-    private NodeSetup(Peers.PeerSetup peers) => (InLobby, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
+    private NodeSetup(PeerSetup peers) => (InLobby, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
 
     /// <summary>What all processes of a gossip run agree on in real time; else null.</summary>
     public LiveRun? Live { get; }
@@ -124,8 +126,8 @@ public sealed class NodeSetup
         {
             ServerOptions => OfFederated(experiment, ownOf, options),
             LearnerOptions => OfLearners(experiment, ownOf, options),
-            Methods.Fits.FitOptions => new(Fits.FitSetup.Of(experiment, options, all => ownOf(all, null))),
-            Methods.Peers.PeerMethod => new(Peers.PeerSetup.Of(experiment, options, all => ownOf(all, null))),
+            Methods.Fits.FitOptions => new(FitSetup.Of(experiment, options, all => ownOf(all, null))),
+            Methods.Peers.PeerMethod => new(PeerSetup.Of(experiment, options, all => ownOf(all, null))),
             _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
         };
     }

@@ -1,7 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Experiments.Processes;
 
-namespace Gossip.Experiments.Processes;
+namespace Gossip.Experiments.Cluster.Node;
 
 /// <summary>How the settings of a process are read and checked, whether they come from a command or from a training loop.</summary>
 internal static class ProcessSettings

@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Processes;
+namespace Gossip.Experiments.Cluster.Node;
 
 /// <summary>What a user should know of a run on a cluster in real time.</summary>
 internal static class RealTimeNotes

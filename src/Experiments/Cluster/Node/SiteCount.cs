@@ -1,7 +1,7 @@
 using Gossip.Experiments.Running;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Processes;
+namespace Gossip.Experiments.Cluster.Node;
 
 /// <summary>What an experiment says of its sites without any data.</summary>
 internal static class SiteCount

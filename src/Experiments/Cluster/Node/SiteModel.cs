@@ -12,7 +12,7 @@ using Gossip.Objectives.Streams;
 using Gossip.Sdp;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Processes;
+namespace Gossip.Experiments.Cluster.Node;
 
 /// <summary>What a process knows of the common model, whatever the method's family: how to score it on its own rows, and how to write it.</summary>
 /// <param name="Experiment">The experiment, with the defaults that the set-up has found.</param>

@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Experiments.Families.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Peers;
 using static TorchSharp.torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Cluster.Peers;
 
 /// <summary>The driver of a TorchSharp module in this process. The loop's thread copies and adds; a thread of the node does the arithmetic.</summary>
 internal sealed class ModuleLoop : IPeerDriver, IDisposable

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Peers;
+using Gossip.Experiments.Cluster.Peers;
 using TorchSharp.Modules;
 using static TorchSharp.torch;
 

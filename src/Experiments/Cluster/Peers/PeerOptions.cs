@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Gossip.Core;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 
 namespace Gossip.Experiments;
 

@@ -2,13 +2,15 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Peers;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Cluster.Peers;
 
 /// <summary>From the options of a training loop, in whatever language, to its running node.</summary>
 internal static class PeerStart

@@ -1,10 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Peers;
 using Gossip.Objectives.Programs;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Cluster.Peers;
 
 /// <summary>
 /// A training loop in another process, which has started this one. They share the mirror as a mapped file, and speak in lines

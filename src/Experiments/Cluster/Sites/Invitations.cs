@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Wire;
 using YamlDotNet.RepresentationModel;

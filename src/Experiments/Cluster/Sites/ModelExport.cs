@@ -1,7 +1,7 @@
 using System.Formats.Tar;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Trust;
 using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;

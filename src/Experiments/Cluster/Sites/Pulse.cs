@@ -1,4 +1,4 @@
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Sums;

@@ -2,6 +2,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Cluster.Sites;

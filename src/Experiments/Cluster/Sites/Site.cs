@@ -1,7 +1,9 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Exports;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Studies;

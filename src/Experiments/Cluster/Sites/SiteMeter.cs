@@ -1,12 +1,13 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Constraints;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -1,5 +1,5 @@
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Experiments.Cluster.Sites;

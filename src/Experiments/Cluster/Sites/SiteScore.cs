@@ -1,4 +1,4 @@
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Measures;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;

@@ -1,7 +1,8 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Online;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Families.Fits;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 using Gossip.Objectives.Shares;
@@ -56,7 +57,7 @@ internal static class SiteTable
         }
         if (experiment.Profile.IsFit)
         {
-            foreach (string line in Fits.FitNotes.Disclosure(experiment))
+            foreach (string line in FitNotes.Disclosure(experiment))
                 yield return line;
             yield break;
         }

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
-using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Live;

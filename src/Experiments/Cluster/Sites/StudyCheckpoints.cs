@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Experiments.Cluster.Sites;

@@ -1,6 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Cluster.Node;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Yaml;
 
-namespace Gossip.Experiments.Earlier;
+namespace Gossip.Experiments.Config.Earlier;
 
 /// <summary>
 /// The settings of an experiment as the first release listed them, for the digest of its cluster checkpoints.

@@ -1,7 +1,7 @@
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
-namespace Gossip.Experiments.Earlier;
+namespace Gossip.Experiments.Config.Earlier;
 
 /// <summary>Half of a loss. In the first release, <c>least-squares</c> of a stream was ½(aᵀx − b)², and its stored runs keep that loss.</summary>
 internal sealed class HalvedLoss(RowLoss whole) : RowLoss

@@ -1,4 +1,4 @@
-using Gossip.Experiments.Earlier;
+using Gossip.Experiments.Config.Yaml;
 using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Yaml;

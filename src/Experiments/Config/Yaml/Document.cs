@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Plugins;
 using YamlDotNet.Core;
 using YamlDotNet.RepresentationModel;

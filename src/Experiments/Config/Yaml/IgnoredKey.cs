@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Earlier;
+namespace Gossip.Experiments.Config.Yaml;
 
 /// <summary>A key of an experiment file that has no effect.</summary>
 /// <param name="Path">The key, such as <c>problem.split</c>.</param>

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Experiments.Yaml;
+namespace Gossip.Experiments.Config.Yaml;
 
 /// <summary>
 /// Tells the keys that were added after the third release. That release hashed every default into the digests by which sites, nodes and

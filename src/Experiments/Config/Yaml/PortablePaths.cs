@@ -1,7 +1,8 @@
 using System.Text.RegularExpressions;
+using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
-namespace Gossip.Experiments.Yaml;
+namespace Gossip.Experiments.Config.Yaml;
 
 /// <summary>
 /// Absolute paths in stored files. Such files are passed on, so <c>/home/ada/rows.csv</c> is stored as <c>$here/../../rows.csv</c>.

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Federated;

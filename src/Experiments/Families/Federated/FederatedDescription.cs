@@ -1,10 +1,11 @@
 using Gossip.Core;
+using Gossip.Experiments.Federated;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 
-namespace Gossip.Experiments.Federated;
+namespace Gossip.Experiments.Families.Federated;
 
 /// <summary>The sentences and pictures of a run with servers.</summary>
 internal sealed class FederatedDescription(FederatedSetup setup) : RunDescription

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Families.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;

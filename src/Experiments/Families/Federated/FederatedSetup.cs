@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Families.Federated;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;

@@ -1,9 +1,11 @@
 using Gossip.Core;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Federated;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Experiments.Federated;
 
@@ -18,7 +20,7 @@ internal static class LocalUpdates
     /// <param name="federation">Who is heard how often, and what it counts.</param>
     /// <param name="start">The server's first model; null for the origin.</param>
     /// <param name="sites">The processes of the clients that are not here.</param>
-    public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start, Objectives.Shares.ISites? sites = null)
+    public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start, ISites? sites = null)
     {
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
         double overlap = federation.ExpectedOverlap() * federation.Method.Server.Lasting;
@@ -53,7 +55,7 @@ internal static class LocalUpdates
         if (local.Rate is not null) return update;
         if (!double.IsFinite(problem.Curvature.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
         double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
-        if (local.NeedsAll) rate *= experiment.HasSecretNoise ? Trust.PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start, sites);
+        if (local.NeedsAll) rate *= experiment.HasSecretNoise ? PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start, sites);
         return update with { Rate = rate };
     }
 
@@ -90,7 +92,7 @@ internal static class LocalUpdates
     private static double Steepest(LocalCorrection c, double l) => l > 0 ? Math.Max(l * (1 + c.Mix * c.Ascent * l), c.Proximal) : 0;
 
     /// <summary>|∇F(x₀)|/√d: a step of so much in every coordinate is as long as a gradient step of length 1.</summary>
-    private static double Slope(Problem problem, double[]? start, Objectives.Shares.ISites? sites)
+    private static double Slope(Problem problem, double[]? start, ISites? sites)
     {
         double[] x = new double[Padding.Of(problem.Dimension)], gradient = new double[x.Length];
         start?.CopyTo(x, 0);

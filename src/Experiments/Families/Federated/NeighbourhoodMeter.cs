@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
@@ -6,7 +7,7 @@ using Gossip.Nodes;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Federated;
+namespace Gossip.Experiments.Families.Federated;
 
 /// <summary>Measures servers on a graph on a cluster: the mean of the members' models, against the optimum of the members.</summary>
 internal sealed class NeighbourhoodMeter : ClusterMeter

@@ -1,8 +1,9 @@
+using Gossip.Experiments.Federated;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
 
-namespace Gossip.Experiments.Federated;
+namespace Gossip.Experiments.Families.Federated;
 
 /// <summary>The problem of the clients that take part in a run on a cluster, and what measures models against it.</summary>
 internal sealed class PresentClients

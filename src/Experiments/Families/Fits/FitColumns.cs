@@ -4,7 +4,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>
 /// The role of each prepared feature in a fit. The offset and the row weights are read, held out and split as features, and leave the

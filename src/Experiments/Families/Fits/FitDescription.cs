@@ -2,7 +2,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>How the summary and the report speak of a fit.</summary>
 internal sealed class FitDescription(FitSetup setup) : RunDescription

@@ -3,7 +3,7 @@ using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 using Gossip.Objectives.Likelihoods;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>
 /// The root's part of a fit, on every runtime: it hands totals to the method, measures, and obeys <c>stop</c>. When the fit has ended, one

@@ -1,7 +1,7 @@
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>The members that take the sums of a fit.</summary>
 /// <param name="Sites">The members, with the way of their sums.</param>

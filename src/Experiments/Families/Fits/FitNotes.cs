@@ -5,7 +5,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>What the user should know of a fit, a sentence each.</summary>
 internal static class FitNotes

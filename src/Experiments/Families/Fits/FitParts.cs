@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
@@ -6,7 +7,7 @@ using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Shares;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>The builder of all fits. One process builds all nodes; a process of a cluster builds its own.</summary>
 internal sealed class FitParts

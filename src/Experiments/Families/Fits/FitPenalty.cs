@@ -4,7 +4,7 @@ using Gossip.Methods.Fits;
 using Gossip.Methods.Proximal;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>From <c>problem.l2</c>, <c>problem.regulariser</c> and <c>problem.domain</c> to the penalty of each parameter.</summary>
 internal static class FitPenalty

@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>How far a fit is, over all its attempts.</summary>
 internal sealed record FitProgress

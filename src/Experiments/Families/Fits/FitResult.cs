@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text.Json.Serialization;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>How a fit has ended: all that its files are made of, the same at all members.</summary>
 /// <param name="Reason">Why it ended.</param>

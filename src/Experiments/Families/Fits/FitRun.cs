@@ -3,7 +3,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>A fit within one process, one pass in each unit of time. Its checkpoint is its time: a resumed fit repeats its passes.</summary>
 internal sealed class FitRun(FitSetup setup) : Runnable

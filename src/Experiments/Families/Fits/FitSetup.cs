@@ -8,7 +8,7 @@ using Gossip.Nodes.Sums;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>An experiment that fits the pooled rows by sums, made ready.</summary>
 internal sealed class FitSetup : Setup

@@ -4,7 +4,7 @@ using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 using MathNet.Numerics.Distributions;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>The statistics of a fit that has ended, in the units of the file.</summary>
 /// <param name="setup">The experiment.</param>

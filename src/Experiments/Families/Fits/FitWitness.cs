@@ -7,7 +7,7 @@ using Gossip.Methods.Fits;
 using Gossip.Nodes;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>Writes the files of a fit's result, and adds its facts to a summary.</summary>
 internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness

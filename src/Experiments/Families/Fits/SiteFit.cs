@@ -8,7 +8,7 @@ using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives.Likelihoods;
 
-namespace Gossip.Experiments.Fits;
+namespace Gossip.Experiments.Families.Fits;
 
 /// <summary>
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the

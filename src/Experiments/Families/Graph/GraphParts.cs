@@ -3,6 +3,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 using Gossip.Topology;
 

@@ -1,7 +1,8 @@
 using Gossip.Core;
+using Gossip.Experiments.Online;
 using Gossip.Methods.Online;
 
-namespace Gossip.Experiments.Online;
+namespace Gossip.Experiments.Families.Online;
 
 /// <summary>Tells when the domain of an online learner, and not its data, decided the model.</summary>
 internal static class DomainEdge

@@ -3,7 +3,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;
 
-namespace Gossip.Experiments.Online;
+namespace Gossip.Experiments.Families.Online;
 
 /// <summary>
 /// Gives <c>sea-omd</c> a box that grows where a single learner reads a file, and nothing is said of its domain or steps. No fixed ball suits

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;

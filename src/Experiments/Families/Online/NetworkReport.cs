@@ -1,3 +1,4 @@
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;

@@ -1,12 +1,14 @@
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Shares;
 using Gossip.Objectives.Streams;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Online;
+namespace Gossip.Experiments.Families.Online;
 
 /// <summary>The rows of learners on a graph that each have a file of their own. A process may have only its own learners' files.</summary>
 /// <param name="Together">The rows that are here, as one table.</param>

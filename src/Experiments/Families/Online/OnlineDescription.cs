@@ -1,8 +1,9 @@
 using Gossip.Core;
+using Gossip.Experiments.Online;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Online;
+namespace Gossip.Experiments.Families.Online;
 
 /// <summary>The sentences and pictures of a run of one online learner, or of learners on a graph.</summary>
 internal sealed class OnlineDescription(OnlineSetup setup) : RunDescription

@@ -1,8 +1,11 @@
+using Gossip.Experiments.Features.Privacy;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Core;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Online;
@@ -47,7 +50,7 @@ internal sealed class OnlineFacts : ILearnerFacts
     public double? PrivateGradientBound { get; init; }
 
     /// <summary>The processes that have the other nodes' rows; null where all rows are here.</summary>
-    public Objectives.Shares.ISites? Sites { get; init; }
+    public ISites? Sites { get; init; }
 
     /// <summary>The first key that was left to the rows; null while none was.</summary>
     public string? FromRows { get; private set; }
@@ -68,7 +71,7 @@ internal sealed class OnlineFacts : ILearnerFacts
     {
         "quadratic" or "regression" => 1,
         "linear" or "experts" => 0,
-        _ when _table is not null && _experiment.HasSecretNoise => Trust.PublicCurvature.Smoothness(_experiment, Dimension),
+        _ when _table is not null && _experiment.HasSecretNoise => PublicCurvature.Smoothness(_experiment, Dimension),
         // the theorems ask for it of the expected losses; where rows come in a given order each is its own expectation
         _ when _table is not null && double.IsFinite(_table.Smoothness) => OfRows(_stream.Order == "random" || _stream.LabelShiftPeriods > 0 ? _table.ExpectedSmoothness(byClass: _stream.LabelShiftPeriods > 0) : _table.Smoothness, "smoothness"),
         _ when _table is not null => throw Missing("smoothness", "a number: the smoothness of this loss is unknown"),

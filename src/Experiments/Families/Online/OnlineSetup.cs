@@ -1,6 +1,10 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Experiments.Building;
+using Gossip.Experiments.Config.Earlier;
+using Gossip.Experiments.Families.Online;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
@@ -12,6 +16,7 @@ using Gossip.Nodes;
 using Gossip.Nodes.Online;
 using Gossip.Nodes.Virtual;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
@@ -36,7 +41,7 @@ internal sealed class OnlineSetup : Setup
     private readonly TableReader? _table;
     private readonly ObjectiveProgram? _program;
 
-    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account, Objectives.Shares.ISites? sites) : base(experiment, graph is null ? OfOne : OfMany)
+    private OnlineSetup(Experiment experiment, LossStream stream, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions? comparing, PrivacyAccount? account, ISites? sites) : base(experiment, graph is null ? OfOne : OfMany)
     {
         (Stream, Graph, _table, _program) = (stream, graph, table, program);
         Rounds = stream.Length ?? experiment.Stop.Rounds;
@@ -49,7 +54,7 @@ internal sealed class OnlineSetup : Setup
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         Start = StartOf(experiment);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. Earlier.HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
+        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
         Fingerprint = FingerprintOf();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
@@ -261,7 +266,7 @@ internal sealed class OnlineSetup : Setup
         string path = experiment.Locate(s.File!);
         if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
         TableReader table = TableReader.Read(path, s.OfRows!, experiment.Problem.Table, experiment.Problem.Standardise, experiment.Problem.Bias, experiment.Problem.Scale, reading);
-        table = table with { Loss = Earlier.HalvedLoss.Of(experiment, table.Loss) };
+        table = table with { Loss = HalvedLoss.Of(experiment, table.Loss) };
         return table.Smoothness > 0 ? table : throw Problems.NothingToLearn(experiment.Place("problem", "stream.file"));
     }
 
@@ -286,7 +291,7 @@ internal sealed class OnlineSetup : Setup
     private static LiveStream Live(Experiment experiment, StreamSettings s, LineSource lines)
     {
         ProblemSettings problem = experiment.Problem;
-        return new(lines, Earlier.HalvedLoss.Of(experiment, s.OfRows!.OfRow(s.Classes ?? 0)), new(s.Features)
+        return new(lines, HalvedLoss.Of(experiment, s.OfRows!.OfRow(s.Classes ?? 0)), new(s.Features)
         {
             Names = s.Names,
             Skips = s.OnInvalidLine == "skip",

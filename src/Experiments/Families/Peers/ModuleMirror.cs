@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Torch;
 using static TorchSharp.torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>The mirror of a TorchSharp module on the host, and the copying between the two. The module may be on any device.</summary>
 internal sealed class ModuleMirror : IDisposable

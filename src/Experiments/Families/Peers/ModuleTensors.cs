@@ -3,7 +3,7 @@ using System.Text;
 using TorchSharp;
 using static TorchSharp.torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>A module's trainable weights, then its floating-point buffers, as one row of numbers. Tied weights count once.</summary>
 internal sealed class ModuleTensors

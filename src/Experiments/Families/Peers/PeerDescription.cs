@@ -2,7 +2,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>How the summary and the report speak of peers.</summary>
 internal sealed class PeerDescription(PeerSetup setup) : RunDescription

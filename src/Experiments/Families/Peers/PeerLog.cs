@@ -1,10 +1,11 @@
 using System.Text.Json;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Peers;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>The measurements of peers in real time. Every member keeps them all, so any of them can finish the run.</summary>
 internal sealed class PeerLog(PeerSetup setup)

@@ -1,11 +1,11 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Peers;
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Objectives;
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>The network of one node with its rows: the steps that an experiment file asks for, and the copying that the node asks for.</summary>
 internal sealed class PeerModel : IPeerModel, IDisposable

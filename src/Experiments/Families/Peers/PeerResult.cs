@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>How peers in real time have ended, as all their processes have agreed.</summary>
 /// <param name="Reason">Why they ended.</param>

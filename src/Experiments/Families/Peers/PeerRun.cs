@@ -1,10 +1,10 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>Peers in virtual time. What is measured and saved is the mean of their models. A checkpoint is a time: resuming repeats the steps.</summary>
 internal sealed class PeerRun : Runnable

@@ -1,6 +1,6 @@
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>The score of one model as sums over nodes, which processes can add. All nodes weigh the same, and all test rows.</summary>
 /// <param name="Sums">The nodes with their summed losses and accuracies, the same three for the test rows, and then the confusion matrix.</param>

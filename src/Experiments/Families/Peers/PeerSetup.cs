@@ -5,14 +5,14 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
-using Gossip.Nodes.Peers;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 using Gossip.Sdp;
 using Gossip.Topology;
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>An experiment whose networks train as peers, made ready. It keeps the rows and the start in float32, and lets the problem go.</summary>
 internal sealed class PeerSetup : Setup

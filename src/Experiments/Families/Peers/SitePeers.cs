@@ -2,12 +2,13 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Peers;
 using Gossip.Nodes.Studies;
 using Gossip.Nodes.Sums;
 
-namespace Gossip.Experiments.Peers;
+namespace Gossip.Experiments.Families.Peers;
 
 /// <summary>
 /// A process's part in a run of peers. The loops train and take their final mean by themselves, whatever happens to the study's rounds.

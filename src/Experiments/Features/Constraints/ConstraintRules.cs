@@ -1,11 +1,12 @@
 using Gossip.Core;
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 
-namespace Gossip.Experiments.Constraints;
+namespace Gossip.Experiments.Features.Constraints;
 
 /// <summary>What penalties, domains and the problem of dispatch do not go with.</summary>
 internal static class ConstraintRules

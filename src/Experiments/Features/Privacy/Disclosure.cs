@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Report;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Federated;

@@ -1,8 +1,9 @@
 using Gossip.Core;
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
+using Gossip.Experiments.Trust;
 using Gossip.Objectives;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>Preparations of data that use the rows without noise. They shape the model, so a run with secret noise refuses them.</summary>
 internal static class ExactStatistics

@@ -1,7 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Methods.Federated;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>Keys through which the rows steer a run without any noise.</summary>
 internal static class KeysFromRows

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Trust;

@@ -1,8 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>
 /// The key <c>privacy</c> of model.json. A model is shared without its folder, so its file says what it promises,

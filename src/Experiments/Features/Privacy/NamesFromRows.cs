@@ -3,7 +3,7 @@ using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>
 /// The texts and labels that a model lists because some row has them. No noise hides them: one row with a text of its own shows in the model.

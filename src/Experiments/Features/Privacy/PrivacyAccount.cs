@@ -1,3 +1,4 @@
+using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;

@@ -1,11 +1,11 @@
 using Gossip.Experiments.Settings;
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>Combinations that would break the promise of differential privacy.</summary>
 internal static class PrivacyRules

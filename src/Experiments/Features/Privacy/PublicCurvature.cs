@@ -1,7 +1,7 @@
 using Gossip.Objectives;
 using Gossip.Objectives.Privacy;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>
 /// μ and L of a run with secret noise. Default step sizes follow from them, so they come from the experiment and the dimension, never from rows.

@@ -1,8 +1,8 @@
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>What secure aggregation does not go with.</summary>
 internal static class SecureSumRules

@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Nodes.Live;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Privacy;
 
 /// <summary>
 /// Spent privacy in a folder of checkpoints. Each node that has run there has a file with its count,

@@ -1,10 +1,10 @@
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Rounds;
 using Gossip.Methods.Trust;
 
-namespace Gossip.Experiments.Trust;
+namespace Gossip.Experiments.Features.Robustness;
 
 /// <summary>What aggregators, clipped exchanges and simulated attacks do not go with.</summary>
 internal static class RobustnessRules

@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>An experiment that breaks a rule: a plain one of a family, with changes as for <c>--set</c>.</summary>
 /// <param name="Family">graph, server, learner or network.</param>

@@ -4,7 +4,7 @@ using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Methods.Trust;
 
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>
 /// What code that serves all families may know of a method. It asks for a property here, and not for the method's family,

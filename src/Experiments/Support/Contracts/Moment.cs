@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>When a rule is first asked. No data have been read at any of these moments.</summary>
 internal enum Moment

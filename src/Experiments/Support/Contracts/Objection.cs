@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>The message of a broken rule.</summary>
 /// <param name="Key">The key to change, such as <c>exchange.bits</c>.</param>

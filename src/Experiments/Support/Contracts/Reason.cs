@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>Why a combination of keys is refused.</summary>
 internal enum Reason

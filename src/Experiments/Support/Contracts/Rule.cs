@@ -1,6 +1,6 @@
 using Gossip.Methods;
 
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>A row of the <see cref="SupportTable"/>: a combination of keys that is refused.</summary>
 /// <param name="Name">The rule's name on the page "What runs where".</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Support;
+namespace Gossip.Experiments.Support.Contracts;
 
 /// <summary>Where a run takes place. The command decides that, whatever the file says.</summary>
 [Flags]

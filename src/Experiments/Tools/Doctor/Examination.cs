@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Torch;
 
-namespace Gossip.Experiments.Doctor;
+namespace Gossip.Experiments.Tools.Doctor;
 
 /// <summary>The checks of <c>gossip doctor</c>, in the order in which each needs the ones before it.</summary>
 internal static class Examination

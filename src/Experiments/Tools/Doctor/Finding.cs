@@ -1,4 +1,4 @@
-namespace Gossip.Experiments.Doctor;
+namespace Gossip.Experiments.Tools.Doctor;
 
 /// <summary>The outcome of one check of <c>gossip doctor</c>.</summary>
 /// <param name="Check">What was checked: libraries, devices, gradients, repeatability, dadao, busy share or memory.</param>

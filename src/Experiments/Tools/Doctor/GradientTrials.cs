@@ -1,11 +1,14 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 
-namespace Gossip.Experiments.Doctor;
+namespace Gossip.Experiments.Tools.Doctor;
 
 /// <summary>Compares gradients on a device with the CPU's in float64, and takes each twice to see whether its bits repeat.</summary>
 internal static class GradientTrials

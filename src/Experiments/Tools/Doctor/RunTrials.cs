@@ -4,9 +4,10 @@ using Gossip.Experiments.Settings;
 using Gossip.Experiments.Training;
 using Gossip.Objectives;
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 using static System.FormattableString;
 
-namespace Gossip.Experiments.Doctor;
+namespace Gossip.Experiments.Tools.Doctor;
 
 /// <summary>The checks that run an experiment for a moment.</summary>
 internal static class RunTrials

@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Experiments.Tools.Inspection;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Inspection;

@@ -1,11 +1,12 @@
 using System.Globalization;
+using Gossip.Experiments.Inspection;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
 using Gossip.Topology;
 using Line = (string Text, string Why);
 
-namespace Gossip.Experiments.Inspection;
+namespace Gossip.Experiments.Tools.Inspection;
 
 /// <summary>The lines of a first experiment that depend on its method. They aim at the model that the pooled rows would give.</summary>
 /// <param name="L2">The line of <c>problem.l2</c>.</param>

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 
 namespace Gossip.Experiments.Sweeps;
 

@@ -1,7 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
-using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 
 namespace Gossip.Experiments.Sweeps.Page;

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Experiments.Sweeps;

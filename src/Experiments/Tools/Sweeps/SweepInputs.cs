@@ -1,7 +1,9 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Experiments.Sweeps;
 

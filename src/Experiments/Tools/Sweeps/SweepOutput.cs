@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Exports;
+using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps.Page;
 

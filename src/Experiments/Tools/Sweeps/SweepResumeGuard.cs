@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.Experiments.Sweeps;

@@ -3,6 +3,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
+using Gossip.Experiments.Support.Contracts;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods;
 using Gossip.Objectives;

@@ -1,6 +1,6 @@
 using Gossip.Objectives;
 
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>Rows on a device that can take several steps there, with one upload and one download of the model.</summary>
 internal interface IStepsOnDevice

@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Federated;
+namespace Gossip.Methods.Federated.Optimizers;
 
 /// <summary>Consecutive steps of an optimizer on one node's objective.</summary>
 /// <param name="Optimizer">The optimizer.</param>

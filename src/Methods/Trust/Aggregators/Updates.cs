@@ -1,3 +1,5 @@
+using Gossip.Methods.Trust.Aggregators;
+
 namespace Gossip.Methods.Trust;
 
 /// <summary>The updates of a round side by side, with room to sort and compare them.</summary>

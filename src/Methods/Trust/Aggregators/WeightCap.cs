@@ -1,4 +1,4 @@
-namespace Gossip.Methods.Trust;
+namespace Gossip.Methods.Trust.Aggregators;
 
 /// <summary>
 /// Weights come from the clients, and liars may be the heaviest. So weights are cut at the largest cap under which the f heaviest have at most

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Methods;
-using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;

@@ -3,6 +3,7 @@ using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Sums;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
+using Gossip.Nodes.Engines.Peers;
 
 namespace Gossip.Nodes.Peers;
 

@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Peers;

@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Peers;

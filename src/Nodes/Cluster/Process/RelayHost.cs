@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Gossip.Core.Texts;
 
 namespace Gossip.Nodes.Live;
 
@@ -38,7 +39,7 @@ internal sealed class RelayActor(RelayHost host) : EntranceActor(host)
         foreach (Akka.Cluster.Member member in others)
             host.Remember(member.Address);
         IEnumerable<string?> names = others.Select(member => MemberRoles.Of(member)?.Process).Order(StringComparer.Ordinal);
-        string present = Core.ControlCharacters.Show(string.Join(", ", names));
+        string present = ControlCharacters.Show(string.Join(", ", names));
         if (present != _present)
             host.Notice(present.Length == 0 ? "nobody else is here" : $"here: {present}");
         _present = present;

@@ -1,7 +1,8 @@
 using System.Runtime.InteropServices;
+using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Simulated;
 
-namespace Gossip.Nodes.Clocks;
+namespace Gossip.Nodes.Engines.Clocks;
 
 /// <summary>
 /// The events of another source, where gradients take time as on a real cluster. A tick of a free node starts a gradient.

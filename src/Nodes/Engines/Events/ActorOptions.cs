@@ -1,4 +1,5 @@
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Nodes.Virtual;
 

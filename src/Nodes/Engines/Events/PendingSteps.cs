@@ -2,7 +2,7 @@ using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
 
-namespace Gossip.Nodes.Virtual;
+namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
 /// A node's gradient events since anybody last looked at its model. Its device takes them all at once, before the node's next exchange.

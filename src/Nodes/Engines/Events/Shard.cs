@@ -6,6 +6,9 @@ using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Events;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Virtual;

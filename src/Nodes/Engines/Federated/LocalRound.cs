@@ -1,7 +1,9 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Nodes.Federated;

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Simulated;
@@ -35,7 +36,7 @@ public sealed record Machines
     public required ulong Seed { get; init; }
 
     /// <summary>
-    /// Whether gradients take time between events too, as on a real cluster: see <see cref="Clocks.TimedGradients"/> and <see cref="UnitRule"/>.
+    /// Whether gradients take time between events too, as on a real cluster: see <see cref="TimedGradients"/> and <see cref="UnitRule"/>.
     /// Else they take none, and a node's clock ticks at its speed. It needs <see cref="Overlap"/>.
     /// </summary>
     internal bool TimesGradients { get; init; }

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// Replaces a peer's model by the mean of some peers' models, fragment by fragment, in float32. With one source, that is a copy: a newcomer's start,

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>What a driver does with a part of its model and the same part of the mirror, between two steps of its optimizer.</summary>
 internal enum DriverOrder

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// The Poisson clocks of a peer's edges, as one clock that runs in the peer's steps and draws the edge at each tick.

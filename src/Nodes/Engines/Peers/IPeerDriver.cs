@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// The training loop of a peer, as its node sees it. The loop owns the model. Both share a mirror with one float32 for each weight and statistic.

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>A model with its rows and its optimizer, whose loop Gossip runs itself. Only <see cref="Mirror"/> is for other threads than the loop's.</summary>
 internal interface IPeerModel

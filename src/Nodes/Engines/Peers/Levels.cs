@@ -1,7 +1,7 @@
 using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>Sixteen whole numbers of a <see cref="GridCode"/>: bytes where they travel, and float32 where they are computed with.</summary>
 internal static class Levels

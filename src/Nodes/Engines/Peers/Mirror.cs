@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>The memory that a node shares with its driver. One task at a time holds a fragment, and the driver has at most one order for it.</summary>
 internal sealed class Mirror(Fragments fragments, IPeerDriver driver)

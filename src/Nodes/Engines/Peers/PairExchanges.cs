@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// The exchanges of fragments between pairs of peers. One end proposes a fragment, and the other accepts it if it is free. Both take snapshots

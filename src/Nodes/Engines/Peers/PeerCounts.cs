@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>What one or more peers have done.</summary>
 /// <param name="Steps">The steps of their loops.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>What peers say to each other, beside the bytes that some kinds carry. A message arrives once or not at all.</summary>
 /// <param name="Kind">What the message says.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>The kinds of <see cref="PeerMessage"/>.</summary>
 internal enum PeerMessageKind

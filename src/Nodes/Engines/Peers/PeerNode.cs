@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// The node beside a training loop, as a state machine without clocks, threads or sockets. It leads the loop through the <see cref="PeerPhase"/>s.

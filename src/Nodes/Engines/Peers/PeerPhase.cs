@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>Where a peer is in its life, in order.</summary>
 internal enum PeerPhase

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>The other peers by their addresses. A peer is present while its greetings arrive, so that any number of survivors go on.</summary>
 /// <param name="silence">Seconds without a greeting after which a peer counts as gone.</param>

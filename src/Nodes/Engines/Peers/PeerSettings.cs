@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>What a peer is told at its start.</summary>
 /// <param name="Name">Its name in notices.</param>

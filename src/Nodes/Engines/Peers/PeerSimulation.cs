@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
 /// The <see cref="PeerNode"/>s of a graph in virtual time, in which a step at speed 1 lasts 1. Nothing is lost and nobody leaves, so the

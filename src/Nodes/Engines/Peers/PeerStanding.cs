@@ -1,8 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Core.Texts;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>What a peer says of itself.</summary>
 /// <param name="Name">Its name in notices.</param>

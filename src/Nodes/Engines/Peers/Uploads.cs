@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>Answers other peers' requests for fragments in float32. A request waits until its fragment is free, and the driver has copied it.</summary>
 internal sealed class Uploads(Mirror mirror, IPeerLinks links)

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Simulated;
 
 namespace Gossip.Nodes.Clocks;

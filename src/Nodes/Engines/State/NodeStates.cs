@@ -2,6 +2,7 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.State;
 using Gossip.Objectives;
 using Gossip.Objectives.Privacy;
 

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
 
-namespace Gossip.Nodes;
+namespace Gossip.Nodes.Engines.State;
 
 /// <summary>Where gradients take time: which nodes are computing one, and the x that each started from.</summary>
 internal sealed class StartedGradients(int nodes, int dimension)

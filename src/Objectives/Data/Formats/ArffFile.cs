@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
 
 namespace Gossip.Objectives;
 

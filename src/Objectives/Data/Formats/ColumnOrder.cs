@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Matches the columns of several files by name, so that sites may export them in any order.</summary>
 internal static class ColumnOrder

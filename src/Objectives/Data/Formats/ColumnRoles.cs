@@ -1,5 +1,6 @@
 using System.IO.Enumeration;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 

@@ -1,4 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Chooses the target where the user names none: the column y, or else one called label or target, or else the last.</summary>
 internal static class DefaultTarget

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,6 +1,8 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Reads files that belong together. They are written alike, so one file may settle what another leaves in doubt.</summary>
 internal static class FileGroup

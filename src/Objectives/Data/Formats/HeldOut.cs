@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 using Row = System.Collections.Generic.IEnumerable<(string Name, System.Text.Json.JsonElement Value)>;
 
 namespace Gossip.Objectives;

@@ -2,7 +2,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Row = System.Collections.Generic.IEnumerable<(string Name, System.Text.Json.JsonElement Value)>;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>The rows of a table that is one JSON value: every orientation of pandas' <c>to_json</c>, lists by column, and LEAF's data sets.</summary>
 internal static class JsonTables

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Recognises the federated data sets of LEAF: JSON with the samples of each user. <see cref="JsonTables"/> reads them.</summary>
 internal static partial class LeafFile

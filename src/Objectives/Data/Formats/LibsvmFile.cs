@@ -1,5 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

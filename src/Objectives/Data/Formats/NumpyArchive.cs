@@ -1,5 +1,6 @@
 using System.IO.Compression;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives;
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Parses JSON as Python's json module writes it, with NaN and Infinity among the numbers.</summary>
 internal static partial class PythonJson

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Finds the data of each site in folders, and tells the sites' names from the paths.</summary>
 internal static class SiteFiles

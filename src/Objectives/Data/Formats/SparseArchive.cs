@@ -1,8 +1,9 @@
 using System.IO.Compression;
 using System.Text;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>A matrix that <c>scipy.sparse.save_npz</c> wrote, as CSR, CSC or COO. Entries may come in any order, and duplicates are added.</summary>
 internal static class SparseArchive

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>Gives sparse files that belong together one width and one storage.</summary>
 internal static class SparseFiles

@@ -1,5 +1,9 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Tables;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Formats;
 
 /// <summary>A table that is stored as a folder of parts, as Spark, Arrow and LEAF write it. A subfolder such as year=2024 adds a column.</summary>
 internal static class TableParts

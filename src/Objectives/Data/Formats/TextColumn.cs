@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives;

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

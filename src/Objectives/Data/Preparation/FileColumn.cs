@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Data.Tables;
+
 namespace Gossip.Objectives;
 
 /// <summary>Whether features differ so much in size that steps for the largest are far too short for the others.</summary>

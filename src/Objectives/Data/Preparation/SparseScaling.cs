@@ -1,3 +1,5 @@
+using Gossip.Objectives.Data.Tables;
+
 namespace Gossip.Objectives;
 
 /// <summary>Standardises compressed rows. Subtracting a mean would fill a column, so only <see cref="SparseRows.FullColumns"/> are centred.</summary>

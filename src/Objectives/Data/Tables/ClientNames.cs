@@ -1,7 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>The names in a client column. They are texts even where they look like numbers: 1.1 and 1.10 are two clients.</summary>
 internal static class ClientNames

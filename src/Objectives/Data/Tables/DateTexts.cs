@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Reads the dates of a column as days since 1970. All dates must fit one order of day, month and year, and no other.</summary>
 internal static partial class DateTexts

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Texts;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>
 /// Words such as None and NA, which mean a missing value among numbers and may be a category among texts. A gap remembers its word in

@@ -1,6 +1,6 @@
 using System.Collections;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Some names followed by one more, without a copy: sparse rows may have millions of columns.</summary>
 internal sealed class NamesWithLast(IReadOnlyList<string> names, string last) : IReadOnlyList<string>

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Collects <see cref="SparseRows"/> entry by entry. Within a row, columns must ascend.</summary>
 /// <param name="expected">The number of entries to make room for; more may come.</param>

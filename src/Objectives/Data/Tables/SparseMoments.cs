@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>The moments of the columns of sparse rows, with their zeros and without their gaps, in two passes over the entries.</summary>
 internal sealed class SparseMoments

@@ -1,6 +1,6 @@
 using Gossip.Core;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Compressed rows (CSR): each row lists its entries by ascending column, and all its other numbers are 0.</summary>
 /// <param name="width">The number of columns.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>The size of sparse files, from which all who hold some of them choose one width and one storage.</summary>
 /// <param name="FirstIndex">The index of the first column; null for files that state their width.</param>

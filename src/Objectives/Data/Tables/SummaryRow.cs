@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Core.Tables;
 
-namespace Gossip.Objectives;
+namespace Gossip.Objectives.Data.Tables;
 
 /// <summary>Recognises a row of totals or means at the end of a table.</summary>
 internal static class SummaryRow
