@@ -68,13 +68,20 @@ public static class ClusterDigest
         return [.. Encoding.UTF8.GetBytes($"{facts}optimal={isOptimal}\n"), .. MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()), .. Encoding.UTF8.GetBytes(rates)];
     }
 
+    /// <summary>A checkpoint holds only an estimate, which suits any constants, and the chart's example has taken other ones. A method without further keys is one word.</summary>
+    private static KeyValuePair<string, string>[] WithoutConstants(KeyValuePair<string, string>[] settings)
+    {
+        KeyValuePair<string, string>[] others = [.. settings.Where(pair => pair.Key != "method.constants")];
+        bool isWord = others.Length < settings.Length && others.Count(pair => pair.Key.StartsWith("method.", StringComparison.Ordinal)) == 1;
+        return [.. others.Select(pair => isWord && pair.Key == "method.name" ? new("method", pair.Value) : pair)];
+    }
+
     /// <summary>The hash of the agreed settings, the sizes and the rest. The first release listed the settings in another way, which its checkpoints still show.</summary>
     private static byte[] Hash(Experiment experiment, string[] agreed, int dimension, int nodes, byte[] rest)
     {
         KeyValuePair<string, string>[] settings = [.. experiment.HashedSettings().Where(pair => IsAgreed(pair.Key))];
         byte[] digest = Of(settings);
-        // a checkpoint holds only an estimate, which suits any constants: the chart's unchanged example has taken other ones
-        KeyValuePair<string, string>[] withoutConstants = [.. settings.Where(pair => pair.Key != "method.constants")];
+        KeyValuePair<string, string>[] withoutConstants = WithoutConstants(settings);
         EarlierDigests.Add(digest, FirstReleaseSettings.Of(withoutConstants).Select(Of).Prepend(Of(withoutConstants)));
         return digest;
 
