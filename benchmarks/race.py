@@ -53,8 +53,8 @@ def slow_at_random(node: int) -> float:
 
 RACES = {
     "cheap": Race("complete:2", 0),
-    "paper": Race("complete:2", 0, constants="paper"),
     "equal": Race("complete:4", 0.02),
+    "paper": Race("complete:4", 0.02, constants="paper"),
     "straggler": Race("complete:4", 0.02, first_is_slow),
     "random": Race("ring:16", 0.05, slow_at_random),
 }
