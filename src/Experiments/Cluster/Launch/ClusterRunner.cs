@@ -144,7 +144,8 @@ internal static class ClusterRunner
     /// <summary>Removes the processes' files, and the folder unless it has files of the user.</summary>
     private static void Remove(string recordings)
     {
-        foreach (string file in RecordingsIn(recordings)) File.Delete(file);
+        // a process that was killed has left its lock
+        foreach (string file in Directory.GetFiles(recordings, ".p*.csv.lock").Concat(RecordingsIn(recordings))) File.Delete(file);
         if (!Directory.EnumerateFileSystemEntries(recordings).Any()) Directory.Delete(recordings);
     }
 
