@@ -114,7 +114,7 @@ public sealed class Files_as_people_save_them : IDisposable
         string rows = _shell[_shell.Write("one/rows.csv", "a,y\n1,2\n2,3\n3,5\n4,6\n")];
         string file = _shell.Write(
             "one/run.yaml",
-            "problem: { loss: least-squares, l2: 1 }\ngraph: path:2\nstop: { time: 200000 }\nrecord: { every: 1000 }"
+            "problem: { loss: least-squares, l2: 1 }\ngraph: path:2\nstop: { time: 2000000 }\nrecord: { every: 10000 }"
         );
         Experiment experiment = Experiment.Read(_shell[file], [$"problem.data={rows}", $"problem.test={rows}"]);
         using CancellationTokenSource stop = new();
