@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Objectives;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;

@@ -2,8 +2,8 @@ using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Families.Fits;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Tests;
 

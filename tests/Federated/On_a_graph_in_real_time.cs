@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Proximal;
+using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;

@@ -1,5 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
+using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Tests;

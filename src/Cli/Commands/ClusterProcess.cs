@@ -17,6 +17,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;

@@ -6,6 +6,7 @@ using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
+using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cli.Commands;

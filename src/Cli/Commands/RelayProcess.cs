@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Experiments.Cluster.Peers;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Cli.Commands;

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 using Gossip.Experiments.Config.Earlier;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Streams;
-using Gossip.Torch;
+using Gossip.Torch.LinearLosses;
 
 namespace Gossip.Experiments.Building;
 

@@ -1,7 +1,9 @@
 using System.Text.Json;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Running;
 

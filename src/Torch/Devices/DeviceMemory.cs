@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Core;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.Devices;
 
 /// <summary>Moves numbers to a device and back, and words the failure of a device that is full.</summary>
 internal static class DeviceMemory

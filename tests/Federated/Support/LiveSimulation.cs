@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;

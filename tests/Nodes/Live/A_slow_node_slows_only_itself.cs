@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Cluster;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Machines;
 
 namespace Gossip.Nodes.Tests;
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

@@ -12,7 +12,7 @@ public class Only_known_messages_are_read
     [Fact]
     public async Task Of_all_that_Akka_can_write()
     {
-        using Wire.Switchboard board = new(new() { Identity = "own" });
+        using Cluster.Connections.Switchboard board = new(new() { Identity = "own" });
         using ActorSystem own = ProcessHost.StartSystem(new() { Name = "own", Nodes = [0] }, new([0], 1), board);
         using ActorSystem other = ActorSystem.Create("other", ConfigurationFactory.ParseString("akka { stdout-loglevel = OFF, loglevel = OFF, actor.provider = cluster, remote.dot-netty.tcp { hostname = 127.0.0.1, port = 0 } }"));
         IInternalActorRef somebody = (IInternalActorRef)other.DeadLetters;

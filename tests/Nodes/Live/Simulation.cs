@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;

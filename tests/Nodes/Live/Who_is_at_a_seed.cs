@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Tests;
 

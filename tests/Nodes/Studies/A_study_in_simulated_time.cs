@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Studies;
+using Gossip.Nodes.Cluster.Studies;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Studies;

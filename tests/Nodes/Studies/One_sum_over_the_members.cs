@@ -1,4 +1,4 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Studies;

@@ -1,4 +1,4 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Nodes.Tests.Studies;
 

@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json;
 using Gossip.Core;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Nodes.Tests.Studies;
 

@@ -5,6 +5,7 @@ using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
+using Gossip.Torch.LinearLosses;
 
 namespace Gossip.Torch.Tests;
 

@@ -4,6 +4,7 @@ using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

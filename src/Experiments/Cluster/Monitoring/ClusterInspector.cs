@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Families.Fits;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;

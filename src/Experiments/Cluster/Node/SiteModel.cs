@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Experiments.Families.Peers;
+using Gossip.Nodes.Cluster.Peers;
 using Gossip.Nodes.Engines.Peers;
-using Gossip.Nodes.Peers;
 using static TorchSharp.torch;
 
 namespace Gossip.Experiments.Cluster.Peers;

@@ -5,9 +5,9 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Peers;
 using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Peers;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Experiments.Cluster.Peers;

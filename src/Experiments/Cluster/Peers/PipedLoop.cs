@@ -2,8 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using Gossip.Core;
 using Gossip.Core.Texts;
+using Gossip.Nodes.Cluster.Peers;
 using Gossip.Nodes.Engines.Peers;
-using Gossip.Nodes.Peers;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Experiments.Cluster.Peers;

@@ -2,7 +2,7 @@ using System.Formats.Tar;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -1,7 +1,8 @@
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Trust;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

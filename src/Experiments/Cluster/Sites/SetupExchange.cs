@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Gossip.Core;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Shares;
 

@@ -5,9 +5,11 @@ using Gossip.Experiments.Exports;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

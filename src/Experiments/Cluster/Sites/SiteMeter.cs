@@ -4,8 +4,8 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Sums;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 

@@ -1,6 +1,6 @@
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -4,9 +4,9 @@ using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

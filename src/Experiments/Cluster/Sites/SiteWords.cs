@@ -1,6 +1,6 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Studies;
+using Gossip.Nodes.Cluster.Studies;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Nodes.Studies;
+using Gossip.Nodes.Cluster.Studies;
 
 namespace Gossip.Experiments.Cluster.Sites;
 

@@ -1,5 +1,5 @@
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
 namespace Gossip.Experiments.Families.Fits;
 

@@ -4,7 +4,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 

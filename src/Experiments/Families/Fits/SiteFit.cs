@@ -4,8 +4,8 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives.Likelihoods;
 
 namespace Gossip.Experiments.Families.Fits;

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Peers;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Engines.Peers;
-using Gossip.Nodes.Peers;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Families.Peers;
 

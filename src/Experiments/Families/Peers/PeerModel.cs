@@ -4,6 +4,7 @@ using Gossip.Methods.Peers;
 using Gossip.Nodes.Engines.Peers;
 using Gossip.Objectives;
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 
 namespace Gossip.Experiments.Families.Peers;
 

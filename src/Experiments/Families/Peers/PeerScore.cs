@@ -1,4 +1,5 @@
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 
 namespace Gossip.Experiments.Families.Peers;
 

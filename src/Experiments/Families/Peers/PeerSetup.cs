@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
@@ -11,6 +12,7 @@ using Gossip.Objectives.Models;
 using Gossip.Sdp;
 using Gossip.Topology;
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 
 namespace Gossip.Experiments.Families.Peers;
 

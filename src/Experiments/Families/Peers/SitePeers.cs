@@ -2,11 +2,11 @@ using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Peers;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Studies;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Engines.Peers;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Peers;
-using Gossip.Nodes.Studies;
-using Gossip.Nodes.Sums;
 
 namespace Gossip.Experiments.Families.Peers;
 

@@ -7,6 +7,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 using Gossip.Torch;
 using Gossip.Torch.Devices;
+using Gossip.Torch.LinearLosses;
 
 namespace Gossip.Experiments.Tools.Doctor;
 

@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Live;
 /// the leader puts that together and, when it has changed by a factor of two somewhere, tells all a new table, from
 /// which every process plans the same rates. Tables are told again and again, so one that is lost comes later.
 /// </summary>
-internal sealed class EdgeCostEstimator(LiveHost host, Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
 {
     private const int Enough = 20;
     private const string Word = "trips";

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Gossip.Methods;
 using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;

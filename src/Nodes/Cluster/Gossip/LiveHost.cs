@@ -5,6 +5,10 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Topology;
@@ -34,7 +38,7 @@ public sealed class LiveHost : ProcessHost
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
-        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Simulated.UnitRule.LongestGradient };
+        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = UnitRule.LongestGradient };
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         for (int k = 0; k < _nodes.Length; k++)
         {

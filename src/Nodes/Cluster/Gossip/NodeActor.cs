@@ -1,6 +1,9 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Machines;
 
 namespace Gossip.Nodes.Live;
 
@@ -63,7 +66,7 @@ internal sealed class NodeActor : UntypedActor
                 _waiting = Math.Min(MostGathered, _waiting + 1);
                 break;
             case GradientTick:
-                if (_isComputing) _waiting = Math.Min(Simulated.UnitRule.MostWaitingTicks, _waiting + 1);
+                if (_isComputing) _waiting = Math.Min(UnitRule.MostWaitingTicks, _waiting + 1);
                 else Compute(time, now);
                 break;
             case GradientDone done:

@@ -3,9 +3,10 @@ using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Remote.Transport;
 using Google.Protobuf;
-using Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>Akka's frames on one connection, each behind its length. Reading and writing have their own threads, so a busy pool delays no heartbeat.</summary>
 #pragma warning disable CA1001 // The queue has no handle, and Akka never disposes of an association.

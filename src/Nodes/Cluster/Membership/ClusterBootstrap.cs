@@ -3,6 +3,9 @@ using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -19,7 +22,7 @@ internal sealed class ClusterBootstrap : IMembership
     private const double RelayPatience = 8;
 
     private readonly ICandidate _host;
-    private readonly Cluster _cluster;
+    private readonly Akka.Cluster.Cluster _cluster;
     private readonly ActorSystem _system;
     private readonly IActorRef _self;
     private readonly Admission _admission;
@@ -34,7 +37,7 @@ internal sealed class ClusterBootstrap : IMembership
     private int _isUntried;
     private volatile bool _isHiding;
 
-    public ClusterBootstrap(ICandidate host, Cluster cluster, ActorSystem system, IActorRef self)
+    public ClusterBootstrap(ICandidate host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
     {
         (_host, _cluster, _system, _self) = (host, cluster, system, self);
         // Names, such as those of pods, may be found only by and by.

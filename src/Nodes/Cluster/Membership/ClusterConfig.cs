@@ -1,4 +1,5 @@
 using Akka.Configuration;
+using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Live;
 
@@ -52,7 +53,7 @@ internal static class ClusterConfig
             untrusted-mode = on
             trusted-selection-paths = ["/user/member", "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
             enabled-transports = ["akka.remote.switchboard"]
-            switchboard.transport-class = "Gossip.Nodes.Live.SwitchboardTransport, Gossip.Nodes"
+            switchboard.transport-class = "Gossip.Nodes.Cluster.Membership.SwitchboardTransport, Gossip.Nodes"
             handshake-timeout = {{SwitchboardTransport.Patience}}s
           }
           cluster {

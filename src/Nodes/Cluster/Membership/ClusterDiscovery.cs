@@ -1,5 +1,7 @@
 using System.ComponentModel;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

@@ -4,6 +4,9 @@ using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -147,7 +150,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         {
             await Finish().ConfigureAwait(false);
             if (withAll || Interlocked.Exchange(ref _system, null) is not { } system) return;
-            if (TakesLeave) await Waits.Explain(Leave(Cluster.Get(system)), () => Notice("leaving; waiting for the other processes to confirm")).ConfigureAwait(false);
+            if (TakesLeave) await Waits.Explain(Leave(Akka.Cluster.Cluster.Get(system)), () => Notice("leaving; waiting for the other processes to confirm")).ConfigureAwait(false);
             // a gradient that takes long keeps nobody waiting
             await Task.WhenAny(_terminated = system.Terminate(), Task.Delay(EndPatience)).ConfigureAwait(false);
         }
@@ -306,12 +309,12 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     /// <summary>The lanes of the other members, without mere relays; replicas in the order of their numbers.</summary>
     private protected ImmutableArray<PeerAddress> Others() => _system is not { } system ? []
-        : [.. Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Cluster.Get(system).SelfUniqueAddress && !MemberRoles.IsRelay(m)).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.LaneOf(m))];
+        : [.. Akka.Cluster.Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Akka.Cluster.Cluster.Get(system).SelfUniqueAddress && !MemberRoles.IsRelay(m)).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.LaneOf(m))];
 
     private async Task Begin()
     {
         ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : StartSystem(Options, Roles, Board);
-        Cluster cluster = Cluster.Get(system);
+        Akka.Cluster.Cluster cluster = Akka.Cluster.Cluster.Get(system);
         Address = PeerAddress.Of(cluster.SelfAddress);
         Props member = Populate(system);
         _system = system;
@@ -339,13 +342,13 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     }
 
     /// <summary>Until the others have let this process go, as long as one of them stays and can hear of it.</summary>
-    private static async Task Leave(Cluster cluster)
+    private static async Task Leave(Akka.Cluster.Cluster cluster)
     {
         Task left = cluster.LeaveAsync();
         for (long began = Stopwatch.GetTimestamp(); SomebodyStays(cluster) && Stopwatch.GetElapsedTime(began) < LeavePatience;)
             if (await Task.WhenAny(left, Task.Delay(Glance)).ConfigureAwait(false) == left) return;
     }
 
-    private static bool SomebodyStays(Cluster cluster) =>
+    private static bool SomebodyStays(Akka.Cluster.Cluster cluster) =>
         cluster.State.Members.Except(cluster.State.Unreachable).Any(m => m.UniqueAddress != cluster.SelfUniqueAddress && m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up);
 }

@@ -1,7 +1,8 @@
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>The actor of a process without nodes. It finds the way into the cluster, and looks at the members several times a second.</summary>
 internal abstract class EntranceActor : UntypedActor, IWithTimers
@@ -16,7 +17,7 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected Cluster Cluster { get; } = Cluster.Get(Context.System);
+    protected Akka.Cluster.Cluster Cluster { get; } = Akka.Cluster.Cluster.Get(Context.System);
 
     /// <summary>Acts on the members as they are now.</summary>
     protected abstract void Look();

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Akka.Actor;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A place in a cluster that one host passes to the next, so that the process stays a member when its nodes begin.</summary>
 /// <param name="Board">The connections.</param>

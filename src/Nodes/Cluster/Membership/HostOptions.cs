@@ -1,5 +1,8 @@
 using System.ComponentModel;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Vitals;
 using Gossip.Nodes.Wire;
 

@@ -1,4 +1,5 @@
 using Akka.Actor;
+using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>What a notice is about. Code decides by the kind who sees a notice; its text is for people alone.</summary>
 internal enum NoticeKind

@@ -1,7 +1,10 @@
 using System.Net.Sockets;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A look at an address before Akka dials it, which could not tell why it gets no answer.</summary>
 /// <param name="State">What stands at the address.</param>

@@ -2,9 +2,11 @@ using Akka.Actor;
 using Akka.Actor.Setup;
 using Akka.Configuration;
 using Akka.Remote.Transport;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>Akka.Remote over a <see cref="Switchboard"/>, by Akka's contract for transports. It owns no port, so the port outlives an actor system.</summary>
 internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, IDisposable

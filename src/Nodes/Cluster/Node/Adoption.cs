@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Live;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// A node that has no model of its own yet. It takes no part until a neighbour has given it the model that the cluster has learned, or has

@@ -1,10 +1,11 @@
 using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>Where a node's estimate comes from. Of the members' estimates, only those from the best source count.</summary>
 internal enum EstimateSource

@@ -3,6 +3,8 @@ using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Kernels;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

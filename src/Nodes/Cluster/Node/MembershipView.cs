@@ -1,7 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 using Gossip.Topology;

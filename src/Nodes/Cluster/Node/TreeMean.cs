@@ -1,6 +1,7 @@
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Node;
 
 /// <summary>
 /// One node's part in a mean of vectors over a spanning tree. Subtotals travel up, and the root's mean travels down, so all nodes get the

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>The share of the wall clock's time in which a node has computed lately: over about ten seconds, or ten gradients if that is longer.</summary>
 internal sealed class BusyShare

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Pacing;
 
 namespace Gossip.Nodes.Live;
 

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using Akka.Actor;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>What a process tells the others, so that all compute the same unit of time.</summary>
 /// <param name="Need">The unit that its exchanges, clocks and mailboxes need, in seconds.</param>

@@ -1,8 +1,9 @@
 using System.Collections.Immutable;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Live;
 using static System.FormattableString;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>Names slow nodes once, when they have lengthened the unit of time or biased the model for some seconds.</summary>
 internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> notice)

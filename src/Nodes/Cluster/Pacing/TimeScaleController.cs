@@ -3,7 +3,8 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Globalization;
 using Akka.Actor;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Machines;
 
 namespace Gossip.Nodes.Live;
 

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Nodes.Engines.Peers;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Cluster.Peers;
 
 /// <summary>The driver of one node of a <see cref="PeerGroup"/>: a thread that trains until the common clock has reached the run's end.</summary>
 internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable

@@ -2,10 +2,11 @@ using System.Buffers;
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Cluster.Peers;
 
 /// <summary>
 /// The peers of an experiment that one process hosts, in real time. Each loop has a thread, and one more thread calls all their nodes.

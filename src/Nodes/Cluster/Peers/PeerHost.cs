@@ -3,11 +3,12 @@ using System.Runtime.InteropServices;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Cluster.Peers;
 
 /// <summary>
 /// The process of a <see cref="PeerNode"/>. Akka.Cluster admits it and tells it of the other members, and the transport carries its messages.

@@ -1,7 +1,7 @@
 using Gossip.Nodes.Engines.Peers;
 using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Peers;
+namespace Gossip.Nodes.Cluster.Peers;
 
 /// <summary>Where a peer stands.</summary>
 /// <param name="Phase">Where it is in its life.</param>

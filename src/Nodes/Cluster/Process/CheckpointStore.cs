@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>A folder of nodes' checkpoints as whole files, for processes that bring each other's folders up to date.</summary>
 /// <param name="folder">The folder.</param>

@@ -1,6 +1,8 @@
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// Lets checkpoints follow their nodes between replicas that each have their own disk (docs/adr/0020-shares-follow-the-number-of-processes.md).

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Process;
 
 namespace Gossip.Nodes.Live;
 
@@ -8,7 +9,7 @@ namespace Gossip.Nodes.Live;
 /// Spreads orders among the processes of a cluster. Who hears something new tells every member once, and whoever comes later when it
 /// comes; the leader tells all again and again, and is told by all, so one that is lost comes later.
 /// </summary>
-internal sealed class ControlReplicator(ProcessHost host, Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class ControlReplicator(ProcessHost host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
 {
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(3);
     private readonly HashSet<UniqueAddress> _told = [];

@@ -1,8 +1,11 @@
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// A member of a cluster whose nodes do not exist yet, because they depend on sums over the members. It passes its place on to the host of

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -23,14 +25,14 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
     protected MembershipListener(ProcessHost host)
     {
         _host = host;
-        Cluster = Cluster.Get(Context.System);
+        Cluster = Akka.Cluster.Cluster.Get(Context.System);
         _entrance = new(host, Cluster, Context.System, Self);
         _orders = new(host, Cluster, Context.System, Self);
     }
 
     public ITimerScheduler Timers { get; set; } = null!;
 
-    protected Cluster Cluster { get; }
+    protected Akka.Cluster.Cluster Cluster { get; }
 
     protected override void PreStart()
     {

@@ -3,6 +3,7 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Programs;

@@ -1,7 +1,9 @@
 using Akka.Actor;
 using Gossip.Core.Texts;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>A member without data. It is the meeting point of members that only dial out, and takes part in no sum.</summary>
 internal sealed class RelayHost : ClusterHost

@@ -1,7 +1,9 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// Lets a visitor without data send a model's numbers to a process, and get the model's files back. Only peers that the lane has let in

@@ -1,8 +1,9 @@
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>The mean of all models, which a visitor hands in before a stop. Nodes save it in the place of their own models.</summary>
 internal sealed class SharedMean

@@ -1,10 +1,17 @@
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>Connects a process's <see cref="SharedSpending"/> to Akka's membership.</summary>
-internal sealed class SpendingReplicator(SharedSpending spending, ProcessHost host, Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class SpendingReplicator(
+    SharedSpending spending,
+    ProcessHost host,
+    Akka.Cluster.Cluster cluster,
+    ActorSystem system,
+    IActorRef self
+)
 {
     /// <summary>Called several times a second. Joining members count too: they may be about to take a node over.</summary>
     public void Beat()

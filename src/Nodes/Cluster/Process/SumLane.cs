@@ -1,9 +1,11 @@
 using System.Collections.Concurrent;
 using Akka.Cluster;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// <see cref="MemberSums"/> in real time: its members are those of Akka.Cluster, and its packets take the lane of the vectors. Everything
@@ -59,7 +61,7 @@ internal sealed class SumLane : IDisposable
 
     private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work));
 
-    private void See(Cluster cluster)
+    private void See(Akka.Cluster.Cluster cluster)
     {
         if (MemberOf(cluster.SelfMember) is not { } self)
             return;

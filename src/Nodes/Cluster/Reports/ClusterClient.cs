@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

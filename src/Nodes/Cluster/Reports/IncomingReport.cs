@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// A report while it arrives: first its nodes without rows, then the rows. Short rows follow unasked.

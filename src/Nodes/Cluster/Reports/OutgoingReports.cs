@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>
 /// Sends a process's reports. Long rows are copied once for each question, and held while the asker fetches their parts:

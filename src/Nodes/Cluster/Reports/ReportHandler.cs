@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;

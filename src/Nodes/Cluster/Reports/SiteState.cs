@@ -1,12 +1,13 @@
 using Akka.Cluster;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Live;
+namespace Gossip.Nodes.Cluster.Reports;
 
 /// <summary>What a study and the hosts of its process know of each other. Read and written by several threads.</summary>
 internal sealed class SiteState
 {
     /// <summary>Told the cluster several times a second.</summary>
-    public Action<Cluster>? Watcher { get; set; }
+    public Action<Akka.Cluster.Cluster>? Watcher { get; set; }
 
     /// <summary>The node of each site, by name; null where processes were given their nodes.</summary>
     public IReadOnlyDictionary<string, int>? Roster { get; set; }

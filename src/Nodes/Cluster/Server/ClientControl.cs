@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Nodes.Federated;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A client's part of SCAFFOLD in real time; <see cref="ServerControl"/> tells the protocol.</summary>
 /// <param name="slot">The client's padded model, followed by its <see cref="ControlVariates"/>.</param>

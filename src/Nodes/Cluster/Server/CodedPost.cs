@@ -1,4 +1,5 @@
 using Gossip.Methods.Messages;
+using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

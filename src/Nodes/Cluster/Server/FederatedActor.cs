@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Federated.Live;

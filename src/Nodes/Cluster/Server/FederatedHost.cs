@@ -4,6 +4,8 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Federated.Secure;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Federated.Live;

@@ -1,10 +1,13 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Federated;
+using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>The actor around a process's servers on a graph. Messages, beats and members come as messages to it, and other actors do the local rounds.</summary>
 internal sealed class NeighbourhoodActor : UntypedActor

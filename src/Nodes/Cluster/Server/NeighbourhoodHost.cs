@@ -2,11 +2,15 @@ using System.Collections.Immutable;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Federated;
+using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Inbox = Gossip.Nodes.Live.Inbox;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>A process of servers on a graph in real time: each of its nodes is a <see cref="NeighbourhoodServer"/>. No process leads.</summary>
 internal sealed class NeighbourhoodHost : ProcessHost

@@ -1,11 +1,13 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Federated;
+using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// A server on a graph in real time, as a state machine without thread, clock or socket. An update counts W_ij ωⱼ at node i, so a round

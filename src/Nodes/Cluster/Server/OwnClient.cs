@@ -1,8 +1,10 @@
 using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Federated;
+using Gossip.Nodes.Federated.Live;
 
-namespace Gossip.Nodes.Federated.Live;
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// The client of a node on a graph. Its updates count for the rounds that <see cref="FederatedEngine"/> would count them for,

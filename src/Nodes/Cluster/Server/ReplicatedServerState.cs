@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using Gossip.Core;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Server;
 
 namespace Gossip.Nodes.Federated.Live;
 

@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Federated;
+
+namespace Gossip.Nodes.Cluster.Server;
 
 /// <summary>
 /// The server's part of SCAFFOLD in real time: c = Σ pᵢcᵢ, kept up by the changes of cᵢ that come with the updates.

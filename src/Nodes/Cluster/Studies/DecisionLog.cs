@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>
 /// One member's copy of the replicated log of a study's decisions. A decision is confirmed when more than half of the nodes have stored it. As in Paxos,

@@ -1,6 +1,6 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>What a <see cref="Study"/> needs of the process that takes part in it: a clock, a disk, its nodes and a person to tell.</summary>
 internal interface ISite

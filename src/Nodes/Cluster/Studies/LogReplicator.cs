@@ -1,6 +1,6 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>Keeps a member's <see cref="DecisionLog"/> equal to the copies of the others, through crashes and changes of the members.</summary>
 internal sealed class LogReplicator(StudyPlan plan, StudyState state, Action<StudyState> store)

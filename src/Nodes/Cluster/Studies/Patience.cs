@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>How long a member still waits for the missing ones. The wait begins anew whenever the number of those present changes.</summary>
 internal sealed class Patience(StudyPlan plan)

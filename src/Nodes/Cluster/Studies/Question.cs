@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>A topic that a member needs settled before it can build its nodes.</summary>
 /// <param name="Topic">The topic.</param>

@@ -1,6 +1,7 @@
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>Who is in a round and who is missing, by the roster as far as there is one.</summary>
 internal sealed class Quorum

@@ -1,7 +1,7 @@
 using Gossip.Core;
-using Gossip.Nodes.Sums;
+using Gossip.Nodes.Cluster.Sums;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>
 /// A member's way through a run without a coordinator: the roll call, the topics of the set-up, the training, the agreed result, and the

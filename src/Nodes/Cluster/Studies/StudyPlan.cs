@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>What a member knows of its study before it has met the others.</summary>
 /// <param name="Nodes">The number of nodes or clients.</param>

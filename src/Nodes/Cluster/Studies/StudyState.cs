@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Studies;
+namespace Gossip.Nodes.Cluster.Studies;
 
 /// <summary>The durable state of a member of a study: what it must still know after a crash.</summary>
 /// <param name="Attempt">The highest attempt in which the member has contributed.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>
 /// Carries numbered messages of any length over a wire that may lose packets. A sender sends one window unasked; the receiver requests

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>The usual ways to fold the members' contributions: sum and maximum, union, and one member's value for all.</summary>
 internal static class Folds

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Nodes.Federated.Secure;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>
 /// Sums of which only the root learns the total, and nobody a member's share. Each pair of members has a mask that one adds and the other

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>
 /// A member's part in the sums of a cluster, as a state machine: it is told who is there and what arrives, and begins a new

@@ -1,6 +1,6 @@
 using Gossip.Topology;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>A spanning tree of the members, by their places in the order of their names. The first member is the root.</summary>
 internal sealed class MemberTree

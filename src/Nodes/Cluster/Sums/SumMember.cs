@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>One life of a process that takes part in sums.</summary>
 /// <param name="Name">The name of the process, unique among the members.</param>

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>A part of a message of any length, or the request for one. The wire carries a packet whole or not at all.</summary>
 /// <param name="Number">The number of the message between its two ends.</param>

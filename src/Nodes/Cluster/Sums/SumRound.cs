@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>
 /// The sums of fixed members. Every member calls <see cref="Fold"/> equally often: contributions are added on their way up the tree, in a

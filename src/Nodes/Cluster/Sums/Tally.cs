@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Sums;
+namespace Gossip.Nodes.Cluster.Sums;
 
 /// <summary>Numbers that members add up. Each part has the same length at all members, or is empty where a member adds nothing.</summary>
 internal sealed record Tally

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Virtual;

@@ -13,7 +13,7 @@ internal sealed class VirtualMember : UntypedActor, IWithTimers
 {
     private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(250);
     private readonly VirtualHost _host;
-    private readonly Cluster _cluster = Cluster.Get(Context.System);
+    private readonly Akka.Cluster.Cluster _cluster = Akka.Cluster.Cluster.Get(Context.System);
     private readonly ClusterBootstrap _entrance;
     private ImmutableArray<Member> _owners = [];
     private int _beatsWithRival;

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Akka.Actor;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Wire;
 

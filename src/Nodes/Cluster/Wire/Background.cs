@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>The one way to start work that nobody awaits, so that its failure is never lost.</summary>
 internal static class Background

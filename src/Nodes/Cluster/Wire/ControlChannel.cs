@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>Kinds of control messages that have receivers of their own. A header carries the kind as its era.</summary>
 internal enum ControlChannel

@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Wire;
 

@@ -1,7 +1,8 @@
 using System.Security.Cryptography;
 using System.Text;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>
 /// The addresses of processes that listen on nothing. A member's follows from its name, so nobody needs a directory to find it.

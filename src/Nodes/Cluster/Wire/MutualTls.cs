@@ -4,8 +4,9 @@ using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>The platform's TLS over any stream, where both ends show a certificate: one of the cluster's authority, or that of its secret.</summary>
 internal sealed class MutualTls

@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>Runs work that blocks on a thread of its own, so that it holds none of the pool's.</summary>
 internal static class OwnThread

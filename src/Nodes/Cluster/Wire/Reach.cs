@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Wire;
 
 /// <summary>How other processes reach a process.</summary>
 internal enum Reach

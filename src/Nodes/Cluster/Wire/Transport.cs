@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Wire;
 

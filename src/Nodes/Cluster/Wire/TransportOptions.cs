@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Net.Sockets;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Wire;
 

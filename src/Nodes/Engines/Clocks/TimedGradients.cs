@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Gossip.Nodes.Clocks;
-using Gossip.Nodes.Simulated;
+using Gossip.Nodes.Engines.Machines;
 
 namespace Gossip.Nodes.Engines.Clocks;
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Federated;
 using Gossip.Nodes.Engines.Clocks;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Simulated;

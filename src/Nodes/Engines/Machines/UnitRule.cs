@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Simulated;
+namespace Gossip.Nodes.Engines.Machines;
 
 /// <summary>How long a unit of time lasts where gradients take time, on a real cluster and in virtual time.</summary>
 internal static class UnitRule

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Simulated;

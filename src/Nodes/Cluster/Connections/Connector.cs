@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>Makes TCP connections to processes that listen: directly, or through the proxy.</summary>
 internal sealed class Connector(IWebProxy? proxy, ushort version)

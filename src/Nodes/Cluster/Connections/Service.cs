@@ -1,4 +1,4 @@
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>What a connection can be asked for. A request is the service, the caller's address and an argument (docs/adr/0033-one-port.md).</summary>
 internal static class Service

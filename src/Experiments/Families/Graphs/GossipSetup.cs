@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Report;

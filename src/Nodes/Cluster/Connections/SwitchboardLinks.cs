@@ -1,6 +1,7 @@
 using System.Threading.Channels;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>The lane's connections, as a service of a switchboard. It owns that switchboard.</summary>
 internal sealed class SwitchboardLinks : ILinks

@@ -1,7 +1,8 @@
 using System.Net;
 using System.Text;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>The way through an HTTP proxy: a tunnel by CONNECT, in which the proxy sees only TLS.</summary>
 internal static class HttpProxy

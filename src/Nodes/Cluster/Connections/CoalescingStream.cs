@@ -1,6 +1,7 @@
 using System.Buffers;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
 /// Lies under TLS, on a stream that blocks. What is written waits for a flush, so that many records take one call of the system, or fill

@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>The connections that a member without a port keeps open, one to each relay, and its answers when it is rung.</summary>
 internal sealed class RelayReservations(Switchboard board, ConnectionTable connections, TimeSpan patience)

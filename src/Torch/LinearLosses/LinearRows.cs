@@ -3,6 +3,7 @@ using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Torch.Devices;
+using Gossip.Torch.LinearLosses;
 using TorchSharp;
 
 namespace Gossip.Torch;

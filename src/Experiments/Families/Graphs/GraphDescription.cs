@@ -1,10 +1,11 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Report;
+using Gossip.Experiments.Running;
 using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Predictions;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Families.Graphs;
 
 /// <summary>The sentences and pictures of a run on a graph.</summary>
 internal sealed class GraphDescription(GossipSetup setup) : RunDescription

@@ -1,6 +1,7 @@
 using Gossip.Core;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>What a process tells any holder of the secret or of a certificate.</summary>
 /// <param name="Instance">What tells this start of the process from all others.</param>

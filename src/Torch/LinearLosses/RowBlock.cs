@@ -1,6 +1,6 @@
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>The features A of m rows on a device, as the products that linear losses need. A model has C outputs and p features.</summary>
 internal abstract class RowBlock

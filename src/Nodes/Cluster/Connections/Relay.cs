@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Security.Cryptography;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
 /// What every listening member does for the others. It holds a connection from each member that only dials out, and rings that member when it is

@@ -6,7 +6,7 @@ using Gossip.Objectives.Losses;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>The devices on which the nodes keep the rows of a linear loss.</summary>
 internal sealed class LinearDevices : ILinearDevices

@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
 /// The open connections of a process, and who may be at their far ends. With an authority, a member's certificate must bear the member's name.

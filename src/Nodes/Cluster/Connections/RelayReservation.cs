@@ -1,4 +1,7 @@
-namespace Gossip.Nodes.Wire;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
 /// Either end of the connection on which a relay rings a member that only dials out. Both ends send beats, which show a silent way and keep

@@ -1,4 +1,6 @@
-namespace Gossip.Nodes.Wire;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>A member of the cluster, as far as the <see cref="Switchboard"/> needs to know it.</summary>
 internal sealed record KnownMember(PeerAddress Address, string Name)

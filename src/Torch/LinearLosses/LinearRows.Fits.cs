@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Torch.Devices;
+using Gossip.Torch.LinearLosses;
 using TorchSharp;
 
 namespace Gossip.Torch;

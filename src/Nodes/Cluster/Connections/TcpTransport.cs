@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Connections;
 
 namespace Gossip.Nodes.Wire;
 

@@ -2,7 +2,7 @@ using Gossip.Objectives;
 using TorchSharp;
 using Formula = System.Func<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>A built-in loss φ(t; b) for tensors. Predictions t and targets b are [m, C]; softmax has its classes as indicators.</summary>
 /// <param name="Value">φ, whose sum over the outputs is a row's loss.</param>

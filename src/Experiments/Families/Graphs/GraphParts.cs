@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
 using Gossip.Objectives;
@@ -7,7 +8,7 @@ using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
 using Gossip.Topology;
 
-namespace Gossip.Experiments.Running;
+namespace Gossip.Experiments.Families.Graphs;
 
 /// <summary>
 /// The builder of all runs on a graph: problem, starting points, terms, privacy, rates and notes. One process builds all nodes; a process

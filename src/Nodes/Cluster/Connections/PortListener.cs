@@ -1,8 +1,9 @@
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>The one port of a process.</summary>
 internal sealed class PortListener : IDisposable

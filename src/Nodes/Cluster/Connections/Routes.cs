@@ -1,6 +1,8 @@
 using System.Net.Sockets;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>The ways from this process to another: the direct one first, then those through relays.</summary>
 internal sealed class Routes(Switchboard board, Connector connector, Relay relay, RelayReservations holds)

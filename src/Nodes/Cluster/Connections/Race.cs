@@ -1,6 +1,8 @@
 using System.Runtime.ExceptionServices;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>Tries several ways to a process. Each has a head start on the next, so a silent way costs no more than that.</summary>
 internal static class Race

@@ -1,8 +1,9 @@
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>Compressed rows as three lists with a number for each entry. Products cost in proportion to the entries.</summary>
 /// <param name="m">The number of rows.</param>

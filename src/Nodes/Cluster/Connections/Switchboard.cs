@@ -2,8 +2,10 @@ using System.Collections.Immutable;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
 /// All connections of a process, on at most one port (docs/adr/0033-one-port.md). <see cref="Dial"/> gives a secured connection to a service of

@@ -1,7 +1,8 @@
 using Gossip.Objectives;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
-namespace Gossip.Torch;
+namespace Gossip.Torch.LinearLosses;
 
 /// <summary>Rows with all their numbers.</summary>
 internal sealed class DenseBlock(torch.Tensor a) : RowBlock

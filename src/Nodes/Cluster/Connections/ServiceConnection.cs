@@ -2,8 +2,10 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Wire;
+namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>A TCP connection with the TLS that has been put over it, and what is known of its far end. All its calls block.</summary>
 /// <param name="socket">The connected socket.</param>
@@ -32,7 +34,7 @@ internal sealed class ServiceConnection(Socket socket, string remote, ushort ver
 
     public string Service { get; set; } = "";
 
-    public bool IsRelayedLane => Service == Wire.Service.Lane && Via is not null;
+    public bool IsRelayedLane => Service == Connections.Service.Lane && Via is not null;
 
     /// <summary>What the far end has said in its welcome.</summary>
     public string Reply { get; set; } = "";
