@@ -17,7 +17,7 @@ public sealed unsafe class AlignedBuffer : IDisposable
         nuint bytes = checked((nuint)Math.Max(length, 1) * sizeof(double));
         bool large = bytes >= 4 * LargePage;
         _pointer = (double*)NativeMemory.AlignedAlloc(bytes, large ? LargePage : 64);
-        if (large && OperatingSystem.IsLinux()) _ = Advise(_pointer, bytes, HugePages);
+        PreferLargePages(_pointer, bytes);
         NativeMemory.Clear(_pointer, bytes);
         GC.AddMemoryPressure((long)bytes);
     }
@@ -45,7 +45,13 @@ public sealed unsafe class AlignedBuffer : IDisposable
     /// <summary>Frees the block of a buffer that nobody disposed.</summary>
     ~AlignedBuffer() => Free();
 
-    /// <summary>Asks for pages of 2 MiB: random visits to many nodes then miss the address cache less. A refusal does no harm.</summary>
+    /// <summary>Asks for pages of 2 MiB in a large block: they are cheaper to get, and random visits miss the address cache less. A refusal does no harm.</summary>
+    internal static void PreferLargePages(void* start, nuint bytes)
+    {
+        nuint before = (LargePage - (nuint)start % LargePage) % LargePage;
+        if (bytes >= 4 * LargePage && OperatingSystem.IsLinux()) _ = Advise((byte*)start + before, bytes - before, HugePages);
+    }
+
     [DllImport("libc", EntryPoint = "madvise"), DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Advise(void* address, nuint length, int advice);
 

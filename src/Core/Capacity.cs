@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Gossip.Core;
 
-/// <summary>What one file may take of this machine's memory: a quarter, since data are copied while they are prepared and split.</summary>
+/// <summary>What one file may take of this machine's memory: a quarter, since most methods copy their data.</summary>
 public static class Capacity
 {
     /// <summary>The most bytes.</summary>
@@ -13,10 +13,15 @@ public static class Capacity
 
     /// <summary>Refuses what would be too large, before there is any room for it.</summary>
     /// <exception cref="InputException">it would</exception>
-    public static void Require(long count, long each, string place)
+    public static void Require(long count, long each, string place) => Require(count, each, place, Numbers);
+
+    /// <summary>Refuses a table that is too large even if it is held only once. It may take three quarters of the memory.</summary>
+    internal static void RequireOnce(long rows, long width, string place) => Require(rows, width, place, Math.Min(3 * Numbers, Array.MaxLength));
+
+    private static void Require(long count, long each, string place, long most)
     {
-        if ((Int128)count * each > Numbers)
-            throw InputException.At(place, $"{Number(count)} times {Number(each)} numbers", $"at most {Number(Numbers)} numbers, the limit of this machine's memory");
+        if ((Int128)count * each > most)
+            throw InputException.At(place, $"{Number(count)} times {Number(each)} numbers", $"at most {Number(most)} numbers, the limit of this machine's memory");
     }
 
     private static string Number(long count) => count.ToString("N0", CultureInfo.InvariantCulture);

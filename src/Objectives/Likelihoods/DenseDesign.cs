@@ -1,23 +1,33 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
+using System.Runtime.Intrinsics.X86;
 using static System.Runtime.Intrinsics.Vector512;
 
 namespace Gossip.Objectives.Likelihoods;
 
-/// <summary>Rows with all their numbers. Zeros pad them to whole blocks and to pairs of registers, so that no kernel has a remainder.</summary>
+/// <summary>
+/// Rows with all their numbers. They stay in their table, from which one block at a time is fetched into the cache. There, zeros pad them
+/// to a whole block and to pairs of registers, so that no kernel has a remainder. One thread uses a design at a time.
+/// </summary>
 internal sealed unsafe class DenseDesign : Design
 {
     private const int Pair = 16;
 
+    /// <summary>The rows of a node are scattered, so the beginning of each is asked for some rows before its turn.</summary>
+    private const int RowsAhead = 8,
+        NumbersAhead = 128;
+
+    private readonly Table _table;
+    private readonly (int From, int To, int Length)[] _runs;
     private readonly AlignedMatrix _a;
+    private int _first = -1;
 
     public DenseDesign(Table table, int[] columns)
     {
         (Rows, Width, Stride) = (table.Rows, columns.Length, (columns.Length + Pair - 1) & -Pair);
-        _a = new((Rows + Block - 1) & -Block, Stride);
-        double[] features = table.Features;
-        for (int r = 0; r < Rows; r++)
-            Pick(features.AsSpan(r * table.Width, table.Width), columns, _a[r]);
+        (_table, _runs, _a) = (table, RunsOf(columns), new(Block, Stride));
+        table.Widen();
     }
 
     public override int Rows { get; }
@@ -29,6 +39,7 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Predict(int first, int outputs, ReadOnlySpan<double> x, Span<double> t)
     {
+        Fetch(first);
         double** eight = stackalloc double*[8];
         fixed (
             double* from = x,
@@ -39,14 +50,14 @@ internal sealed unsafe class DenseDesign : Design
             {
                 if (outputs == 1)
                 {
-                    Point(eight, first + r);
+                    Point(eight, r);
                     EightRows.Dot(eight, from, Stride).Store(to + r);
                     continue;
                 }
                 for (int o = 0; o < outputs; o += 4)
                 {
-                    Dots(_a.Row(first + r), from + o * Stride, to + o * Block + r);
-                    Dots(_a.Row(first + r + 4), from + o * Stride, to + o * Block + r + 4);
+                    Dots(_a.Row(r), from + o * Stride, to + o * Block + r);
+                    Dots(_a.Row(r + 4), from + o * Stride, to + o * Block + r + 4);
                 }
             }
         }
@@ -56,6 +67,7 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void AddRows(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums)
     {
+        Fetch(first);
         double** eight = stackalloc double*[8];
         fixed (
             double* from = c,
@@ -64,12 +76,12 @@ internal sealed unsafe class DenseDesign : Design
         {
             for (int r = 0; outputs == 1 && r < Block; r += 8)
             {
-                Point(eight, first + r);
+                Point(eight, r);
                 EightRows.Add(eight, Load(from + r), to, Stride);
             }
             for (int k = 0; outputs > 1 && k < Stride; k += Pair)
             for (int o = 0; o < outputs; o += 4)
-                AddTile(_a.Row(first) + k, from + o * Block, to + o * Stride + k);
+                AddTile(_a.Pointer + k, from + o * Block, to + o * Stride + k);
         }
         GC.KeepAlive(this);
     }
@@ -77,13 +89,14 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void AddSquares(int first, int outputs, ReadOnlySpan<double> c, Span<double> sums)
     {
+        Fetch(first);
         fixed (double* to = sums)
         {
             for (int o = 0; o < outputs; o++)
             for (int r = 0; r < Block; r++)
             for (int k = 0; k < Stride; k += 8)
             {
-                Vector512<double> a = Load(_a.Row(first + r) + k);
+                Vector512<double> a = Load(_a.Row(r) + k);
                 FusedMultiplyAdd(a * c[o * Block + r], a, Load(to + o * Stride + k)).Store(to + o * Stride + k);
             }
         }
@@ -93,10 +106,11 @@ internal sealed unsafe class DenseDesign : Design
     [MethodImpl(MethodImplOptions.AggressiveOptimization), SkipLocalsInit]
     public override void AddGram(int first, ReadOnlySpan<double> c, Span<double> gram)
     {
+        Fetch(first);
         // Sixteen columns of cᵣaᵣ stay in the first cache while all lines of the matrix meet them.
         double* room = stackalloc double[Block * Pair + 8];
         double* panel = (double*)(((nint)room + 63) & -64);
-        double* a = _a.Row(first);
+        double* a = _a.Pointer;
         fixed (double* to = gram)
         {
             for (int k = 0; k < Stride; k += Pair)
@@ -113,11 +127,45 @@ internal sealed unsafe class DenseDesign : Design
         GC.KeepAlive(this);
     }
 
-    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private static void Pick(ReadOnlySpan<double> row, int[] columns, Span<double> picked)
+    /// <summary>The stretches of consecutive columns, each with its place in the table and in the design.</summary>
+    private static (int From, int To, int Length)[] RunsOf(int[] columns)
     {
-        for (int k = 0; k < columns.Length; k++)
-            picked[k] = row[columns[k]];
+        List<(int From, int To, int Length)> runs = [];
+        for (int start = 0, end = 1; end <= columns.Length; end++)
+        {
+            if (end < columns.Length && columns[end] == columns[end - 1] + 1)
+                continue;
+            runs.Add((columns[start], start, end - start));
+            start = end;
+        }
+        return [.. runs];
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void Fetch(int first)
+    {
+        if (first == _first)
+            return;
+        _first = first;
+        int count = CountFrom(first);
+        for (int r = 0; r < count; r++)
+        {
+            if (Sse.IsSupported && first + r + RowsAhead < Rows)
+                Prefetch(_table.Row(first + r + RowsAhead));
+            ReadOnlySpan<double> row = _table.Row(first + r);
+            foreach ((int from, int to, int length) in _runs)
+                row.Slice(from, length).CopyTo(_a[r][to..]);
+        }
+        for (int r = count; r < Block; r++)
+            _a[r].Clear();
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Prefetch(Span<double> row)
+    {
+        double* start = (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(row));
+        for (int k = 0; k < Math.Min(row.Length + 7, NumbersAhead); k += 8)
+            Sse.Prefetch1(start + k);
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

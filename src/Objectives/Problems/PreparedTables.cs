@@ -70,7 +70,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
         if (!options.Bias && loss is not (null or NonlinearLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
         if (!options.Standardise && options.Gates is null && advises) notes.AddRange(Sizes.Note(tables));
-        if (isOneFile) tables = options.Split.Over(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
+        if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes };
     }
 

@@ -3,6 +3,7 @@ using Gossip.Experiments.Building;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Fits;
 using Gossip.Objectives;
+using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Shares;
 using Gossip.Topology;
@@ -40,6 +41,8 @@ internal sealed class FitParts
         FitRows? test = tables.Test is { } table && (!hasAll || own[0] == 0) ? Columns.RowsOf(table) : null;
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, own[0]);
         _nodes = [.. own.Select((node, k) => new Likelihood(Problem.Family, shape, RowsOf(node, k), k == 0 ? test : null))];
+        long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
+        Threads = devices is null ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
         Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? []];
 
         FitRows RowsOf(int node, int k)
@@ -72,6 +75,9 @@ internal sealed class FitParts
 
     /// <summary>The name of each node in the data; empty or null where it has none.</summary>
     public IReadOnlyList<string?> Owners { get; }
+
+    /// <summary>How many nodes are worth computing at the same time.</summary>
+    public int Threads { get; }
 
     public IReadOnlyList<string> Notes { get; private set; }
 

@@ -108,7 +108,7 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
 
     private byte[] Answer(SumRequest request, MaskedSums? masks)
     {
-        IEnumerable<double[]> answers = setup.Parts.Answers(request, setup.Experiment.Runtime.Threads ?? 1);
+        IEnumerable<double[]> answers = setup.Parts.Answers(request, setup.Experiment.Runtime.Threads ?? setup.Parts.Threads);
         if (IsExact)
             return Bytes([.. setup.Parts.Own.Zip(answers, (node, answer) => (double[])[node, .. answer]).SelectMany(each => each)]);
         return masks?.Mask(FitParts.Total(answers)) ?? Bytes(FitParts.Total(answers));

@@ -39,12 +39,16 @@ internal static class FileGroup
             ? Copy(cache.Get($"{path}\n{options} {options.IsLegacy} {options.FirstIndex}", () => DataFile.ReadRaw(path, options, reading)))
             : DataFile.ReadRaw(path, options, reading);
 
-    private static RawData Copy(RawData file) =>
-        file with
+    private static RawData Copy(RawData file)
+    {
+        if (file.Content is Numbers<double>)
+            Capacity.Require(file.Rows, file.Width, file.Source);
+        return file with
         {
             Content = file.Content.Take([.. Enumerable.Range(0, file.Rows)], file.Width),
             Labels = file.Labels is { } labels ? Copy(labels) : null,
         };
+    }
 
     /// <summary>A site whose numbers only make sense with decimal points keeps them.</summary>
     private static RawData ReadWithCommas(RawData file, ColumnOptions options, ReadOptions? reading)

@@ -25,8 +25,8 @@ internal static class HeldOut
             int[] rows = order[..count], others = order[count..];
             Array.Sort(rows);
             Array.Sort(others);
-            kept[k] = table.Take(others);
-            if (count > 0) held.Add(table.Take(rows));
+            kept[k] = table.Part(others);
+            if (count > 0) held.Add(table.Part(rows));
         }
         if (held.Count == 0) throw InputException.At("test", $"{share}", "a file: every node has only one row");
         return (kept, Joined(held));
@@ -52,9 +52,21 @@ internal static class HeldOut
     internal static Table Joined(IReadOnlyList<Table> parts) => parts.Count == 1 ? parts[0] : new(
         parts[0].Source,
         parts[0].Columns,
-        parts.All(part => part.Sparse is not null) ? SparseRows.Joined([.. parts.Select(part => part.Sparse!)]) : new Numbers<double>([.. parts.SelectMany(part => part.Features)]),
+        parts.All(part => part.Sparse is not null) ? SparseRows.Joined([.. parts.Select(part => part.Sparse!)]) : DenseRows(parts),
         [.. parts.SelectMany(part => part.Targets)],
         parts.All(part => part.Lines is not null) ? [.. parts.SelectMany(part => part.Lines!)] : null,
         parts[0].Outputs)
     { TargetNames = parts[0].TargetNames, Texts = parts[0].Texts, HasGaps = parts.Any(part => part.HasGaps) };
+
+    private static Numbers<double> DenseRows(IReadOnlyList<Table> parts)
+    {
+        double[] all = new double[parts.Sum(part => part.Rows * part.Width)];
+        int at = 0;
+        foreach (Table part in parts)
+        {
+            part.CopyTo(all.AsSpan(at));
+            at += part.Rows * part.Width;
+        }
+        return new(all);
+    }
 }

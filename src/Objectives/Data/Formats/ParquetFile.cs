@@ -29,28 +29,21 @@ internal static class ParquetFile
         await using ParquetReader reader = await ParquetReader.CreateAsync(file, leaveStreamOpen: true).ConfigureAwait(false);
         DataField[] columns = [.. reader.Schema.Fields.Select(field => Flat(field, path))];
         Cells cells = new(path, [.. columns.Select(column => column.Name)], options, Cells.Record);
-        for (int g = 0; g < reader.RowGroupCount; g++)
+        cells.AddRows(reader.RowGroups.Sum(group => group.RowCount));
+        for (int g = 0, first = 0; g < reader.RowGroupCount; g++)
         {
             using ParquetRowGroupReader group = reader.OpenRowGroupReader(g);
-            Capacity.Require(cells.Rows + group.RowCount, columns.Length, path);
             int rows = (int)group.RowCount;
-            Array[] read = new Array[columns.Length];
             for (int c = 0; c < columns.Length; c++)
             {
-                read[c] = IsText(columns[c].ClrType) ? await Texts(group, columns[c], rows).ConfigureAwait(false)
+                Array read = IsText(columns[c].ClrType) ? await Texts(group, columns[c], rows).ConfigureAwait(false)
                     : c == cells.Client && columns[c].ClrType == typeof(long) ? await Ids<long>(group, columns[c], rows).ConfigureAwait(false)
                     : c == cells.Client && columns[c].ClrType == typeof(ulong) ? await Ids<ulong>(group, columns[c], rows).ConfigureAwait(false)
                     : columns[c].ClrType == typeof(DateTime) ? await Times(group, columns[c], rows).ConfigureAwait(false) : await Values(group, columns[c], rows).ConfigureAwait(false);
+                if (read is double[] numbers) cells.SetNumbers(first, c, numbers);
+                else for (int r = 0; r < rows; r++) cells.SetText(first + r, c, ((string?[])read)[r]);
             }
-            for (int r = 0; r < rows; r++)
-            {
-                cells.Begin(cells.Rows + 1);
-                foreach (Array column in read)
-                {
-                    if (column is double[] numbers) cells.Add(numbers[r]);
-                    else cells.AddText(((string?[])column)[r]);
-                }
-            }
+            first += rows;
         }
         return cells.Done();
     }

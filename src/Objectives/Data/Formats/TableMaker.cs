@@ -4,6 +4,7 @@ using Gossip.Core.Tables;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 
@@ -61,29 +62,35 @@ internal sealed class TableMaker
         _features.OfType<TextColumn>().Where(texts => texts.Kinds.Count > 0).DistinctBy(texts => texts.Name).ToDictionary(texts => texts.Name, texts => texts.Kinds);
 
     /// <summary>The rows of the file of a number as tables: one for each client where a column says whose they are.</summary>
-    public IReadOnlyList<Table> Make(RawData data, int number)
+    public IReadOnlyList<Table> Make(RawData data, int number) => Make(data, number, isInPlace: false);
+
+    /// <summary>The same of a file that is not used any more: its features overwrite its cells where they have room there.</summary>
+    public IReadOnlyList<Table> MakeInPlace(RawData data, int number) => Make(data, number, isInPlace: true);
+
+    private IReadOnlyList<Table> Make(RawData data, int number, bool isInPlace)
     {
         ColumnRoles roles = _roles[number];
         if (_options.Missing == MissingValues.Refuse && data.HasGaps) RefuseGaps(data, roles);
         if (roles.Client >= 0) data.RequireValues(roles.Client);
         bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
         bool isNumbered = data.Names is null && _isPlain && roles.Features[^1] == roles.Features.Length - 1;
-        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles),
-            data.Labels?.Values ?? Targets(data, roles), data.Lines, data.Labels?.Width ?? roles.Targets.Length)
+        double[] targets = data.Labels?.Values ?? Targets(data, roles);
+        double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
+        Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
+            targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
         { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps };
         if (roles.Client < 0) return [table];
-        if (!_options.IsLegacy) ClientNames.RequireExact(data.CellsOf(roles.Client).Max(Math.Abs), data.Source);
+        if (!_options.IsLegacy) ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already
         string[]? names = data.Client == roles.Client ? data.Words[roles.Client] : null;
         int[]? places = names is null ? _client?.Places(data, roles.Client) : null;
-        double[] cells = [.. data.CellsOf(roles.Client)];
         return
         [
             .. from row in Enumerable.Range(0, data.Rows)
                let cell = cells[row]
                group row by places?[(int)cell] ?? cell into rows
                orderby rows.Key
-               select table.Take([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
+               select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
         ];
     }
 
@@ -92,7 +99,7 @@ internal sealed class TableMaker
         files.SelectMany(file => file.Notes.Select(note => (Note: note, File: Path.GetFileName(file.Source)))).GroupBy(each => each.Note, each => each.File)
             .Select(same => same.Count() == files.Count ? same.Key : $"{WordList.Of([.. same.Distinct()], 3)}: {same.Key}");
 
-    private Numbers Features(RawData data, ColumnRoles roles)
+    private Numbers Features(RawData data, ColumnRoles roles, bool isInPlace)
     {
         int[] columns = roles.Features;
         if (data.Content is SparseRows sparse) return sparse.Select(columns);
@@ -100,23 +107,37 @@ internal sealed class TableMaker
         int[]?[] places = [.. _features.Select((texts, p) => texts?.Places(data, columns[p]))];
         int width = _isPlain ? columns.Length : _features.Sum(texts => texts?.Width ?? 1);
         if (!_isPlain && !_options.IsLegacy && SparseRows.Suit(1, width, _features.Count(texts => texts?.Width != 0))) return Indicators(data, columns, places, width);
-        Capacity.Require(data.Rows, width, data.Source);
-        double[] features = new double[data.Rows * width];
-        for (int r = 0, at = 0; r < data.Rows; r++)
+        isInPlace &= width <= data.Width;
+        if (!isInPlace) Capacity.Require(data.Rows, width + 1, data.Source);
+        // a new array has room for the bias
+        int stride = isInPlace ? data.Width : width + 1;
+        double[] features = isInPlace ? values : LargeArray.Of(data.Rows * stride);
+        bool isDone = isInPlace && Array.TrueForAll(_features, texts => texts is null) && columns.SequenceEqual(Enumerable.Range(0, width));
+        if (!isDone) Cores.ForRanges(data.Rows, values.Length, (first, end) =>
         {
-            ReadOnlySpan<double> row = values.AsSpan(r * data.Width, data.Width);
-            for (int p = 0; p < columns.Length; p++)
+            double[] row = new double[width];
+            for (int r = first; r < end; r++)
             {
-                double value = row[columns[p]];
-                if (_isPlain || _features[p] is not { } texts) features[at++] = value;
-                else
-                {
-                    texts.Write(double.IsNaN(value) ? -1 : places[p]![(int)value], features.AsSpan(at, texts.Width));
-                    at += texts.Width;
-                }
+                WriteFeatures(values.AsSpan(r * data.Width, data.Width), columns, places, row);
+                row.CopyTo(features, r * stride);
+            }
+        });
+        return new SharedRows(features, stride, width);
+    }
+
+    private void WriteFeatures(ReadOnlySpan<double> cells, int[] columns, int[]?[] places, Span<double> features)
+    {
+        features.Clear();
+        for (int p = 0, at = 0; p < columns.Length; p++)
+        {
+            double value = cells[columns[p]];
+            if (_isPlain || _features[p] is not { } texts) features[at++] = value;
+            else
+            {
+                texts.Write(double.IsNaN(value) ? -1 : places[p]![(int)value], features.Slice(at, texts.Width));
+                at += texts.Width;
             }
         }
-        return new Numbers<double>(features);
     }
 
     /// <summary>Compressed rows with an entry for each column of the file: its number, or 1 at the indicator of its text.</summary>
@@ -145,8 +166,10 @@ internal sealed class TableMaker
         int[]? places = _target?.Places(data, columns[0]);
         double[] targets = new double[data.Rows * columns.Length];
         for (int k = 0; k < columns.Length; k++)
-            foreach ((int row, double value) in data.CellsOf(columns[k]).Index())
-                targets[row * columns.Length + k] = places is null || double.IsNaN(value) ? value : places[(int)value];
+            data.CopyColumn(columns[k], targets, k, columns.Length);
+        if (places is null) return targets;
+        foreach (ref double target in targets.AsSpan())
+            if (!double.IsNaN(target)) target = places[(int)target];
         return targets;
     }
 

@@ -39,7 +39,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     {
         files = SparseFiles.Settle(files, count, options, notes);
         TableMaker maker = new(files, options, notes);
-        IReadOnlyList<Table>[] made = [.. files.Select(maker.Make)];
+        IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);
         for (int k = 0; k < files.Length; k++)
         {

@@ -51,14 +51,14 @@ internal static class Gaps
         int at = table.Width;
         string[] more = [.. gaps.Where(gap => gap.IsTold).Select(gap => $"{table.Columns[gap.Column]}={FeatureMap.Gap}")];
         if (table.Sparse is { } sparse) return gaps.Count == 0 ? table : table.With([.. table.Columns, .. more], Filled(sparse, gaps));
-        if (more.Length > 0) table = table.With([.. table.Columns, .. more], 0);
+        if (more.Length > 0) table = table.Extended([.. table.Columns, .. more], 0);
         foreach ((int column, double value, bool isTold) in gaps)
         {
             for (int r = 0; r < table.Rows; r++)
             {
-                if (!double.IsNaN(table[r][column])) continue;
-                table[r][column] = value;
-                if (isTold) table[r][at] = 1;
+                if (!double.IsNaN(table.Row(r)[column])) continue;
+                table.Row(r)[column] = value;
+                if (isTold) table.Row(r)[at] = 1;
             }
             if (isTold) at++;
         }
@@ -83,7 +83,7 @@ internal static class Gaps
     private static Table Whole(Table table, bool isFeatureNeeded)
     {
         int[] rows = [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
-        return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Take(rows) : throw NoRowLeft(table, isFeatureNeeded);
+        return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Part(rows) : throw NoRowLeft(table, isFeatureNeeded);
     }
 
     /// <summary>The mistake of a table without a complete row. It names the column with most gaps.</summary>

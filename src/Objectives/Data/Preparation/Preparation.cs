@@ -14,29 +14,8 @@ internal static class Preparation
     {
         IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
         if (tables[0].Sparse is not null) return Standardise(all, SparseScaling.Uncentred(SparseScaling.MomentsOf(tables), tables[0]));
-        int width = tables[0].Width;
-        double rows = tables.Sum(table => (double)table.Rows);
-        double[] mean = new double[width], square = new double[width], scale = new double[width], largest = new double[width];
-        ForEachRow(tables, row =>
-        {
-            for (int k = 0; k < width; k++) mean[k] += row[k] / rows;
-        });
-        ForEachRow(tables, row =>
-        {
-            for (int k = 0; k < width; k++)
-            {
-                square[k] += (row[k] - mean[k]) * (row[k] - mean[k]);
-                largest[k] = Math.Max(largest[k], Math.Abs(row[k]));
-            }
-        });
-        for (int k = 0; k < width; k++)
-        {
-            double deviation = Math.Sqrt(square[k] / rows);
-            // below this the mean's own rounding is all there is
-            bool constant = deviation <= 1e-13 * largest[k];
-            scale[k] = constant ? 0 : 1 / deviation;
-        }
-        return Standardise(all, new Standardisation(mean, scale, ConstantsNote(tables[0].Columns, scale)));
+        (double[] means, double[] factors) = DenseScaling.Of(tables);
+        return Standardise(all, new Standardisation(means, factors, ConstantsNote(tables[0].Columns, factors)));
     }
 
     /// <summary>One sentence for all features whose factor is 0, if there are any.</summary>
@@ -53,11 +32,8 @@ internal static class Preparation
     /// <summary>The same by moments that are known already.</summary>
     public static Standardisation Standardise(IReadOnlyList<Table> tables, Standardisation known)
     {
-        Table[] dense = [.. tables.Where(table => !SparseScaling.TryApply(table, known.Means, known.Factors))];
-        ForEachRow(dense, row =>
-        {
-            for (int k = 0; k < row.Length; k++) row[k] = (row[k] - known.Means[k]) * known.Factors[k];
-        });
+        foreach (Table table in tables)
+            if (!SparseScaling.TryApply(table, known.Means, known.Factors)) DenseScaling.Apply(table, known.Means, known.Factors);
         return known;
     }
 
@@ -67,9 +43,9 @@ internal static class Preparation
         foreach (Table table in tables) table.Divide(by);
     }
 
-    /// <summary>The table with one more feature, always 1.</summary>
+    /// <summary>A table that is not used any more, with one more feature, always 1.</summary>
     public static Table WithBias(Table table) =>
-        table.Sparse is { } sparse ? table.With(new NamesWithLast(table.Columns, "bias"), sparse.WithColumn(1)) : table.With([.. table.Columns, "bias"], 1);
+        table.Sparse is { } sparse ? table.With(new NamesWithLast(table.Columns, "bias"), sparse.WithColumn(1)) : table.Extended([.. table.Columns, "bias"], 1);
 
     /// <summary>
     /// Makes targets what a loss wants, in place; returns how many classes they are, or how many numbers of a row where these may be several, 0
@@ -99,14 +75,5 @@ internal static class Preparation
                 for (int r = 0; r < table.Rows; r++)
                     if (table.Targets[r] < 0) throw InputException.At(table.Place(r), $"{table.Targets[r]}", "0 or more: a count");
         return (0, []);
-    }
-
-    private delegate void RowAction(Span<double> row);
-
-    private static void ForEachRow(IReadOnlyList<Table> tables, RowAction action)
-    {
-        foreach (Table table in tables)
-            for (int r = 0; r < table.Rows; r++)
-                action(table[r]);
     }
 }

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 
@@ -22,11 +23,22 @@ public sealed record Split(SplitKind Kind, double Alpha = 1, int Each = 2)
     public static Split Iid { get; } = new(SplitKind.Iid);
 
     /// <summary>Rows of every node, in the order in which they are stored there.</summary>
-    public IReadOnlyList<Table> Over(Table table, int nodes, ulong seed)
+    public IReadOnlyList<Table> Over(Table table, int nodes, ulong seed) => [.. RowsOfNodes(table, nodes, seed).Select(rows => table.Take(rows))];
+
+    /// <summary>The same of a table that is not used any more, without a copy of its features.</summary>
+    internal IReadOnlyList<Table> Parts(Table table, int nodes, ulong seed)
+    {
+        int[][] rows = RowsOfNodes(table, nodes, seed);
+        var parts = new Table[nodes];
+        Cores.For(nodes, table.Rows, node => parts[node] = table.Part(rows[node]));
+        return parts;
+    }
+
+    private int[][] RowsOfNodes(Table table, int nodes, ulong seed)
     {
         if (!(Alpha > 0) || !double.IsFinite(Alpha)) throw InputException.At("split", $"alpha {Alpha}", "a positive number");
         if (table.Rows < nodes) throw InputException.At(table.Source, $"{table.Rows} rows", $"at least one for each of {nodes} nodes");
-        return [.. Assign([.. Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[0])], nodes, seed).Select(rows => table.Take(rows))];
+        return Assign(table.Outputs == 1 ? table.Targets : [.. Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[0])], nodes, seed);
     }
 
     private int[][] Assign(double[] targets, int nodes, ulong seed)

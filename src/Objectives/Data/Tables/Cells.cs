@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
@@ -29,14 +30,14 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private readonly int _client = options.IsLegacy ? -1 : ClientOf(header, options.ClientColumn);
     private readonly List<string> _gapWords = [];
     private readonly List<int> _lines = [];
-    private readonly bool[] _hasNumbers = new bool[header.Count];
     private readonly Dictionary<int, Dictionary<string, int>> _texts = [];
     private readonly Dictionary<int, string> _found = [];
-    private double[] _values = new double[header.Count];
-    private int _count;
+    private readonly GrowingRows _values = new(header.Count);
+    private readonly Lock _gate = new();
+    private int _row, _column;
     private bool _hasGaps;
 
-    public int Rows => _lines.Count;
+    public int Rows => _values.Count;
 
     public int Width => _width;
 
@@ -44,15 +45,53 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public int Client => _client;
 
     /// <summary>Whether the next cell names a client.</summary>
-    public bool IsAtClient => _client >= 0 && _count % _width == _client;
+    public bool IsAtClient => _column == _client;
 
     /// <summary>Begins a row, which stands on this line.</summary>
     public void Begin(int line)
     {
-        Capacity.Require(_lines.Count + 1, _width, path);
         _lines.Add(line);
-        if (_count + _width > _values.Length) Array.Resize(ref _values, (int)Math.Min(Array.MaxLength, Math.Max(2L * _values.Length, _count + _width)));
+        (_row, _column) = (AddRows(1), 0);
     }
+
+    /// <summary>
+    /// Adds records, each of whose cells must then be set, and returns the first. If all of a file's are added at once, their numbers
+    /// are never moved. Several threads may call <see cref="SetNumbers"/> and <see cref="SetText"/> for different cells.
+    /// </summary>
+    public int AddRows(long count)
+    {
+        Capacity.RequireOnce(Rows + count, _width, path);
+        _values.Add(checked((int)count));
+        return Rows - (int)count;
+    }
+
+    /// <summary>Sets the cells of a column from a row on; NaN is a gap. It is fastest if all columns of some hundred rows are set in turn.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    public void SetNumbers(int row, int column, ReadOnlySpan<double> numbers)
+    {
+        foreach (double number in numbers)
+        {
+            if (double.IsFinite(number) && column != _client) _values[row][column] = number;
+            else lock (_gate) At(row, column).Add(number);
+            row++;
+        }
+    }
+
+    /// <summary>Sets a cell as <see cref="AddText"/> would.</summary>
+    public void SetText(int row, int column, ReadOnlySpan<char> text)
+    {
+        lock (_gate) At(row, column).AddText(text);
+    }
+
+    /// <summary>Adds a row of finite numbers, some of which <see cref="SetField"/> may then replace.</summary>
+    public void AddRow(int line, ReadOnlySpan<double> numbers)
+    {
+        Begin(line);
+        numbers.CopyTo(_values[_row]);
+    }
+
+    /// <summary>Sets a cell of the last row as <see cref="AddField"/> would.</summary>
+    public void SetField(int column, ReadOnlySpan<char> field, bool hasComma) => At(_row, column).AddField(field, hasComma);
 
     public void Add(double number)
     {
@@ -63,8 +102,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             return;
         }
         if (double.IsNaN(number)) _hasGaps = true;
-        else _hasNumbers[_count % _width] = true;
-        _values[_count++] = double.IsNaN(number) ? double.NaN : number;
+        Put(double.IsNaN(number) ? double.NaN : number);
     }
 
     public void AddGap() => Add(double.NaN);
@@ -91,15 +129,15 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             AddGapWord(text);
             return;
         }
-        int column = _count % _width;
+        int column = _column;
         if (!_texts.TryGetValue(column, out Dictionary<string, int>? texts))
         {
             _texts[column] = texts = new(StringComparer.Ordinal);
-            _found[column] = $"{path}, {unit} {_lines[^1]}: found '{text}'";
+            _found[column] = $"{path}, {unit} {(_row < _lines.Count ? _lines[_row] : _row + 1)}: found '{text}'";
         }
         Dictionary<string, int>.AlternateLookup<ReadOnlySpan<char>> known = texts.GetAlternateLookup<ReadOnlySpan<char>>();
         if (!known.TryGetValue(text, out int number) && !TryFindTruth(texts, text, out number)) known[text] = number = texts.Count;
-        _values[_count++] = BitConverter.Int64BitsToDouble(OfText + number + 1);
+        Put(BitConverter.Int64BitsToDouble(OfText + number + 1));
     }
 
     public bool HasText(int column, string text) => _texts.TryGetValue(column, out Dictionary<string, int>? texts) && texts.ContainsKey(text);
@@ -118,11 +156,11 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>The table, with the row that was added last in front of all others where <paramref name="lastIsFirst"/>.</summary>
     public RawData Done(IReadOnlyList<string>? given, bool lastIsFirst)
     {
-        if (_values.Length != _count) Array.Resize(ref _values, _count);
+        double[] values = _values.Release();
         int[] lines = [.. _lines];
         if (lastIsFirst && lines.Length > 1)
         {
-            Rotate(_values, _width);
+            Rotate(values, _width);
             Rotate(lines, 1);
         }
         Dictionary<int, string[]> words = [], mixed = [];
@@ -131,12 +169,14 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             string[] sorted = column == _client ? ClientNames.Sort(texts.Keys) : [.. texts.Keys.Order(StringComparer.Ordinal)];
             int[] place = new int[sorted.Length];
             for (int k = 0; k < sorted.Length; k++) place[texts[sorted[k]]] = k;
-            for (int at = column; at < _count; at += _width)
-                if (TextOf(_values[at]) is { } text) _values[at] = _hasNumbers[column] ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
-            (_hasNumbers[column] ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
+            bool hasNumbers = false;
+            for (int at = column; at < values.Length && !hasNumbers; at += _width) hasNumbers = !double.IsNaN(values[at]);
+            for (int at = column; at < values.Length; at += _width)
+                if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
+            (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
         string[]? names = given is null ? null : options.IsLegacy ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
-        return new RawData(path, names, _width, new Numbers<double>(_values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
+        return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
     }
 
     /// <summary>A time as ISO 8601 has it, without what is 0 at its end.</summary>
@@ -155,7 +195,15 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         return named >= 0 && !char.IsAsciiDigit(client[0]) ? named : number - 1;
     }
 
-    private IEnumerable<double> NumbersIn(int column) => Enumerable.Range(0, Rows).Select(row => _values[row * _width + column]).Where(double.IsFinite);
+    private Cells At(int row, int column)
+    {
+        (_row, _column) = (row, column);
+        return this;
+    }
+
+    private void Put(double cell) => _values[_row][_column++] = cell;
+
+    private IEnumerable<double> NumbersIn(int column) => Enumerable.Range(0, Rows).Select(row => _values[row][column]).Where(double.IsFinite);
 
     private void AddGapWord(ReadOnlySpan<char> word)
     {
@@ -163,7 +211,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         while (index < _gapWords.Count && !word.SequenceEqual(_gapWords[index])) index++;
         if (index == _gapWords.Count && index < GapWords.Most && !word.IsEmpty) _gapWords.Add(word.ToString());
         _hasGaps = true;
-        _values[_count++] = index < _gapWords.Count ? GapWords.Gap(index) : double.NaN;
+        Put(index < _gapWords.Count ? GapWords.Gap(index) : double.NaN);
     }
 
     /// <summary>Finds another spelling of the same truth value among the texts of a column.</summary>

@@ -18,6 +18,9 @@ internal abstract class Numbers
     /// <summary>Some rows of so many numbers each, in the given order.</summary>
     public abstract Numbers Take(ReadOnlySpan<int> rows, int width);
 
+    /// <summary>The same as <see cref="Take"/>, without a copy where that is possible: a change of these rows may then change both.</summary>
+    public virtual Numbers Share(int[] rows, int width) => Take(rows, width);
+
     /// <summary>All of them, divided by a number: 64-bit ones in place.</summary>
     public abstract Numbers DividedBy(double divisor);
 

@@ -1,4 +1,5 @@
 using System.Numerics;
+using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
 
@@ -23,6 +24,9 @@ internal sealed class Numbers<T>(T[] values, double divisor = 1) : Numbers where
         for (int r = 0; r < rows.Length; r++) values.AsSpan(rows[r] * width, width).CopyTo(taken.AsSpan(r * width));
         return new Numbers<T>(taken, divisor);
     }
+
+    public override Numbers Share(int[] rows, int width) =>
+        (object)values is double[] wide && width > 0 ? new SharedRows(wide, width, width, rows) : Take(rows, width);
 
     public override Numbers DividedBy(double by)
     {

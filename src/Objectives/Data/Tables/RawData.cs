@@ -2,6 +2,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Kernels;
 
 namespace Gossip.Objectives;
 
@@ -68,6 +69,17 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         if (Content is SparseRows sparse) return Enumerable.Range(0, Rows).Select(row => sparse[row, column]);
         double[] values = Values;
         return Enumerable.Range(0, Rows).Select(row => values[row * Width + column]);
+    }
+
+    /// <summary>Copies the cells of a column to every <paramref name="step"/>-th place of an array, from <paramref name="start"/> on.</summary>
+    public void CopyColumn(int column, double[] to, int start, int step)
+    {
+        SparseRows? sparse = Content as SparseRows;
+        double[] values = sparse is null ? Values : [];
+        Cores.ForRanges(Rows, values.Length, (first, end) =>
+        {
+            for (int row = first; row < end; row++) to[start + row * step] = sparse?[row, column] ?? values[row * Width + column];
+        });
     }
 
     /// <summary>The text or the word for a gap that a cell of a column stands for; null for numbers and empty cells.</summary>

@@ -38,6 +38,7 @@ public sealed class Table
     {
         get
         {
+            RequireRoomForCopy();
             double[] wide = _features.Wide();
             if (_features is not Numbers<double>) _features = new Numbers<double>(wide);
             return wide;
@@ -87,9 +88,25 @@ public sealed class Table
     internal int[]? Records { get; init; }
 
     /// <summary>The given rows, in the given order.</summary>
-    public Table Take(ReadOnlySpan<int> rows) => Take(rows, Owner);
+    public Table Take(ReadOnlySpan<int> rows)
+    {
+        RequireRoomForCopy();
+        return Of(rows, _features.Take(rows, Width), Owner);
+    }
 
-    internal Table Take(ReadOnlySpan<int> rows, string? owner)
+    /// <summary>The given rows of a table that is not used any more, without a copy of their features.</summary>
+    internal Table Part(int[] rows, string? owner = null) => Of(rows, _features.Share(rows, Width), owner ?? Owner);
+
+    /// <summary>The features of a row, to read or change them. Unlike the indexer, it leaves rows where they are.</summary>
+    internal Span<double> Row(int row) => _features is SharedRows shared ? shared[row] : this[row];
+
+    /// <summary>Gives the features 64 bits each, after which several threads may use <see cref="Row"/>.</summary>
+    internal void Widen()
+    {
+        if (_features is not SharedRows) _ = Features;
+    }
+
+    private Table Of(ReadOnlySpan<int> rows, Numbers features, string? owner)
     {
         var targets = new double[rows.Length * Outputs];
         int[] numbers = new int[rows.Length];
@@ -98,7 +115,7 @@ public sealed class Table
             Target(rows[r]).CopyTo(targets.AsSpan(r * Outputs));
             numbers[r] = NumberOf(rows[r]);
         }
-        return new Table(Source, Columns, _features.Take(rows, Width), targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps };
+        return new Table(Source, Columns, features, targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps };
     }
 
     /// <summary>Copies all features, row after row, rounded to 32 bits.</summary>
@@ -125,10 +142,10 @@ public sealed class Table
     internal void CopyRow(int row, Span<double> features) => _features.CopyRow(row, features);
 
     /// <summary>One feature of a row. Compressed rows stay compressed.</summary>
-    internal double At(int row, int column) => Sparse is { } sparse ? sparse[row, column] : this[row][column];
+    internal double At(int row, int column) => Sparse is { } sparse ? sparse[row, column] : Row(row)[column];
 
     /// <summary>The features of a row without those that compression leaves out.</summary>
-    internal ReadOnlySpan<double> EntriesOf(int row) => Sparse is { } sparse ? sparse.ValuesOf(row) : this[row];
+    internal ReadOnlySpan<double> EntriesOf(int row) => Sparse is { } sparse ? sparse.ValuesOf(row) : Row(row);
 
     /// <summary>Gives compressed rows their zeros, in place.</summary>
     internal void MakeDense()
@@ -148,7 +165,11 @@ public sealed class Table
     /// <summary>The table with features x1, x2, … up to <paramref name="width"/>, the new ones zero.</summary>
     internal Table WidenedTo(int width) => With(new NumberedNames(width), 0);
 
-    /// <summary>The table with more features, which are the same in all rows.</summary>
+    /// <summary>A table that is not used any more, with more features of one value. They stand behind its rows where these have room.</summary>
+    internal Table Extended(IReadOnlyList<string> columns, double value) =>
+        (_features as SharedRows)?.TryExtend(columns.Count, value) is { } wider ? With(columns, wider) : With(columns, value);
+
+    /// <summary>A copy of the table with more features, which are the same in all rows.</summary>
     internal Table With(IReadOnlyList<string> columns, double value)
     {
         int width = columns.Count;
@@ -162,8 +183,11 @@ public sealed class Table
     internal AlignedMatrix ToMatrix()
     {
         if (Sparse is not null) Capacity.Require(Rows, Width, Source);
+        RequireRoomForCopy();
         var matrix = new AlignedMatrix(Rows, Width);
         for (int r = 0; r < Rows; r++) _features.CopyRow(r, matrix[r][..Width]);
         return matrix;
     }
+
+    private void RequireRoomForCopy() => (_features as SharedRows)?.RequireRoomForCopies(Source);
 }

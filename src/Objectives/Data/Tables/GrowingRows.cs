@@ -1,0 +1,80 @@
+using Gossip.Core;
+using Gossip.Objectives.Kernels;
+
+namespace Gossip.Objectives.Data.Tables;
+
+/// <summary>
+/// Rows of numbers while a file is read. A small table, or one whose rows are all added at once, stands in one array. Others continue in
+/// blocks outside the heap, each of which is freed as it moves to the final array. So no table is ever held twice.
+/// </summary>
+/// <param name="width">The numbers of a row.</param>
+internal sealed class GrowingRows(int width)
+{
+    private const int BlockNumbers = 1 << 20;
+
+    private readonly int _blockRows = BlockNumbers / Math.Max(1, width) + 1;
+    private readonly List<AlignedBuffer> _blocks = [];
+    private double[] _first = [];
+    private int _firstRows;
+
+    public int Count { get; private set; }
+
+    public Span<double> this[int row]
+    {
+        get
+        {
+            if (row < _firstRows)
+                return _first.AsSpan(row * width, width);
+            (int block, int within) = Math.DivRem(row - _firstRows, _blockRows);
+            return _blocks[block].Slice((long)within * width, width);
+        }
+    }
+
+    /// <summary>Adds rows, whose numbers are undefined until they are set.</summary>
+    public void Add(int rows)
+    {
+        int count = Count + rows;
+        if (count > _firstRows && (Count == 0 || count <= _blockRows))
+        {
+            _firstRows = Math.Max(count, Math.Min(2 * _firstRows, _blockRows));
+            double[] larger = LargeArray.Of(_firstRows * width);
+            _first.CopyTo(larger, 0);
+            _first = larger;
+        }
+        while (_firstRows + (long)_blocks.Count * _blockRows < count)
+            _blocks.Add(new((long)_blockRows * width));
+        Count = count;
+    }
+
+    /// <summary>Hands over all numbers, row after row. It can be called once.</summary>
+    public double[] Release()
+    {
+        if (Count == _firstRows)
+            return _first;
+        double[] all = LargeArray.Of(Count * width);
+        _first.AsSpan(0, Math.Min(_first.Length, all.Length)).CopyTo(all);
+        // The allocator returns memory to the system from the end.
+        Cores.For(_blocks.Count, all.Length, k => Move(_blocks.Count - 1 - k, all));
+        return all;
+    }
+
+    private void Move(int block, double[] all)
+    {
+        int first = _firstRows + block * _blockRows;
+        using AlignedBuffer numbers = _blocks[block];
+        numbers.Slice(0, Math.Min(_blockRows, Count - first) * width).CopyTo(all.AsSpan(first * width));
+    }
+}
+
+/// <summary>Arrays for whole tables.</summary>
+internal static class LargeArray
+{
+    /// <summary>An array whose numbers are undefined. It takes memory only where it is written, in large pages if the system has them.</summary>
+    public static unsafe double[] Of(int length)
+    {
+        double[] numbers = GC.AllocateUninitializedArray<double>(length);
+        fixed (double* start = numbers)
+            AlignedBuffer.PreferLargePages(start, (nuint)length * sizeof(double));
+        return numbers;
+    }
+}
