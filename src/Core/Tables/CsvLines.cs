@@ -25,31 +25,37 @@ internal static class CsvLines
     public static void Split(string line, char separator, List<Range> fields)
     {
         fields.Clear();
-        ReadOnlySpan<char> ends = separator == ' ' ? " \t" : [separator];
-        for (int at = 0; at <= line.Length; )
-        {
-            while (at < line.Length && line[at] is ' ' or '\t' && (separator == ' ' || line[at] != separator))
-                at++;
-            if (separator == ' ' && at == line.Length && fields.Count > 0)
-                return;
-            int start = at,
-                close = at < line.Length && line[at] is '"' or '\'' ? Close(line, at) : -1;
-            int end = Next(line, ends, Math.Max(at, close + 1));
-            // what follows on a quote belongs to the field, with the quotes
-            if (close > 0 && line.AsSpan((close + 1)..end).IsWhiteSpace())
-            {
-                at = end;
-                (start, end) = (start + 1, close);
-            }
-            else
-            {
-                at = end = Next(line, ends, start);
-                while (end > start && char.IsWhiteSpace(line[end - 1]))
-                    end--;
-            }
-            fields.Add(start..end);
+        for (int at = 0; TryNext(line, separator, ref at, out Range field); )
+            fields.Add(field);
+    }
+
+    /// <summary>Finds the field that begins at a place of a line, and moves the place to the next one. False where the line has no more.</summary>
+    public static bool TryNext(ReadOnlySpan<char> line, char separator, ref int at, out Range field)
+    {
+        field = default;
+        bool isFirst = at == 0;
+        while (at < line.Length && line[at] is ' ' or '\t' && (separator == ' ' || line[at] != separator))
             at++;
+        if (at > line.Length || separator == ' ' && at == line.Length && !isFirst)
+            return false;
+        int start = at,
+            close = at < line.Length && line[at] is '"' or '\'' ? Close(line, at) : -1;
+        int end = Next(line, separator, Math.Max(at, close + 1));
+        // what follows on a quote belongs to the field, with the quotes
+        if (close > 0 && line[(close + 1)..end].IsWhiteSpace())
+        {
+            at = end;
+            (start, end) = (start + 1, close);
         }
+        else
+        {
+            at = end = close < 0 ? end : Next(line, separator, start);
+            while (end > start && char.IsWhiteSpace(line[end - 1]))
+                end--;
+        }
+        field = start..end;
+        at++;
+        return true;
     }
 
     /// <summary>A field with one quote where its line has two.</summary>
@@ -57,11 +63,21 @@ internal static class CsvLines
         text.Contains("\"\"", StringComparison.Ordinal) ? text.ToString().Replace("\"\"", "\"", StringComparison.Ordinal) : text;
 
     /// <summary>The lines of a text with their numbers, without empty lines and comments. Those above the first line go to <paramref name="comments"/>.</summary>
-    public static IEnumerable<(int Number, string Text)> Read(TextReader reader, string path, List<(int Number, string Text)> comments)
+    public static IEnumerable<(int Number, string Text)> Read(TextReader reader, string path, List<(int Number, string Text)> comments) =>
+        Read(Numbered(reader), path, comments);
+
+    /// <summary>The same of a text that is cut at its line breaks already. No line is read ahead.</summary>
+    public static IEnumerable<(int Number, string Text)> Read(
+        IEnumerable<(int Number, string Text)> cut,
+        string path,
+        List<(int Number, string Text)> comments
+    )
     {
         bool hasRows = false;
-        for (int number = 1; reader.ReadLine() is { } line; number++)
+        using IEnumerator<(int Number, string Text)> lines = cut.GetEnumerator();
+        while (lines.MoveNext())
         {
+            (int number, string line) = lines.Current;
             if (!hasRows && line.StartsWith('#'))
                 comments.Add((number, line));
             // a row may begin with #DIV/0! or #ff0000
@@ -70,12 +86,13 @@ internal static class CsvLines
             int first = number;
             for (bool isOpen = IsOpen(line); isOpen; number++)
             {
-                if (number - first > MostLines || reader.ReadLine() is not { } next)
+                if (number - first > MostLines || !lines.MoveNext())
                     throw InputException.At(
                         $"{path}, line {first}",
                         "a quote without an end",
                         $"the second quote within {MostLines} lines"
                     );
+                string next = lines.Current.Text;
                 line = $"{line}\n{next}";
                 isOpen = int.IsOddInteger(next.Count('"')) != isOpen;
             }
@@ -85,25 +102,32 @@ internal static class CsvLines
     }
 
     /// <summary>Whether a field begins with a quote that this line does not end.</summary>
-    private static bool IsOpen(string line)
+    public static bool IsOpen(ReadOnlySpan<char> line)
     {
         if (int.IsEvenInteger(line.Count('"')))
             return false;
-        for (int at = line.IndexOf('"'); at >= 0; at = line.IndexOf('"', at + 1))
+        for (int at = line.IndexOf('"'); at >= 0; at = Find(line, '"', at + 1))
             if (at == 0 || line[at - 1] is ',' or ';' or '\t' or '|')
                 return true;
         return false;
     }
 
-    private static int Next(string line, ReadOnlySpan<char> ends, int from) =>
-        from >= line.Length ? line.Length
-        : line.AsSpan(from).IndexOfAny(ends) is >= 0 and int at ? from + at
-        : line.Length;
+    private static IEnumerable<(int Number, string Text)> Numbered(TextReader reader)
+    {
+        for (int number = 1; reader.ReadLine() is { } line; number++)
+            yield return (number, line);
+    }
+
+    private static int Next(ReadOnlySpan<char> line, char separator, int from) =>
+        line[from..].IndexOfAny(separator, separator == ' ' ? '\t' : separator) is >= 0 and int at ? from + at : line.Length;
+
+    private static int Find(ReadOnlySpan<char> line, char letter, int from) =>
+        line[from..].IndexOf(letter) is >= 0 and int at ? from + at : -1;
 
     /// <summary>The end of a quote; two quotes are one in the text.</summary>
-    private static int Close(string line, int open)
+    private static int Close(ReadOnlySpan<char> line, int open)
     {
-        for (int at = line.IndexOf(line[open], open + 1); at >= 0; at = line.IndexOf(line[open], at + 2))
+        for (int at = Find(line, line[open], open + 1); at >= 0; at = Find(line, line[open], at + 2))
         {
             if (at + 1 >= line.Length || line[at + 1] != line[open])
                 return at;

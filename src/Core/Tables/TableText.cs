@@ -55,30 +55,37 @@ internal sealed class TableText : IDisposable
     /// <summary>What was skipped or assumed, a sentence each; complete after <see cref="Rest"/>.</summary>
     public IEnumerable<string> Notes => _notes.Concat(Describe(_empty, "only separators")).Concat(Describe(_repeated, "the header again"));
 
+    /// <summary>Whether the lines that were read ahead are all passed on, so that the source stands right behind the last one.</summary>
+    public bool IsInStep { get; private set; }
+
+    /// <summary>Whether a line is the header again, as in files that were joined.</summary>
+    public static bool Repeats(ReadOnlySpan<char> line, string header) => line.TrimStart('\uFEFF').SequenceEqual(header);
+
     /// <summary>The rows below <see cref="First"/>. They can be enumerated once.</summary>
-    public IEnumerable<(int Number, string Text)> Rest()
+    public IEnumerable<(int Number, string Text)> Rest() => WithoutRemarks([.. Body()]);
+
+    /// <summary>The same with the remarks below them, line by line.</summary>
+    public IEnumerable<(int Number, string Text)> Body()
     {
-        List<(int Number, string Text)> tail = [];
         foreach ((int Number, string Text) line in Remaining())
         {
-            if (HasHeader && line.Text.AsSpan().TrimStart('\uFEFF').SequenceEqual(First.Text))
-            {
+            if (HasHeader && Repeats(line.Text, First.Text))
                 _repeated.Add(line.Number);
-                continue;
-            }
-            tail.Add(line);
-            if (tail.Count <= TableShape.MostBelow)
-                continue;
-            yield return tail[0];
-            tail.RemoveAt(0);
+            else
+                yield return line;
         }
-        int rows = _shape is null ? tail.Count : tail.FindLastIndex(line => !_shape.IsProse(_shape.Split(line.Text))) + 1;
+    }
+
+    /// <summary>The last lines of <see cref="Body"/> without the remarks among them.</summary>
+    public List<(int Number, string Text)> WithoutRemarks(List<(int Number, string Text)> last)
+    {
+        int tail = Math.Min(last.Count, TableShape.MostBelow);
+        int row = _shape is null ? -1 : last.FindLastIndex(last.Count - 1, tail, line => !_shape.IsProse(_shape.Split(line.Text)));
         // A table of nothing but prose is a mistake to report.
-        rows = rows == 0 ? tail.Count : rows;
-        foreach ((int Number, string Text) line in tail.Take(rows))
-            yield return line;
-        foreach ((int Number, string Text) line in tail.Skip(rows))
+        int rows = row < 0 ? last.Count : row + 1;
+        foreach ((int Number, string Text) line in last[rows..])
             Skip(line, "a remark below the rows");
+        return last[..rows];
     }
 
     /// <summary>Notes that a line is no row, and why.</summary>
@@ -103,6 +110,7 @@ internal sealed class TableText : IDisposable
     {
         for (int k = 1; k < _ahead.Count; k++)
             yield return _ahead[k];
+        IsInStep = true;
         while (MoveNext())
             yield return _source.Current;
     }

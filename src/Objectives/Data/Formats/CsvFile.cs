@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Core.Tables;
 using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
@@ -8,11 +9,15 @@ namespace Gossip.Objectives;
 /// <summary>Tables as text. <see cref="TableText"/> finds the dialect and the rows; here their fields become numbers, texts and gaps.</summary>
 internal static class CsvFile
 {
+    /// <summary>So many lines at the end may be totals or remarks.</summary>
+    private const int LastLines = SummaryRow.Most + TableShape.MostBelow;
+
     public static RawData Read(string path, ColumnOptions options, ReadOptions? reading, TextDecoding decoding)
     {
         using StreamReader reader = DataFile.OpenText(path, reading, decoding);
         List<(int Number, string Text)> comments = [];
-        return Read(path, CsvLines.Read(reader, path, comments), options, HintsOf(options) with { Comments = comments });
+        LineBlocks blocks = new(reader);
+        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments }, blocks);
     }
 
     /// <summary>What the user's keys say of the text of a table.</summary>
@@ -24,23 +29,27 @@ internal static class CsvFile
         IsBare = options.IsLegacy,
     };
 
-    /// <summary>Reads a table from its lines, with their numbers.</summary>
-    public static RawData Read(string path, IEnumerable<(int Number, string Text)> lines, ColumnOptions options, TableHints hints)
+    /// <summary>Reads a table from its lines, with their numbers. Where the lines come from <paramref name="blocks"/>, plain rows are taken from there.</summary>
+    public static RawData Read(string path, IEnumerable<(int Number, string Text)> lines, ColumnOptions options, TableHints hints, LineBlocks? blocks = null)
     {
         using TableText text = new(path, lines, hints);
         CsvDialect dialect = text.Dialect;
         List<Range> fields = [];
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         Cells cells = new(path, options.ClientColumn is null ? new NumberedNames(fields.Count) : Names(), options);
-        Queue<(int Number, string Text)> last = [];
-        foreach ((int Number, string Text) line in text.Rest())
+        if (!char.IsAsciiLetterOrDigit(dialect.Separator) && dialect.Separator is not ('-' or '+' or '"' or '\'')) blocks?.Expect(new(dialect, cells.Width, cells.Client, text.First.Text));
+        Queue<(int Number, string Text)> waiting = [];
+        foreach ((int Number, string Text) line in text.Body())
         {
-            last.Enqueue(line);
-            if (last.Count > SummaryRow.Most) Add(last.Dequeue(), fields, path, dialect, cells);
+            waiting.Enqueue(line);
+            bool isAtPlainRow = text.IsInStep && blocks?.IsAtPlainRow(LastLines) == true;
+            while (waiting.Count > (isAtPlainRow ? 0 : LastLines)) Add(waiting.Dequeue(), fields, path, dialect, cells);
+            if (isAtPlainRow) blocks!.AddPlainRows(cells, LastLines);
         }
-        foreach ((int Number, string Text) line in last)
+        List<(int Number, string Text)> last = text.WithoutRemarks([.. waiting]);
+        foreach ((int k, (int Number, string Text) line) in last.Index())
         {
-            if (!hints.IsBare && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect)) text.Skip(line, "a row of totals or means");
+            if (!hints.IsBare && k >= last.Count - SummaryRow.Most && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect)) text.Skip(line, "a row of totals or means");
             else Add(line, fields, path, dialect, cells);
         }
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
