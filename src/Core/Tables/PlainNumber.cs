@@ -86,7 +86,10 @@ internal static class PlainNumber
         for (int k = 0; count > MostDigits && number[k] is not (>= '1' and <= '9'); k++)
             count -= number[k] == '0' ? 1 : 0;
         double size = count > MostDigits ? double.NaN : Scale(digits, power);
-        double value = double.IsNaN(size) ? Parse(number) : number[0] == '-' ? -size : size;
+        double value =
+            double.IsNaN(size) ? Parse(number)
+            : number[0] == '-' ? -size
+            : size;
         return (double.IsFinite(value) ? at : -1, value);
     }
 
