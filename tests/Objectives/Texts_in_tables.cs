@@ -48,13 +48,41 @@ public sealed class Texts_in_tables : IDisposable
     }
 
     [Fact]
-    public void None_is_a_category_among_texts_unless_gaps_are_expected()
+    public void None_is_a_category_among_texts_and_NA_unless_gaps_are_expected()
     {
         const string Text = "pain,y\nMild,1\nNone,2\n";
         Read(Text).Tables[0].Features.ShouldBe([1, 0, 0, 1]);
-        Read(Text, new() { Missing = MissingValues.Drop })
-            .Notes.ShouldContain(note => note.StartsWith("'None' in column pain is read as a missing value"));
+        Read(Text, new() { Missing = MissingValues.Drop }).Categories["pain"].ShouldBe(["Mild", "None"]);
+        Read(Text, new() { Missing = MissingValues.Drop, NotMissing = new() }).Categories["pain"].ShouldBe(["Mild"]);
         Read(Text, new() { Missing = MissingValues.Drop, NotMissing = "None" }).Categories["pain"].ShouldBe(["Mild", "None"]);
+        Read(Text.Replace("None", "NA"), new() { Missing = MissingValues.Drop })
+            .Notes.ShouldContain(note => note.StartsWith("'NA' in column pain is read as a missing value"));
+    }
+
+    [Fact]
+    public void Codes_that_are_one_number_stay_apart_in_categories_and_labels()
+    {
+        TableSet read = Read("code,y\n250.1,038\n250.10,38\n038,V45\n38,38\nV45,038\n", new() { Categories = "10" });
+
+        read.Categories["code"].ShouldBe(["038", "250.1", "250.10", "38", "V45"]);
+        read.Tables[0].Texts.ShouldBe(["038", "38", "V45"]);
+        read.Tables[0].Targets.ShouldBe([0, 1, 2, 1, 0]);
+    }
+
+    [Fact]
+    public void A_model_tells_codes_apart_in_new_rows_that_have_only_numbers()
+    {
+        string path = _folder.Write("t.csv", "code,y\n038,1\n38,2\nV45,3\n");
+        ProblemOptions options = new()
+        {
+            Data = path,
+            Loss = "least-squares",
+            Nodes = 1,
+            Table = new() { Categories = "10" },
+        };
+        var model = Models.TrainedModel.Of(RowsLoss.Named("least-squares"), options.ReadTables().Features, [1, 2, 3]);
+
+        Models.ModelRows.Read(_folder.Write("new.csv", "code,y\n38,2\n038,1\n"), model).Rows.Features.ShouldBe([0, 1, 0, 1, 0, 0]);
     }
 
     [Theory]

@@ -20,7 +20,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
         ColumnOptions given = columns ?? model.Features.Reading;
-        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file => Of(DataFile.ReadRaw(file, given, reading), model, given))];
+        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file => Of(Codes.ReadFor(model, file, given, reading), model, given))];
         if (parts.Any(part => part.IsLabelled != parts[0].IsLabelled)) throw InputException.At(path, "targets in some files only", "targets in all of them, or in none");
         return new(HeldOut.Joined([.. parts.Select(part => part.Rows)]), parts[0].IsLabelled, [.. parts.SelectMany(part => part.Notes).Distinct()]);
     }

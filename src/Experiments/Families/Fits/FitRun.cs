@@ -31,7 +31,9 @@ internal sealed class FitRun(FitSetup setup) : Runnable
     public override double[] Model => _leader.X;
 
     private int Threads =>
-        setup.Experiment.Runtime is { Kind: RuntimeSettings.Actors } actors ? actors.Threads ?? Environment.ProcessorCount : setup.Parts.Threads;
+        setup.Experiment.Runtime is { Kind: RuntimeSettings.Actors } actors
+            ? actors.Threads ?? Environment.ProcessorCount
+            : setup.Parts.Threads;
 
     public override void Advance(double until)
     {
@@ -52,7 +54,8 @@ internal sealed class FitRun(FitSetup setup) : Runnable
 
     public override void Leave(RunFolder folder) => Witness().Leave(folder);
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => Witness().Add(summary with { Threads = Threads }, run, stop);
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+        Witness().Add(summary with { Threads = Threads }, run, stop);
 
     public override void Dispose() { }
 

@@ -37,7 +37,7 @@ internal static class CsvFile
         List<Range> fields = [];
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         Cells cells = new(path, options.ClientColumn is null ? new NumberedNames(fields.Count) : Names(), options);
-        if (!char.IsAsciiLetterOrDigit(dialect.Separator) && dialect.Separator is not ('-' or '+' or '"' or '\'')) blocks?.Expect(new(dialect, cells.Width, cells.Client, text.First.Text));
+        if (options.Codes.Length == 0 && dialect.Separator is ',' or ';' or '\t' or '|' or ' ') blocks?.Expect(new(dialect, cells.Width, cells.Client, text.First.Text));
         Queue<(int Number, string Text)> waiting = [];
         foreach ((int Number, string Text) line in text.Body())
         {

@@ -91,10 +91,7 @@ internal sealed class LineBlock
         }
         bool isWhole = at > line.Length || separator == ' ' && line[at..].IndexOfAnyExcept(' ', '\t') < 0;
         bool hasNumber = _fields.Count - before < row.Length;
-        return isWhole
-            && hasNumber
-            && (areAllBare || line[0] != '#' && !CsvLines.IsOpen(line))
-            && !TableText.Repeats(line, format.First);
+        return isWhole && hasNumber && (areAllBare || line[0] != '#' && !CsvLines.IsOpen(line)) && !TableText.Repeats(line, format.First);
     }
 
     /// <summary>Reads a field that is no bare number, and returns where the next begins; −1 if the line has no more.</summary>

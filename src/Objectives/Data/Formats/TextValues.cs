@@ -22,7 +22,7 @@ internal static class TextValues
                 hasDates |= words.Remove(column);
             }
         }
-        if (!options.IsLegacy && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed);
+        if (!options.IsLegacy && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed, options.Codes);
         // whoever says how many texts a column may have knows that some of them look like numbers
         if (options.TextLimit is > 0 and var limit)
         {
@@ -44,10 +44,10 @@ internal static class TextValues
     }
 
     /// <summary>Numbers that JSON or Parquet store as text. A few whole numbers in a column of their own stay categories: they are codes.</summary>
-    private static void ReadQuotedNumbers(RawData data, Dictionary<int, string[]> words, Dictionary<int, string[]> mixed)
+    private static void ReadQuotedNumbers(RawData data, Dictionary<int, string[]> words, Dictionary<int, string[]> mixed, int[] codes)
     {
         double[] values = data.Values;
-        foreach ((int column, string[] texts) in words.Concat(mixed).Where(column => column.Key != data.Client && column.Value.All(text => double.IsFinite(Number(text)))).ToList())
+        foreach ((int column, string[] texts) in words.Concat(mixed).Where(column => column.Key != data.Client && !codes.Contains(column.Key) && column.Value.All(text => double.IsFinite(Number(text)))).ToList())
         {
             double[] numbers = [.. texts.Select(Number)];
             bool isMixed = mixed.Remove(column);

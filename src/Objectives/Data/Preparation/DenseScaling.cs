@@ -23,15 +23,11 @@ internal static class DenseScaling
     public static void Apply(Table table, double[] means, double[] factors)
     {
         table.Widen();
-        Cores.ForRanges(
-            table.Rows,
-            (long)table.Rows * table.Width,
-            (first, end) =>
-            {
-                for (int r = first; r < end; r++)
-                    Scale(table.Row(r), means, factors);
-            }
-        );
+        Cores.ForRanges(table.Rows, (long)table.Rows * table.Width, (first, end) =>
+        {
+            for (int r = first; r < end; r++)
+                Scale(table.Row(r), means, factors);
+        });
     }
 
     private static void Measure(IReadOnlyList<Table> tables, double rows, Range columns, double[] means, double[] factors)

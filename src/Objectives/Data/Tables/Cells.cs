@@ -110,9 +110,10 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>Adds a field of a text file: a number where it is one, and else a text or a gap.</summary>
     public void AddField(ReadOnlySpan<char> field, bool hasComma)
     {
-        if (!IsAtClient && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value)) Add(value);
+        bool isName = IsAtClient || options.Codes.Contains(_column);
+        if (!isName && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value)) Add(value);
         else if (options.IsLegacy) AddText(CsvLines.Plain(field));
-        else if (!IsAtClient && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
+        else if (!isName && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
         else AddText(FormulaGuard.Remove(CsvLines.Plain(field)));
     }
 

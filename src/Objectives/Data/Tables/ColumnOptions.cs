@@ -52,6 +52,9 @@ public sealed record ColumnOptions
     /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs and models.</summary>
     internal bool IsLegacy { get; init; }
 
+    /// <summary>The columns whose fields are texts even where they look like numbers; see <see cref="Data.Formats.Codes"/>.</summary>
+    internal int[] Codes { get; init; } = [];
+
     /// <summary>The index of the first feature of files that leave out what is 0; null: the least in the file.</summary>
     internal int? FirstIndex { get; init; }
 

@@ -14,8 +14,11 @@ internal static class GapWords
 
     private const int Shift = 32;
 
+    /// <summary>The word that is a category in every text column, as in "exercise: None".</summary>
+    private const string Level = "None";
+
     /// <summary>The words that are categories in a text column where the user expects no gaps.</summary>
-    private static readonly string[] s_ambiguous = ["None", "NA", "Na", "na"];
+    private static readonly string[] s_ambiguous = [Level, "NA", "Na", "na"];
 
     /// <summary>The gap that stands for the word of an index in <see cref="RawData.GapWords"/>.</summary>
     public static double Gap(int index) =>
@@ -46,15 +49,10 @@ internal static class GapWords
                 string[] words = [.. WordsIn(files[k], column).Where(doubtful.Contains)];
                 if (words.Length == 0 || options.Drop?.Names.Contains(name) == true || !HasCategories(files, name, options))
                     continue;
-                if (areTexts)
-                    files[k] = AsTexts(files[k], column, words);
-                if (options.NotMissing is not null)
-                    continue;
-                notes.Add(
-                    areTexts
-                        ? $"'{words[0]}' in column {name} is read as a category; with problem.missing, it is a missing value"
-                        : $"'{words[0]}' in column {name} is read as a missing value; problem.not-missing: {words[0]} makes it a category"
-                );
+                string[] levels = areTexts ? words : [.. words.Intersect([Level])];
+                files[k] = AsTexts(files[k], column, levels);
+                if (options.NotMissing is null)
+                    notes.AddRange(words.DistinctBy(word => word == Level).Select(word => Note(word, name, levels.Contains(word))));
             }
         }
     }
@@ -85,6 +83,11 @@ internal static class GapWords
             HasGaps = data.Content.HasGaps,
         };
     }
+
+    private static string Note(string word, string column, bool isCategory) =>
+        !isCategory ? $"'{word}' in column {column} is read as a missing value; problem.not-missing: {word} makes it a category"
+        : word == Level ? $"'{word}' in column {column} is read as a category; with problem.not-missing: [], it is a missing value"
+        : $"'{word}' in column {column} is read as a category; with problem.missing, it is a missing value";
 
     private static IEnumerable<string> WordsIn(RawData data, int column) =>
         data.CellsOf(column).Select(cell => WordOf(data, cell)).OfType<string>().Distinct();

@@ -30,15 +30,11 @@ internal sealed class SharedRows(double[] values, int stride, int width, int[]? 
         if (to > stride)
             return null;
         SharedRows wider = new(values, stride, to, places);
-        Cores.ForRanges(
-            Rows,
-            Length,
-            (first, end) =>
-            {
-                for (int r = first; r < end; r++)
-                    wider[r][width..].Fill(value);
-            }
-        );
+        Cores.ForRanges(Rows, Length, (first, end) =>
+        {
+            for (int r = first; r < end; r++)
+                wider[r][width..].Fill(value);
+        });
         return wider;
     }
 
