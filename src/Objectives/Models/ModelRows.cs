@@ -20,9 +20,25 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     public static ModelRows Read(string path, IPredictor model, ColumnOptions? columns = null, ReadOptions? reading = null)
     {
         ColumnOptions given = columns ?? model.Features.Reading;
-        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file => Of(Codes.ReadFor(model, file, given, reading), model, given))];
+        ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file => Of(ReadFor(model, file, given, reading), model, given))];
         if (parts.Any(part => part.IsLabelled != parts[0].IsLabelled)) throw InputException.At(path, "targets in some files only", "targets in all of them, or in none");
         return new(HeldOut.Joined([.. parts.Select(part => part.Rows)]), parts[0].IsLabelled, [.. parts.SelectMany(part => part.Notes).Distinct()]);
+    }
+
+    /// <summary>Reads new rows. Where a model tells codes apart, its column is read as spelt even if it has only numbers.</summary>
+    private static RawData ReadFor(IPredictor model, string path, ColumnOptions options, ReadOptions? reading)
+    {
+        RawData data = DataFile.ReadRaw(path, options, reading);
+        FeatureMap map = model.Features;
+        bool hasCodedClasses = Codes.HasTwins(map.Classes);
+        if (!hasCodedClasses && !map.Categories.Values.Any(Codes.HasTwins))
+            return data;
+        ModelColumns found = ModelColumns.Of(data, model);
+        IEnumerable<int> features = map
+            .Sources.Zip(found.Features)
+            .Where(source => map.Categories.ContainsKey(source.First))
+            .Select(source => source.Second);
+        return DataFile.ReadRaw(path, options with { Codes = [.. features, .. hasCodedClasses ? found.Targets : []] }, reading);
     }
 
     private static ModelRows Of(RawData data, IPredictor model, ColumnOptions given)

@@ -1,6 +1,5 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Data.Formats;
 
@@ -19,23 +18,8 @@ internal static class Codes
         return columns.Any(k => spelt.Words.GetValueOrDefault(k)?.Length > data.Words[k].Length) ? spelt : null;
     }
 
-    /// <summary>Reads new rows. Where a model tells codes apart, its column is read as spelt even if it has only numbers.</summary>
-    public static RawData ReadFor(IPredictor model, string path, ColumnOptions options, ReadOptions? reading)
-    {
-        RawData data = DataFile.ReadRaw(path, options, reading);
-        FeatureMap map = model.Features;
-        bool hasCodedClasses = HasTwins(map.Classes);
-        if (!hasCodedClasses && !map.Categories.Values.Any(HasTwins))
-            return data;
-        ModelColumns found = ModelColumns.Of(data, model);
-        IEnumerable<int> features = map
-            .Sources.Zip(found.Features)
-            .Where(source => map.Categories.ContainsKey(source.First))
-            .Select(source => source.Second);
-        return DataFile.ReadRaw(path, options with { Codes = [.. features, .. hasCodedClasses ? found.Targets : []] }, reading);
-    }
-
-    private static bool HasTwins(IReadOnlyList<string> texts) =>
+    /// <summary>Whether two texts are one number.</summary>
+    public static bool HasTwins(IReadOnlyList<string> texts) =>
         texts.Select(NumberOf).OfType<double>().CountBy(number => number).Any(same => same.Value > 1);
 
     private static double? NumberOf(string text) =>
