@@ -4,6 +4,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
@@ -175,6 +176,7 @@ public sealed class Network : IModel
     {
         if (options.Module is { } own) return (_ => own(), "a module");
         if (options.Script is not { } path) return (_ => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
+        Consent.Require("problem.module", Path.GetFileName(path));
         byte[] bytes = InputFile.Bytes(path, "a TorchScript file written by torch.jit.save");
         try
         {

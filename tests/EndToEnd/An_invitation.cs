@@ -1,3 +1,7 @@
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Yaml;
+using Gossip.Objectives.Programs;
+
 namespace Gossip.EndToEnd.Tests;
 
 [Collection(nameof(InsideThisProcess))]
@@ -70,6 +74,59 @@ public sealed class An_invitation : IDisposable
         );
     }
 
+    [Fact]
+    public void Has_a_role_for_every_key_of_the_catalogue()
+    {
+        string[] known = [.. KnownKey.Paths];
+
+        known.Length.ShouldBeGreaterThan(300);
+        known.Where(IsUndecided).ShouldBeEmpty("InvitationKeys must say whether an invitation may have these keys");
+
+        // Every measure is a key of stop.
+        static bool IsUndecided(string key) => !InvitationKeys.Listed.ContainsKey(key) && !key.StartsWith("stop.");
+    }
+
+    [Theory]
+    [InlineData("experiment: { plugins: beside.cs }", "the key 'experiment.plugins'")]
+    [InlineData("record: { new-key: 1 }", "the key 'record.new-key'")]
+    [InlineData("runtime: { time: virtual }", "runtime.time: found 'virtual'")]
+    public void Admits_only_listed_keys(string added, string refusal)
+    {
+        Invite();
+        File.WriteAllText(_shell["beside.cs"], "no C#, so loading it would give another message");
+        AddToInvitation(added);
+
+        _shell.ShouldRefuse(refusal, _shell.Inside, "join", "run.gossip", "--data", "own.csv", "--dry-run");
+    }
+
+    [Fact]
+    public void Is_shown_whole_by_a_dry_run_which_loads_no_plugin()
+    {
+        Invite();
+        AddToInvitation("plugins: broken.cs");
+        File.WriteAllText(_shell["run.gossip"], File.ReadAllText(_shell["run.gossip"]).Replace("files:\n", "files:\n  broken.cs: no C#\n"));
+
+        string told = Done(_shell.Inside("join", "run.gossip", "--data", "own.csv", "--dry-run", "--allow-programs")).Out;
+
+        foreach (string line in (string[])["loss: logistic", "l2: 0.1", "seed: 1", "plugins: broken.cs", "ward: east (2), west (1)"])
+            told.ShouldContain(line);
+    }
+
+    /// <summary>These commands have no list of keys that would stop them first.</summary>
+    [Theory]
+    [InlineData("plugins: code.cs\nproblem: { data: own.csv, loss: logistic }", "(code.cs)")]
+    [InlineData("problem: { loss: process, command: [no-such-program, model.py] }", "(no-such-program model.py)")]
+    public void Needs_consent_where_its_code_is_loaded_or_started(string experiment, string code)
+    {
+        File.WriteAllText(_shell["code.cs"], "no C#");
+        File.WriteAllText(_shell["run.yaml"], $"{experiment}\ngraph: ring:3\n");
+
+        Finished refused = Consent.Withheld("consent", () => _shell.Inside("run", "run.yaml"));
+
+        refused.Code.ShouldBe(2, refused.Error);
+        refused.Error.ShouldContain($"code that would run with your rights {code}, expected consent");
+    }
+
     [Theory]
     [InlineData("graph: net.edges", "graph: ../net.edges", "graph: found '../net.edges'")]
     [InlineData("data: own-table", "data: other.csv", "problem.data: found 'other.csv'")]
@@ -123,6 +180,12 @@ public sealed class An_invitation : IDisposable
 
     private Finished Invite(params string[] changes) =>
         Done(_shell.Inside(["invite", "run.yaml", "--seeds", "127.0.0.1:1", .. changes.SelectMany(change => (string[])["--set", change])]));
+
+    private void AddToInvitation(string line) =>
+        File.WriteAllText(
+            _shell["run.gossip"],
+            File.ReadAllText(_shell["run.gossip"]).Replace("experiment:\n", $"experiment:\n  {line}\n")
+        );
 
     private Finished DryRun() => Done(_shell.Inside("join", "run.gossip", "--data", "own.csv", "--name", "bern", "--dry-run"));
 

@@ -1,19 +1,24 @@
 using System.CommandLine;
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Wire;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Cli.Commands;
 
 /// <summary><c>gossip join</c>.</summary>
 internal static class JoinCommand
 {
+    private const string HowToConsent = "--allow-programs, once you have read it in the invitation; a dry run runs nothing even then";
+
     private static readonly Argument<string> s_file = new("INVITATION") { Description = "The file that 'gossip invite' wrote." };
 
     private static readonly NodeOption s_data = new("data", "FILE", "This site's table. A program finds the path in OBJECTIVE_DATA.");
@@ -44,7 +49,7 @@ internal static class JoinCommand
 
     private static readonly Option<bool> s_dryRun = new("--dry-run")
     {
-        Description = "Print all that would leave this site, without connecting.",
+        Description = "Print the whole experiment and all that would leave this site, without connecting or running its code.",
     };
 
     private static readonly Option<bool> s_allowPrograms = new("--allow-programs")
@@ -85,7 +90,15 @@ internal static class JoinCommand
         string file = parsed.GetValue(s_file)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         Invitation invitation = Invitation.Read(file);
-        RequireConsent(invitation, file, parsed.GetValue(s_allowPrograms));
+        bool isAllowed = parsed.GetValue(s_allowPrograms);
+        AnnounceCode(invitation, file, isAllowed);
+        return isAllowed && !parsed.GetValue(s_dryRun)
+            ? Accept(parsed, invitation, file)
+            : Consent.Withheld(HowToConsent, () => Accept(parsed, invitation, file));
+    }
+
+    private static int Accept(ParseResult parsed, Invitation invitation, string file)
+    {
         string? data = s_data.Of(parsed) is { } given ? Path.GetFullPath(UserPath.Combine("", given)) : null;
         if (parsed.GetValue(s_dryRun))
             return DryRun(parsed, invitation, NameOf(parsed, certificate: null), data);
@@ -151,17 +164,53 @@ internal static class JoinCommand
     private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data) =>
         InvitationFiles.InScratch(folder =>
         {
-            Experiment experiment = Open(parsed, invitation, folder, data);
+            if (OpenWithoutPlugins(parsed, invitation, folder, data) is not { } experiment)
+            {
+                ShowExperiment(invitation, YamlText.Of(invitation.Experiment));
+                Console.Out.WriteLine("Only its plug-ins can tell what would leave the site, and a dry run does not load them.");
+                return ExitCode.Done;
+            }
             var table = ProgressView.Watch(experiment.Name, "reading", (progress, stop) =>
                 SiteTable.Describe(experiment, data, new(progress, stop) { Cache = new() })
             );
-            Console.Out.WriteLine($"This site would contact {string.Join(", ", invitation.Seeds)}. Nothing has been sent.");
+            ShowExperiment(invitation, experiment.Source.Resolved());
             foreach (string line in SiteTable.Disclosure(experiment, name, table))
                 Console.Out.WriteLine(line);
             foreach (string warning in table?.Rows is { } rows ? SiteTable.Warnings(rows) : [])
                 Console.Error.WriteLine($"warning: {warning}");
             return ExitCode.Done;
         });
+
+    /// <summary>Prints an experiment, but not the temporary folder in which it was opened.</summary>
+    private static void ShowExperiment(Invitation invitation, string yaml)
+    {
+        Console.Out.WriteLine($"This site would contact {string.Join(", ", invitation.Seeds)}. Nothing has been sent.");
+        Console.Out.WriteLine("The experiment:");
+        foreach (string line in yaml.TrimEnd().Split('\n').Where(line => !line.StartsWith("folder:", StringComparison.Ordinal)))
+            Console.Out.WriteLine($"  {ControlCharacters.Show(line.TrimEnd())}");
+        foreach ((string name, byte[] content) in invitation.Files)
+            Console.Out.WriteLine($"The invitation carries {name} ({content.Length} bytes).");
+        foreach (string program in InvitationFiles.Programs(invitation.Experiment))
+            Console.Out.WriteLine($"Code can send more than is listed here: {ControlCharacters.Show(program)}");
+    }
+
+    /// <summary>The experiment of a dry run; null if it cannot be read without the invitation's plug-ins.</summary>
+    private static Experiment? OpenWithoutPlugins(ParseResult parsed, Invitation invitation, string folder, string? data)
+    {
+        if (!InvitationFiles.HasPlugins(invitation.Experiment))
+            return Open(parsed, invitation, folder, data);
+        InvitationFiles.RefuseLocal(invitation.Experiment, parsed.GetValue(s_file)!);
+        Invitation without = invitation with { Experiment = new(invitation.Experiment.Where(key => $"{key.Key}" != PluginKey.Name)) };
+        try
+        {
+            return Open(parsed, without, folder, data);
+        }
+        catch (InputException mistake)
+        {
+            Console.Error.WriteLine($"note: without the plug-ins, {mistake.Message}");
+            return null;
+        }
+    }
 
     private static Experiment Open(ParseResult parsed, Invitation invitation, string folder, string? data) =>
         NodeOptions.OnDevice(parsed, more =>
@@ -170,18 +219,14 @@ internal static class JoinCommand
             return Invitations.Open(invitation, folder, data, changes, parsed.GetValue(s_file)!);
         });
 
-    /// <summary>Nothing of an invitation runs before the site has seen what it is, and has agreed.</summary>
-    private static void RequireConsent(Invitation invitation, string file, bool isAllowed)
+    /// <summary>Names all code of an invitation at once. <see cref="Consent"/> guards each place where code is loaded or started.</summary>
+    private static void AnnounceCode(Invitation invitation, string file, bool isAllowed)
     {
         string programs = string.Join("; ", InvitationFiles.Programs(invitation.Experiment));
         if (programs.Length == 0)
             return;
         if (!isAllowed)
-            throw InputException.At(
-                file,
-                $"code that would run with your rights ({programs})",
-                "--allow-programs, once you have read it in this file"
-            );
-        Console.Error.WriteLine($"note: the invitation runs {programs}");
+            throw Consent.Refusal(file, programs, HowToConsent);
+        Console.Error.WriteLine($"note: the invitation runs {ControlCharacters.Show(programs)}");
     }
 }

@@ -25,6 +25,7 @@ internal sealed class ProgramCopy : IDisposable
     public ProgramCopy(ProgramOptions options, string device)
     {
         _options = options;
+        Consent.Require(options.Place, string.Join(' ', options.Command));
         try
         {
             _process = ChildProcess.StartDeaf(StartInfo(options, device));

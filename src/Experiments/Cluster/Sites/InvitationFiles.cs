@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Yaml;
 using YamlDotNet.RepresentationModel;
 
@@ -7,23 +8,6 @@ namespace Gossip.Experiments.Cluster.Sites;
 /// <summary>Where an experiment names files: those that an invitation carries, and those that it must not name at all.</summary>
 internal static class InvitationFiles
 {
-    /// <summary>Keys whose files run with the rights of whoever joins.</summary>
-    private static readonly string[] s_programs = ["plugins", "problem.command", "problem.stream.command", "problem.module"];
-
-    /// <summary>Other keys whose values may be files that all sites need.</summary>
-    private static readonly string[] s_shared =
-    [
-        .. "graph edge-rates rates start local clients.round-times clients.times problem.domain problem.features".Split(' '),
-        .. "method.shape method.local.shape method.domain record.comparators".Split(' '),
-    ];
-
-    /// <summary>Keys that name something of one machine.</summary>
-    private static readonly string[] s_local =
-    [
-        .. "folder problem.after replay-events clocks".Split(' '),
-        .. "checkpoint secret-file certificate certificate-key authority".Split(' ').Select(key => $"cluster.{key}"),
-    ];
-
     public static bool IsPlainName(string name) =>
         name is not ("" or "." or "..") && name[0] != '~' && !name.Any(c => c is '/' or '\\' or ':' || char.IsControl(c));
 
@@ -31,7 +15,7 @@ internal static class InvitationFiles
     public static Dictionary<string, byte[]> Collect(YamlMappingNode tree, string folder)
     {
         Dictionary<string, byte[]> files = [];
-        foreach ((string key, YamlScalarNode word) in Words(tree).Where(each => StudyDigest.IsIn(each.Key, [.. s_programs, .. s_shared])))
+        foreach ((string key, YamlScalarNode word) in Words(tree).Where(each => IsCarried(each.Key)))
         {
             string path = Path.GetFullPath(UserPath.Combine(folder, word.Value!));
             // A command's absolute paths are installed programs, such as the interpreter.
@@ -51,22 +35,29 @@ internal static class InvitationFiles
     {
         tree.Children.Remove("folder");
         if (tree.Children.TryGetValue("cluster", out YamlNode? section) && section is YamlMappingNode cluster)
-            foreach (string key in s_local.Where(key => key.StartsWith("cluster.", StringComparison.Ordinal)))
-                cluster.Children.Remove(key["cluster.".Length..]);
+            foreach (YamlNode key in cluster.Children.Keys.Where(key => InvitationKeys.RoleOf($"cluster.{key}") == KeyRole.Local).ToArray())
+                cluster.Children.Remove(key);
     }
 
     /// <summary>The commands, plug-ins and modules of an experiment, each as its key and its words.</summary>
     public static IEnumerable<string> Programs(YamlMappingNode tree) =>
         Words(tree)
-            .Where(each => StudyDigest.IsIn(each.Key, s_programs))
+            .Where(each => InvitationKeys.RoleOf(each.Key) == KeyRole.Code)
             .GroupBy(each => each.Key, each => each.Word.Value)
             .Select(program => $"{program.Key}: {string.Join(' ', program)}");
 
-    /// <summary>Refuses an experiment that would make a site read a file which neither the invitation nor the command line brings.</summary>
+    /// <summary>Whether an experiment names plug-ins.</summary>
+    public static bool HasPlugins(YamlMappingNode tree) => Words(tree).Any(each => each.Key == PluginKey.Name);
+
+    /// <summary>Refuses keys that are not listed, and files which neither the invitation nor the command line brings.</summary>
     public static void RefuseLocal(YamlMappingNode tree, string place)
     {
+        bool hasPlugins = HasPlugins(tree);
         foreach ((string key, YamlScalarNode word) in Words(tree))
         {
+            KeyRole? role = InvitationKeys.RoleOf(key);
+            if (role is null && !(hasPlugins && InvitationKeys.MayBeOfPlugin(key)))
+                throw InputException.At(place, $"the key '{key}'", "only keys that this release of gossip admits in an invitation");
             string value = word.Value!;
             bool leaves =
                 value.Contains('/', StringComparison.Ordinal)
@@ -80,10 +71,8 @@ internal static class InvitationFiles
                     $"'{value}'",
                     "a share of each site's rows, such as 0.2; 'gossip score' tests the model on a file"
                 );
-            bool isData = key is "problem.data" or "problem.stream.file";
-            bool isFile =
-                StudyDigest.IsIn(key, [.. s_shared, "plugins", "problem.module"]) || (Path.IsPathRooted(value) && File.Exists(value));
-            if (StudyDigest.IsIn(key, s_local) || (isData ? value != Invitation.OwnTable : leaves && isFile && !IsCommand(key)))
+            bool isFile = IsCarried(key) || (Path.IsPathRooted(value) && File.Exists(value));
+            if (role == KeyRole.Local || (role == KeyRole.Table ? value != Invitation.OwnTable : leaves && isFile && !IsCommand(key)))
                 throw InputException.At(
                     $"{place}: {key}",
                     $"'{value}'",
@@ -136,7 +125,9 @@ internal static class InvitationFiles
     private static bool HasContent(string path, byte[] content) =>
         File.Exists(path) && InputFile.Bytes(path, "a file").AsSpan().SequenceEqual(content);
 
-    private static bool IsCommand(string key) => key.EndsWith(".command", StringComparison.Ordinal);
+    private static bool IsCarried(string key) => InvitationKeys.RoleOf(key) is KeyRole.File or KeyRole.Code;
+
+    private static bool IsCommand(string key) => key.EndsWith(".command", StringComparison.Ordinal) && IsCarried(key);
 
     /// <summary>All values of a tree, each with its key; the items of a list share their key.</summary>
     private static IEnumerable<(string Key, YamlScalarNode Word)> Words(YamlNode node, string key = "") =>

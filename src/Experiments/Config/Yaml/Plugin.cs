@@ -4,6 +4,7 @@ using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Measures;
+using Gossip.Objectives.Programs;
 
 namespace Gossip.Experiments.Plugins;
 
@@ -38,6 +39,7 @@ public sealed record Plugin(string Path, string Hash)
         string name = System.IO.Path.GetFileName(path);
         bool isSource = System.IO.Path.GetExtension(path) == ".cs";
         if (!isSource && System.IO.Path.GetExtension(path) != ".dll") throw InputException.At(place, $"'{name}'", "a .NET library (.dll) or a C# file (.cs)");
+        Consent.Require(place, name);
         byte[] content = InputFile.Bytes(path, "a plug-in");
         string hash = Convert.ToHexStringLower(SHA256.HashData(isSource ? content : [.. content, .. PluginContext.Beside(path).SelectMany(library => SHA256.HashData(File.ReadAllBytes(library)))]));
         lock (s_gate)
