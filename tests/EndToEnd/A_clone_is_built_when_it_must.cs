@@ -58,6 +58,18 @@ public sealed class A_clone_is_built_when_it_must
         clone.Gossip().Out.ShouldBe("aone\n");
     }
 
+    /// <summary>Git Bash makes no link without a target. A caller may also die between making the lock and signing it.</summary>
+    [Fact]
+    public void Without_links_and_after_a_lock_that_names_nobody()
+    {
+        using Clone clone = new();
+        clone.Write("src/Cli/a.cs", "a");
+        clone.WriteTool("ln", "#!/bin/sh\nexit 1\n");
+        clone.WriteTool("sleep", "#!/bin/sh\n");
+        clone.Write("src/Cli/obj/built/lock", "");
+        clone.Gossip().Out.ShouldBe("aone\n");
+    }
+
     /// <summary>As when the machine has too little memory.</summary>
     [Fact]
     public void A_build_that_is_killed_without_a_word_is_told()
