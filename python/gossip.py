@@ -25,7 +25,7 @@ Where the loss is expensive and the model cheap, surrogates need `outputs(x, dra
 
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
 """
-import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, shutil, signal, struct, subprocess, sys, tempfile, time, traceback
+import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
 from typing import TYPE_CHECKING, Any, Dict, List, Tuple
 import numpy as np
 
@@ -37,6 +37,8 @@ seed = int(os.environ.get("OBJECTIVE_SEED", 1))         # of the experiment
 device = os.environ.get("OBJECTIVE_DEVICE", "cpu")      # of this copy
 
 PROTOCOL = 1                                            # docs/reference/objective-protocol.md
+# A program that starts with these options hears no Ctrl-C of the terminal.
+_APART: Dict[str, Any] = {"creationflags": subprocess.CREATE_NEW_PROCESS_GROUP} if sys.platform == "win32" else {"start_new_session": True}
 _REQUEST, _ANSWER = struct.Struct("<IIqII"), struct.Struct("<IId")
 
 
@@ -65,6 +67,11 @@ def _take_streams():
     return streams
 
 
+def _open_shared(path: str) -> Any:
+    """The file of shared memory. Windows cannot delete it while it is mapped, and is told to do so afterwards."""
+    return open(os.open(path, os.O_RDWR | getattr(os, "O_TEMPORARY", 0)), "r+b")
+
+
 _streams = _take_streams() if os.environ.pop("OBJECTIVE_PROTOCOL", None) else None
 
 
@@ -72,7 +79,7 @@ def serve(model):
     """Serves a class, or any function from a node's number to a model. A program that Gossip did not start only checks it."""
     if _streams is None:
         return check(model)
-    for name in "SIGTERM", "SIGHUP":    # of the whole group: Gossip has its last questions, and then closes the streams
+    for name in "SIGTERM", "SIGHUP", "SIGBREAK":    # of the whole group: Gossip has its last questions, and then closes the streams
         if hasattr(signal, name):
             signal.signal(getattr(signal, name), signal.SIG_IGN)
     _Server(model).run(*_streams)
@@ -198,7 +205,7 @@ class _Server:
         return 0, json.dumps(said)
 
     def start(self, node, draw, steps, path):
-        with open(path, "r+b") as file:
+        with _open_shared(path) as file:
             self.share(np.frombuffer(mmap.mmap(file.fileno(), 0), _kind(self.model(node))), node)
         return 0, ""
 
@@ -565,7 +572,8 @@ def _prepare_cuda(module: Any, training: bool) -> None:
     import torch
     if ":" in device:
         torch.cuda.set_device(device)
-    torch.backends.cudnn.allow_tf32 = torch.backends.cuda.matmul.allow_tf32
+    products = torch.backends.cuda.matmul    # since PyTorch 2.9, reading the old switch fails once the new one is set
+    torch.backends.cudnn.allow_tf32 = products.fp32_precision == "tf32" if hasattr(products, "fp32_precision") else products.allow_tf32
     torch.backends.cudnn.deterministic = not torch.backends.cudnn.benchmark
     if not training and any(isinstance(part, torch.nn.RNNBase) for part in module.modules()):
         torch.backends.cudnn.enabled = False    # it refuses to go back through a recurrent layer in evaluation mode
@@ -710,7 +718,7 @@ class Result(dict):
 
     def _repr_svg_(self):
         if "folder" in self:
-            with open(os.path.join(self.folder, "convergence.svg")) as picture:
+            with open(os.path.join(self.folder, "convergence.svg"), encoding="utf-8") as picture:
                 return picture.read()
 
 
@@ -759,7 +767,7 @@ def run(experiment=None, set={}, out=None, resume=None, processes=None):
     said["metrics"] = _table(os.path.join(said.folder, "metrics.csv"))
     model, parameters = (os.path.join(said.folder, file) for file in ("model.json", "model.safetensors"))
     if os.path.exists(model):
-        with open(model) as file:
+        with open(model, encoding="utf-8") as file:
             said["model"] = json.load(file, object_hook=Result)
     if os.path.exists(parameters):
         said["parameters"] = _arrays(parameters)
@@ -838,7 +846,7 @@ def _said(command, experiment, set, out=None, resume=None, processes=None):
             name = experiment.get("name", command)
             experiment = {**experiment, "experiment": _here(experiment["experiment"])} if "experiment" in experiment else _here(experiment)
             text, experiment = json.dumps(_plain(experiment)), os.path.join(folder, f"{name}.yaml")
-            with open(experiment, "w") as file:
+            with open(experiment, "w", encoding="utf-8") as file:
                 file.write(text)
         words = [os.fspath(experiment)] if experiment else []
         for key, value in _with_target(set, "problem.").items():
@@ -867,27 +875,49 @@ def _program() -> str:
 def _call(*words):
     """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
     program = _program()
-    with tempfile.TemporaryFile("w+") as output:
-        # in a session of its own it hears Ctrl-C from here alone, once
-        process = subprocess.Popen([program, *words], stdout=output, stderr=subprocess.PIPE, text=True, start_new_session=True)
+    with tempfile.TemporaryFile("w+", encoding="utf-8") as output:
+        # it hears Ctrl-C from here alone, once
+        process = subprocess.Popen([program, *words], stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace", **_APART)
+        # on Windows, a thread that waits for a pipe hears no Ctrl-C
+        lines = queue.SimpleQueue()
+        threading.Thread(target=_queue_lines, args=(process, lines), daemon=True).start()
         mistake, is_stopped, code = "", False, None
         while code is None:
             try:
-                for line in process.stderr:
-                    if line.startswith("error: "):
-                        mistake = line[len("error: "):].strip()
-                    else:
-                        sys.stderr.write(line)
-                code = process.wait()
+                line = lines.get(timeout=0.2)
+                if isinstance(line, int):
+                    code = line
+                elif line.startswith("error: "):
+                    mistake = line[len("error: "):].strip()
+                else:
+                    sys.stderr.write(line)
+            except queue.Empty:
+                pass
             except KeyboardInterrupt:
                 is_stopped = True
-                process.send_signal(signal.SIGINT)
+                _interrupt(process)
         if is_stopped:
             raise KeyboardInterrupt
         if code:
             raise Error(mistake or f"gossip ended with code {code}")
         output.seek(0)
         return json.load(output, object_hook=Result)
+
+
+def _queue_lines(process: Any, lines: Any) -> None:
+    """Queues what the command says to people, and then its exit code."""
+    with process.stderr:
+        for line in process.stderr:
+            lines.put(line)
+    lines.put(process.wait())
+
+
+def _interrupt(process: Any) -> None:
+    """Asks the command to save its state and end. On Windows, only Ctrl-Break reaches one child, and only through a console."""
+    try:
+        process.send_signal(getattr(signal, "CTRL_BREAK_EVENT", signal.SIGINT))
+    except OSError:
+        process.terminate()
 
 
 def _plain(value, key=""):
@@ -1046,7 +1076,7 @@ def _keep(ending, content, name=""):
 
 
 def _table(path):
-    with open(path, newline="") as file:
+    with open(path, newline="", encoding="utf-8") as file:
         heads, *rows = csv.reader(file)
     return Table((_unguarded(head), _column([_unguarded(row[k]) for row in rows])) for k, head in enumerate(heads))
 

@@ -1,6 +1,7 @@
 """The command `gossip` of the package: starts the program that the wheel carries."""
 
 import os
+import signal
 import subprocess
 import sys
 
@@ -11,6 +12,9 @@ def main() -> None:
     # The scripts that the program starts get this Python, also where its environment is not activated.
     os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ.get("PATH", "")])
     program = gossip._program()
-    if os.name == "nt":
+    if sys.platform == "win32":
+        # The program hears these keys itself, and must not be killed while it saves its state.
+        for key in signal.SIGINT, signal.SIGBREAK:
+            signal.signal(key, lambda *_: None)
         sys.exit(subprocess.call([program, *sys.argv[1:]]))
     os.execv(program, [program, *sys.argv[1:]])

@@ -34,7 +34,7 @@ def records(text: str, kind: str) -> list[dict[str, str]]:
 
 
 def read(path: Path, name: str) -> Network:
-    text = path.read_text()
+    text = path.read_text(encoding="utf-8")
     nodes = records(text, "node")
     numbers = {node["id"]: number for number, node in enumerate(nodes)}
     places = [Place(node["label"], node["Latitude"], node["Longitude"]) for node in nodes]
@@ -70,7 +70,7 @@ def main(zoo: Path) -> None:
         "nsfnet.graphml": graphml(read(zoo / "Nsfnet.gml", "NSFNET")),
     }
     for name, lines in files.items():
-        Path(__file__).with_name(name).write_text("\n".join(lines) + "\n")
+        Path(__file__).with_name(name).write_text("\n".join(lines) + "\n", encoding="utf-8")
 
 
 if __name__ == "__main__":

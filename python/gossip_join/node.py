@@ -46,9 +46,9 @@ class Node:
     """Runs from its construction to the end of its `with` block."""
 
     def __init__(self, request: dict[str, Any]) -> None:
-        # In a session of its own, the node hears no Ctrl-C. It leaves when this process closes its input, or dies.
+        # The node hears no Ctrl-C. It leaves when this process closes its input, or dies.
         self._process = subprocess.Popen(
-            [gossip._program(), "peer"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True
+            [gossip._program(), "peer"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, **gossip._APART
         )
         assert self._process.stdin and self._process.stdout
         self._input = self._process.stdin
@@ -96,7 +96,7 @@ class Node:
 
     def _map(self, path: str) -> None:
         try:
-            with open(path, "r+b") as file:
+            with gossip._open_shared(path) as file:
                 self._mirror = torch.frombuffer(mmap.mmap(file.fileno(), 0), dtype=torch.float32)
         except FileNotFoundError:
             return  # The node has ended, and its last line says why.

@@ -117,6 +117,46 @@ public sealed class Gossip_and_Python : IDisposable
         ("        return x -", "        if self.node == 4 and draw > 2:\n            import os; os.kill(os.getppid(), 9)\n        return x -"),
         ("\nexperiment =", "\nothers = [Survey(node) for node in range(3)]\nbest = sum(f.answers.mean(0) for f in others) / 3\ngoal = sum(f.measure(best) for f in others) / 3 + 1e-4\nexperiment =")]).ShouldContain("from 3 nodes");
 
+    /// <summary>Python on Windows takes a code page wherever no encoding is named. Here that is an error.</summary>
+    [Fact]
+    public void Letters_do_not_depend_on_the_code_page()
+    {
+        const string Script = """
+            import os, pathlib, sys, warnings, gossip
+            if not sys.flags.warn_default_encoding:
+                os.execv(sys.executable, [sys.executable, "-X", "warn_default_encoding", __file__])
+            warnings.simplefilter("error", EncodingWarning)
+            os.environ["LC_ALL"] = "de_DE.ISO-8859-1"
+            rows = "".join(f"{k % 7},{k % 5},{k % 3}\n" for k in range(40))
+            pathlib.Path("rows.csv").write_text("Größe,Łokieć,y\n" + rows, encoding="utf-8")
+            problem = {"data": "rows.csv", "loss": "least-squares", "l2": 0.1}
+            result = gossip.run({"name": "Łódź", "problem": problem, "graph": "ring:4", "stop": {"time": 5}})
+            assert list(result.model.outputs[0].coefficients) == ["Größe", "Łokieć"] and "Łódź" in result._repr_svg_()
+            try:
+                gossip.run({"problem": {**problem, "target": "Żuraw"}, "graph": "ring:4"})
+            except gossip.Error as error:
+                print(ascii(str(error)))
+            """;
+        Finished finished = Shell.Wait(Start(Script, "numpy"));
+        finished.Out.ShouldContain(@"\u017buraw", customMessage: finished.Error);
+    }
+
+    [FullFact]
+    public void Convolutions_follow_both_switches_of_PyTorch_for_TF32()
+    {
+        const string Script = """
+            import torch, gossip
+            gossip.device = "cuda"
+            for switch, value in ("allow_tf32", False), ("allow_tf32", True), ("fp32_precision", "ieee"), ("fp32_precision", "tf32"):
+                torch.backends.cuda.matmul.allow_tf32 = value == "ieee"
+                setattr(torch.backends.cuda.matmul, switch, value)
+                gossip._prepare_cuda(torch.nn.Linear(2, 1), training=True)
+                print(torch.backends.cudnn.allow_tf32)
+            """;
+        Finished finished = Shell.Wait(Start(Script, "numpy", "torch"));
+        finished.Out.ShouldBe("False\nTrue\nFalse\nTrue\n", finished.Error);
+    }
+
     [Fact]
     public void A_script_gets_back_what_it_asked_for()
     {
