@@ -73,8 +73,11 @@ internal static class App
         {
             PluginOption.Load(parsed);
             FormulaGuard.Use guard = FormulaGuard.Begin(parsed.GetValue(PlainText));
+            IReadOnlyDictionary<string, string> held = AtomicFile.WriteBesideHeldFiles();
             int code = parsed.Invoke(new InvocationConfiguration { EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = null });
             if (guard.First is { } text) Console.Error.WriteLine($"note: in CSV, {text.ReplaceLineEndings(" ")} and similar texts got an apostrophe in front, so that no spreadsheet takes them for formulas; --plain-text leaves it out");
+            foreach ((string file, string beside) in held)
+                code = Tell($"{file} is open in another program, and has its old content; the new one is in {Path.GetFileName(beside)}", code == ExitCode.Done ? ExitCode.Failed : code);
             return code;
         }
         catch (InputException mistake)
@@ -93,6 +96,10 @@ internal static class App
         catch (IOException error) when (error.Message.StartsWith("No space left on device", StringComparison.Ordinal))
         {
             return Tell($"the disk is full: {error.Message}; free some space, or choose another folder", ExitCode.Failed);
+        }
+        catch (IOException error) when (DiskFile.IsHeld(error))
+        {
+            return Tell($"{error.Message.TrimEnd('.')}; close it there, and give the command again", ExitCode.BadInput);
         }
         catch (OutOfMemoryException) when (MemoryLimit.Exhausted is { } line)
         {

@@ -1,9 +1,9 @@
 using Gossip.Cli;
 
 string? lost = null;
-LiveOutput.Unfiltered = TextWriter.Synchronized(new Outlet(Console.Error, _ => { }));
+LiveOutput.Unfiltered = TextWriter.Synchronized(new Outlet(UnicodeConsole.Error, _ => { }));
 Console.SetError(new VisibleText(LiveOutput.Unfiltered));
-Console.SetOut(new VisibleText(new Outlet(Console.Out, error => lost ??= error.Message)));
+Console.SetOut(new VisibleText(new Outlet(UnicodeConsole.Out, error => lost ??= error.Message)));
 int code = App.Run(args);
 if (lost is null) return code;
 Console.Error.WriteLine($"error: cannot write to standard output: {lost}");

@@ -38,7 +38,7 @@ internal static class ResultFiles
             RunFiles.RefuseToReplace(new(target), Of(folder));
         foreach (string file in Of(folder))
         {
-            using FileStream from = File.OpenRead(Path.Combine(folder, file));
+            using FileStream from = DiskFile.OpenRead(Path.Combine(folder, file));
             AtomicFile.WriteBytes(Path.Combine(target, file), from.CopyTo);
         }
     }

@@ -15,10 +15,11 @@ internal sealed class Signals : IDisposable
     private Timer? _watch;
 
     public Signals(bool ignoreInterrupt = false) =>
-        _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context =>
+        _registrations = [.. Heard.Select(signal => PosixSignalRegistration.Create(signal, context =>
         {
-            bool isIgnored = ignoreInterrupt && context.Signal == PosixSignal.SIGINT;
-            context.Cancel = isIgnored || _first.TrySetResult(context.Signal);
+            PosixSignal meant = signal == PosixSignal.SIGQUIT ? PosixSignal.SIGINT : signal;
+            bool isIgnored = ignoreInterrupt && meant == PosixSignal.SIGINT;
+            context.Cancel = isIgnored || _first.TrySetResult(meant);
             if (isIgnored || _source.IsCancellationRequested) return;
             _watch = Watch();
             _source.Cancel();
@@ -34,6 +35,10 @@ internal sealed class Signals : IDisposable
     /// Cancelled when the process has computed for another second after it, and for half a second where many threads do: what is left has to wait for another day.
     /// </summary>
     public CancellationToken Late => _late.Token;
+
+    /// <summary>On Windows, SIGQUIT is Ctrl-Break. It counts as Ctrl-C, which a program cannot send to one child there.</summary>
+    private static PosixSignal[] Heard =>
+        [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, .. OperatingSystem.IsWindows() ? [PosixSignal.SIGQUIT] : Array.Empty<PosixSignal>()];
 
     public void Dispose()
     {

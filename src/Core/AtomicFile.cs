@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text;
 
 namespace Gossip.Core;
@@ -5,6 +6,8 @@ namespace Gossip.Core;
 /// <summary>Files that are either there as a whole or not at all.</summary>
 public static class AtomicFile
 {
+    private static readonly AsyncLocal<ConcurrentDictionary<string, string>?> s_beside = new();
+
     /// <summary>Writes UTF-8 text beside the path and moves it there; a reader never sees half of it.</summary>
     public static void Write(string path, string text) => Write(path, to => to.Write(text));
 
@@ -25,11 +28,35 @@ public static class AtomicFile
         try
         {
             using (StoppableFile to = new(unfinished, stop)) write(to);
-            File.Move(unfinished, full, overwrite: true);
+            Replace(unfinished, full);
         }
         finally
         {
-            File.Delete(unfinished);
+            DiskFile.Delete(unfinished);
         }
     }
+
+    /// <summary>
+    /// From now on, a file that another program holds open does not end the caller's work: its new content gets a name beside it.
+    /// </summary>
+    /// <returns>The files that this happens to, each with that name.</returns>
+    internal static IReadOnlyDictionary<string, string> WriteBesideHeldFiles() => s_beside.Value = new();
+
+    private static void Replace(string unfinished, string path)
+    {
+        try
+        {
+            DiskFile.Move(unfinished, path, overwrite: true);
+            s_beside.Value?.TryRemove(path, out _);
+        }
+        catch (IOException error) when (DiskFile.IsHeld(error) && s_beside.Value is { } beside)
+        {
+            DiskFile.Move(unfinished, beside.GetOrAdd(path, FreeNameBeside), overwrite: true);
+        }
+    }
+
+    private static string FreeNameBeside(string path) =>
+        Enumerable.Range(1, int.MaxValue)
+            .Select(number => Path.ChangeExtension(path, $"new{(number == 1 ? "" : $"-{number}")}{Path.GetExtension(path)}"))
+            .First(name => !Path.Exists(name));
 }

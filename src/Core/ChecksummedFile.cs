@@ -20,11 +20,11 @@ public static class ChecksummedFile
         catch (IOException)
         {
             // what a full disk has of it is of no use, and in the way
-            File.Delete(unfinished);
+            DiskFile.Delete(unfinished);
             throw;
         }
-        if (File.Exists(path)) File.Move(path, previous, overwrite: true);
-        File.Move(unfinished, path, overwrite: true);
+        if (File.Exists(path)) DiskFile.Move(path, previous, overwrite: true);
+        DiskFile.Move(unfinished, path, overwrite: true);
     }
 
     /// <summary>The first of some files that is there and whole, or null.</summary>
@@ -36,7 +36,7 @@ public static class ChecksummedFile
     }
 
     /// <summary>Reads a whole file.</summary>
-    public static BinaryReader Open(string path) => new(File.OpenRead(path), Encoding.UTF8);
+    public static BinaryReader Open(string path) => new(DiskFile.OpenRead(path), Encoding.UTF8);
 
     private static void WriteWhole(string path, Action<BinaryWriter> write)
     {
@@ -50,7 +50,7 @@ public static class ChecksummedFile
 
     private static bool IsWhole(string path)
     {
-        using FileStream file = File.OpenRead(path);
+        using FileStream file = DiskFile.OpenRead(path);
         long left = file.Length - SHA256.HashSizeInBytes;
         if (left < 0) return false;
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);

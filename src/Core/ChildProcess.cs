@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
+using System.Text;
 
 namespace Gossip.Core;
 
@@ -17,9 +18,13 @@ public static unsafe class ChildProcess
     private static readonly int[] Keys = [2, 3]; // SIGINT and SIGQUIT, everywhere
     private static readonly Lock Gate = new();
 
+    /// <summary>The name of the user's Python. Virtual environments and most installations on Windows have no python3.</summary>
+    internal static string Python => OperatingSystem.IsWindows() ? "python" : "python3";
+
     /// <summary>Starts a program.</summary>
     public static Process Start(ProcessStartInfo start)
     {
+        MakePortable(start);
         if (OperatingSystem.IsWindows()) return Process.Start(start)!;
         lock (Gate)
         {
@@ -39,7 +44,12 @@ public static unsafe class ChildProcess
     /// <summary>Starts a program that hears neither, since it serves this one, which may need it to save what there is.</summary>
     public static Process StartDeaf(ProcessStartInfo start)
     {
-        if (OperatingSystem.IsWindows()) return Process.Start(start)!;
+        MakePortable(start);
+        if (OperatingSystem.IsWindows())
+        {
+            start.CreateNewProcessGroup = true; // Windows keeps Ctrl-C from a new group
+            return Process.Start(start)!;
+        }
         lock (Gate)
         {
             nint* before = stackalloc nint[Keys.Length * ActionSize];
@@ -57,6 +67,18 @@ public static unsafe class ChildProcess
                 for (int k = 0; k < Keys.Length; k++) _ = Action(Keys[k], before + k * ActionSize, null);
             }
         }
+    }
+
+    /// <summary>Lets python3 mean the user's Python, and has text cross the pipes as UTF-8, whatever the system's code page is.</summary>
+    internal static void MakePortable(ProcessStartInfo start)
+    {
+        if (start.FileName == "python3") start.FileName = Python;
+        UTF8Encoding utf8 = new(encoderShouldEmitUTF8Identifier: false);
+        if (start.RedirectStandardInput) start.StandardInputEncoding ??= utf8;
+        if (start.RedirectStandardError) start.StandardErrorEncoding ??= utf8;
+        if (!start.RedirectStandardOutput) return;
+        start.StandardOutputEncoding ??= utf8;
+        start.Environment.TryAdd("PYTHONIOENCODING", "utf-8");
     }
 
     private static bool IsIgnored(int signal)

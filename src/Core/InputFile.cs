@@ -54,7 +54,11 @@ public static class InputFile
         if (Directory.Exists(path)) throw InputException.At(path, "a folder", expected);
         try
         {
-            return File.OpenRead(path);
+            return DiskFile.OpenRead(path);
+        }
+        catch (IOException error) when (DiskFile.IsHeld(error))
+        {
+            throw InputException.At(path, "a file that another program keeps to itself", $"{expected}; close it there");
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

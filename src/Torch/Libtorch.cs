@@ -43,7 +43,9 @@ public static class Libtorch
             throw new InputException($"{place}: '{word}' needs libtorch for CUDA, which is not installed; run 'gossip install torch --cuda', and then 'gossip doctor'");
         if (IsToBeFetched)
             throw new InputException($"{place}: '{word}' needs libtorch, which is not installed; run 'gossip install torch' ({LibtorchPackage.Here!.Megabytes} MB)") { Installable = "torch" };
-        if (Failure is { } failure) throw InputException.At(place, $"'{word}', but libtorch does not load here: {failure}", $"{Cure(failure)}; 'gossip doctor' checks it");
+        if (Failure is not { } failure) return;
+        (string fault, string cure) = SystemLibraries.Explain(failure) ?? (failure, Cure());
+        throw InputException.At(place, $"'{word}', but libtorch does not load here: {fault}", $"{cure}; 'gossip doctor' checks it");
     }
 
     private static bool IsFetched => LibtorchPackage.Here is { } package && File.Exists(Path.Combine(LibtorchPackage.Folder, package.Files[^1]));
@@ -69,8 +71,10 @@ public static class Libtorch
 
     private static string? Load()
     {
+        if (SystemLibraries.MissingOnWindows() is { } missing) return missing;
         try
         {
+            foreach (string file in Outside?.Companions ?? []) NativeLibrary.TryLoad(file, out _);
             // those that are loaded are not searched for again
             foreach (string file in Outside?.Files ?? FilesByPath()) NativeLibrary.Load(file);
             // first by itself: TorchSharp would search packages and copy half a gigabyte before it gave up
@@ -140,10 +144,8 @@ public static class Libtorch
         return (cause is DllNotFoundException ? lines[^1] : lines[0]).TrimEnd('.');
     }
 
-    private static string Cure(string failure) =>
-        Outside is not null && failure.Contains("libstdc++", StringComparison.Ordinal) ? "the newer libstdc++ that this PyTorch came with: put its folder, such as $CONDA_PREFIX/lib, into LD_LIBRARY_PATH"
-        : Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
-        : failure.Contains("GLIBC", StringComparison.Ordinal) ? "a build with this project's own files (for older versions of libstdc++), or a newer libstdc++ or glibc"
+    private static string Cure() =>
+        Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
         : HasCuda ? "NVIDIA's libraries in LD_LIBRARY_PATH, or a build without -p:TorchBackend=cuda and 'gossip install torch --cuda'"
         : RuntimeInformation.OSArchitecture == Architecture.X64 ? "a build for this system with -p:TorchBackend=cpu, the default"
         : "linux-x64, win-x64 or osx-arm64";

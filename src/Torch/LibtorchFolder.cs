@@ -18,12 +18,30 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
     /// <summary>The files that tell the version: of PyTorch's packages, of libtorch's archives, and of conda's libtorch.</summary>
     private static readonly string[] s_versionFiles = ["version.py", "build-version", "include/torch/headeronly/version.h"];
 
+    /// <summary>NVIDIA's libraries in PyTorch's wheels for Linux. Each needs only those before it.</summary>
+    private static readonly string[] s_nvidia =
+    [
+        "cudart",
+        "nvJitLink",
+        "nvrtc-builtins",
+        "nvrtc",
+        "cublasLt",
+        "cublas",
+        "cudnn",
+        "cupti",
+        "cufft",
+        "curand",
+        "cusparse",
+        "cusparseLt",
+        "cusolver",
+        "nccl",
+        "nvshmem_host",
+        "cufile",
+    ];
+
     /// <summary>Where <c>gossip install torch --cuda</c> puts PyTorch.</summary>
     public static string Installation =>
         System.IO.Path.Combine(System.IO.Path.GetDirectoryName(LibtorchPackage.Folder)!, $"pytorch-{LibtorchPackage.Version}");
-
-    /// <summary>The user's Python.</summary>
-    public static string Python => OperatingSystem.IsWindows() ? "python" : "python3";
 
     /// <summary>The versions that TorchSharp works with, as a prefix: 2.10.</summary>
     public static string Series => LibtorchPackage.Version[..(LibtorchPackage.Version.LastIndexOf('.') + 1)];
@@ -34,6 +52,15 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
 
     /// <summary>The libraries to load. Each needs only those before it, and what the folder itself resolves.</summary>
     public IEnumerable<string> Files => ((string[])["c10", "torch_cpu", "torch_cuda", "torch"]).Select(FileOf).Where(File.Exists);
+
+    /// <summary>
+    /// The libraries to load first, as far as they load, as <c>import torch</c> does. cuDNN and others later ask for them by name alone,
+    /// and would find none, or those of another CUDA. On Windows they lie in this folder; on Linux, in the wheels beside PyTorch's.
+    /// </summary>
+    public IEnumerable<string> Companions =>
+        OperatingSystem.IsWindows()
+            ? Directory.GetFiles(Path, "*.dll").Where(file => file != FileOf("torch_python"))
+            : NvidiaWheels(System.IO.Path.Combine(Path, "..", "..", "nvidia"));
 
     /// <summary>The name of a library's file on this system.</summary>
     public static string FileName(string library) =>
@@ -78,6 +105,11 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
             yield return own;
     }
 
+    private IEnumerable<string> NvidiaWheels(string folder) =>
+        HasCuda && Directory.Exists(folder)
+            ? s_nvidia.SelectMany(name => Directory.GetFiles(folder, $"lib{name}.so.*", SearchOption.AllDirectories).Order().Take(1))
+            : [];
+
     /// <summary>The folder of Python's package torch, which is located without being imported; empty where there is none.</summary>
     private static string AskPython()
     {
@@ -86,7 +118,11 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
             "import sys; del sys.path[0]; import importlib.util as u; print(u.find_spec('torch').submodule_search_locations[0])";
         try
         {
-            ProcessStartInfo start = new(Python, ["-c", Question]) { RedirectStandardOutput = true, RedirectStandardError = true };
+            ProcessStartInfo start = new(ChildProcess.Python, ["-c", Question])
+            {
+                RedirectStandardOutput = true,
+                RedirectStandardError = true,
+            };
             using Process python = ChildProcess.StartDeaf(start);
             if (python.WaitForExit(s_pythonPatience))
                 return python.StandardOutput.ReadToEnd().Trim();

@@ -113,7 +113,7 @@ internal sealed class TrainingModule : IDisposable
         torch.Tensor targets = rows.Data.Targets.index_select(0, index);
         try
         {
-            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed).mul(share);
+            torch.Tensor loss = Forward(() => rows.LossOf(_replica, inputs, targets), seed, rows.Device).mul(share);
             loss.backward();
             return loss.item<float>();
         }
@@ -123,7 +123,7 @@ internal sealed class TrainingModule : IDisposable
         }
     }
 
-    private torch.Tensor Forward(Func<torch.Tensor> loss, long? seed)
+    private torch.Tensor Forward(Func<torch.Tensor> loss, long? seed, torch.Device device)
     {
         // Built-in architectures draw nothing.
         if (seed is null || _network.Architecture is not null)
@@ -131,6 +131,9 @@ internal sealed class TrainingModule : IDisposable
         lock (ModuleModes.Generator)
         {
             torch.manual_seed(seed.Value);
+            // Unlike PyTorch's, that call seeds the CPU alone.
+            if (device.type == DeviceType.CUDA)
+                torch.cuda.manual_seed_all(seed.Value);
             return loss();
         }
     }

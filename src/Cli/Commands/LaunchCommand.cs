@@ -80,7 +80,7 @@ internal static class LaunchCommand
         if (!script[0].EndsWith(".py", StringComparison.Ordinal))
             return script;
         return File.Exists(script[0])
-            ? [OperatingSystem.IsWindows() ? "python" : "python3", .. script]
+            ? [ChildProcess.Python, .. script]
             : throw InputException.At(script[0], "no such file", "a training script");
     }
 
@@ -97,6 +97,7 @@ internal static class LaunchCommand
         variables.TryAdd("OMP_NUM_THREADS", $"{Math.Max(1, Environment.ProcessorCount / count)}");
         variables.TryAdd("PYTHONUNBUFFERED", "1");
         PythonPath.AddTo(start);
+        ChildProcess.MakePortable(start);
         try
         {
             Process copy = Process.Start(start)!;

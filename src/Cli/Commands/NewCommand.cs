@@ -61,6 +61,6 @@ internal static class NewCommand
     {
         if (Console.IsInputRedirected) return null;
         Console.Error.Write($"{question}{(usual is null ? "" : $" [{usual()}]")} ");
-        return Console.ReadLine()?.Trim() is { Length: > 0 } answer ? answer : null;
+        return UnicodeConsole.ReadLine()?.Trim() is { Length: > 0 } answer ? answer : null;
     }
 }

@@ -25,8 +25,9 @@ internal sealed class OutputFile
             if (!mark.Admits(path) || IsInput(parsed, path)) throw InputException.At(option.Name, $"'{path}', which would be replaced, and is {(mark.Admits(path) ? "named twice" : $"no {mark.Kind} of Gossip's")}", "another name");
             // a file where a folder should be comes to light here
             if (File.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))) throw new IOException("the folder is a file");
+            DiskFile.RequireClosed([path]);
             File.WriteAllBytes(probe, []);
-            File.Delete(probe);
+            DiskFile.Delete(probe);
         });
         return file;
     }
@@ -47,7 +48,7 @@ internal sealed class OutputFile
         {
             write();
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException && !DiskFile.IsHeld(error))
         {
             string reason = error switch
             {

@@ -14,7 +14,7 @@ internal static class TargetColumns
         string path = Path.Combine(folder, RunFolder.Model);
         if (!File.Exists(path))
             return experiment.Problem.Target?.ToString();
-        using FileStream model = File.OpenRead(path);
+        using FileStream model = DiskFile.OpenRead(path);
         return JsonNode.Parse(model)?["targets"] is JsonArray targets ? WordList.Of([.. targets.Select(name => $"{name}")]) : null;
     }
 }

@@ -29,9 +29,9 @@ internal static class LibtorchInstaller
                 foreach (string file in package.Files) Unpack(zip, $"runtimes/{package.Platform}/native/{file}");
                 Unpack(zip, "LICENSE-LIBTORCH.txt");
             }
-            File.Delete(archive);
+            DiskFile.Delete(archive);
             stop.ThrowIfCancellationRequested();
-            if (!Directory.Exists(LibtorchPackage.Folder)) Directory.Move(unfinished, LibtorchPackage.Folder);
+            if (!Directory.Exists(LibtorchPackage.Folder)) DiskFile.MoveFolder(unfinished, LibtorchPackage.Folder);
             return true;
         }
         finally

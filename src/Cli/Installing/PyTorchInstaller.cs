@@ -37,7 +37,7 @@ internal static class PyTorchInstaller
                     "pip brought a PyTorch without CUDA; set PIP_INDEX_URL to an index that has the build for CUDA"
                 );
             Remove(LibtorchFolder.Installation);
-            Directory.Move(unfinished, LibtorchFolder.Installation);
+            DiskFile.MoveFolder(unfinished, LibtorchFolder.Installation);
             return $"libtorch {LibtorchPackage.Version} for CUDA is installed in {LibtorchFolder.Installation}; check it with 'gossip doctor'";
         }
         finally
@@ -67,17 +67,13 @@ internal static class PyTorchInstaller
         string parent = Directory.CreateDirectory(Path.GetDirectoryName(folder)!).FullName;
         try
         {
-            using Process pip = ChildProcess.Start(new ProcessStartInfo(LibtorchFolder.Python, arguments) { WorkingDirectory = parent });
+            using Process pip = ChildProcess.Start(new ProcessStartInfo(ChildProcess.Python, arguments) { WorkingDirectory = parent });
             pip.WaitForExit();
             return pip.ExitCode;
         }
         catch (Win32Exception)
         {
-            throw InputException.At(
-                Place,
-                $"--cuda without {LibtorchFolder.Python}",
-                "Python 3.10 or later with pip, which fetches PyTorch"
-            );
+            throw InputException.At(Place, $"--cuda without {ChildProcess.Python}", "Python 3.10 or later with pip, which fetches PyTorch");
         }
     }
 

@@ -68,7 +68,7 @@ public sealed class FolderFeed : IAsyncDisposable
         if (_metrics.News.Count > 0) _board.Add(_metrics.News);
         _cluster.Read();
         TellOfCluster();
-        Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Summary.FromJson(File.ReadAllText(_folder[RunFolder.Summary])) : null;
+        Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Summary.FromJson(DiskFile.ReadText(_folder[RunFolder.Summary])) : null;
         TimeSpan silence = DateTime.UtcNow - File.GetLastWriteTimeUtc(_folder[RunFolder.Metrics]);
         if (summary is not null && summary.Outcome != _outcome) _board.Note("", _outcome = summary.Outcome);
         (string state, string words) = summary is not null ? (summary.StopReason switch { StopReason.Diverged or StopReason.LostQuorum => "failed", StopReason.Interrupted or StopReason.StoppedByOperator => "paused", _ => "done" }, summary.Outcome)

@@ -26,7 +26,7 @@ internal sealed class GrowingTable(string path)
         _news.Clear();
         IsNew = false;
         if (!File.Exists(path)) return this;
-        using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        using FileStream file = DiskFile.OpenRead(path);
         if (file.Length < _at) Forget();
         file.Position = _at;
         byte[] bytes = new byte[file.Length - _at];

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 using Gossip.Experiments.Yaml;
@@ -37,7 +38,7 @@ public static class ReadingRules
         string? stored = Array.Find([Path.Combine(folder, RunFolder.Experiment), Path.Combine(folder, RunFolder.Sweep)], File.Exists);
         if (stored is null)
             return [];
-        HashSet<string> lines = [.. File.ReadLines(stored).Select(line => line.Trim())];
+        HashSet<string> lines = [.. DiskFile.ReadLines(stored).Select(line => line.Trim())];
         int edition = Enumerable.Range(First, Current).LastOrDefault(each => lines.Contains($"{Key}: {each}"), First);
         return [$"{Key}={edition}"];
     }

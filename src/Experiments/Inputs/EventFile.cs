@@ -79,7 +79,7 @@ public static class EventFile
 
     private static bool EndsWithNewLine(string path)
     {
-        using FileStream file = File.OpenRead(path);
+        using FileStream file = DiskFile.OpenRead(path);
         if (file.Length == 0) return false;
         file.Seek(-1, SeekOrigin.End);
         return file.ReadByte() == '\n';

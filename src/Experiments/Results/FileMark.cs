@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Gossip.Core;
 
 namespace Gossip.Experiments.Results;
 
@@ -44,7 +45,7 @@ internal sealed record FileMark(string Kind, string Pattern)
             (file.LinkTarget is null ? file : file.ResolveLinkTarget(returnFinalTarget: true)) is not FileInfo { Exists: true, Length: > 0 }
         )
             return "";
-        using StreamReader text = new(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+        using StreamReader text = new(DiskFile.OpenRead(path));
         char[] head = new char[Math.Min(text.BaseStream.Length, most)];
         return new(head, 0, text.ReadBlock(head));
     }

@@ -48,7 +48,7 @@ public sealed class FolderLock : IDisposable
             Directory.CreateDirectory(folder);
             return new(new(Path.Combine(folder, name), FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, 1, FileOptions.DeleteOnClose), made);
         }
-        catch (IOException error) when (IsHeld(error))
+        catch (IOException error) when (DiskFile.IsHeld(error))
         {
             return null;
         }
@@ -58,9 +58,6 @@ public sealed class FolderLock : IDisposable
             throw InputException.At(folder, $"a folder that cannot be written to ({error.Message.TrimEnd('.')})", "a writable output folder");
         }
     }
-
-    /// <summary>Whether somebody else has the file: a sharing violation on Windows, EWOULDBLOCK elsewhere.</summary>
-    private static bool IsHeld(IOException error) => (error.HResult & 0xFFFF) == (OperatingSystem.IsWindows() ? 32 : OperatingSystem.IsLinux() ? 11 : 35);
 
     private static void Remove(IReadOnlyList<string> made)
     {

@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Experiments.Results;
 
 /// <summary>The files that the processes of a cluster in real time keep in a folder of checkpoints.</summary>
@@ -13,7 +15,7 @@ internal static class NodeCheckpoints
     public static void Remove(string folder)
     {
         foreach (string file in Files(folder, s_all))
-            File.Delete(file);
+            DiskFile.Delete(file);
         if (Directory.Exists(folder) && !Directory.EnumerateFileSystemEntries(folder).Any())
             Directory.Delete(folder);
     }

@@ -20,7 +20,7 @@ internal static partial class PngFile
     public static void Check() => _ = SKImageInfo.PlatformColorType;
 
     /// <summary>Turns the file <paramref name="svg"/> into the file <paramref name="path"/>; it is there as a whole or not at all.</summary>
-    public static void Write(string path, string svg) => WriteDrawing(path, File.ReadAllText(svg), Scale);
+    public static void Write(string path, string svg) => WriteDrawing(path, DiskFile.ReadText(svg), Scale);
 
     /// <summary>The same for a drawing that stands in no file, with so many dots for each unit.</summary>
     public static void WriteDrawing(string path, string drawing, float dots) => Draw(drawing, picture =>

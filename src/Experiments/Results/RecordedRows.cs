@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 
@@ -17,7 +18,7 @@ internal static class RecordedRows
     /// <summary>A file system may fill the blocks that it has lost with zeros.</summary>
     private static int WholeLines(string path)
     {
-        using FileStream file = new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        using FileStream file = DiskFile.OpenRead(path);
         int lines = 0;
         for (int next; (next = file.ReadByte()) > 0; )
             lines += next == '\n' ? 1 : 0;

@@ -1,4 +1,5 @@
 using System.Text;
+using Gossip.Core;
 
 namespace Gossip.Experiments.Measures;
 
@@ -10,7 +11,7 @@ public sealed class RowFile : IDisposable
     /// <summary>Begins a file, with the rows that there are by now.</summary>
     public RowFile(string path, Columns columns, IEnumerable<Row> rows)
     {
-        _text = new(new FileStream(path, FileMode.Create, FileAccess.Write, FileShare.ReadWrite), new UTF8Encoding(false)) { NewLine = "\n" };
+        _text = new(DiskFile.Open(path, FileMode.Create, FileAccess.Write), new UTF8Encoding(false)) { NewLine = "\n" };
         foreach (string line in columns.Lines(rows)) _text.WriteLine(line);
         Flush();
     }

@@ -41,7 +41,7 @@ internal static partial class RunFiles
         return hasRun && s_marks.GetValueOrDefault(file)?.Admits(folder[file]) != false;
     }
 
-    /// <summary>Refuses a folder in which one of these names belongs to a file of the user.</summary>
+    /// <summary>Refuses a folder in which one of these names belongs to a file of the user, or to one that is held open.</summary>
     public static void RefuseToReplace(RunFolder folder, IEnumerable<string> files)
     {
         if (files.FirstOrDefault(file => File.Exists(folder[file]) && !IsOwn(folder, file)) is { } foreign)
@@ -50,6 +50,7 @@ internal static partial class RunFiles
                 "a file that no run has written, and that this command would replace",
                 "another output folder, or another name for that file"
             );
+        DiskFile.RequireClosed(files.Select(file => folder[file]));
     }
 
     /// <summary>Refuses to export into a folder with the model of a study, unless the export is of that study.</summary>

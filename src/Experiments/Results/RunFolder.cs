@@ -122,17 +122,20 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>Removes what an earlier run left.</summary>
     public void Clear()
     {
-        foreach (string file in Files().ToArray()) File.Delete(this[file]);
-        ClearWorth();
+        DiskFile.DeleteAll([.. Files().Select(file => this[file]), .. WorthPaths()]);
     }
 
     /// <summary>Removes the files of <c>gossip worth</c>, since they would describe another model.</summary>
-    internal void ClearWorth()
+    internal void ClearWorth() => DiskFile.DeleteAll(WorthPaths());
+
+    /// <summary>Refuses a folder in which another program holds one of the run's files open.</summary>
+    internal void RequireClosed() => DiskFile.RequireClosed(Files().Select(file => this[file]).Concat(WorthPaths()));
+
+    private string[] WorthPaths()
     {
-        if (!File.Exists(this[WorthJson])) return;
-        foreach (string file in Directory.Exists(this[WorthOfNodes]) ? Directory.GetFiles(this[WorthOfNodes], "rows-of-*") : []) File.Delete(file);
-        File.Delete(this[WorthPage]);
-        File.Delete(this[WorthJson]);
+        if (!File.Exists(this[WorthJson])) return [];
+        string[] ofNodes = Directory.Exists(this[WorthOfNodes]) ? Directory.GetFiles(this[WorthOfNodes], "rows-of-*") : [];
+        return [.. ofNodes, this[WorthPage], this[WorthJson]];
     }
 
     /// <summary>The names of the files that a run has left here.</summary>
@@ -165,8 +168,8 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     public void ForgetCheckpoints()
     {
         if (File.Exists(this[Checkpoint]) || File.Exists(this[PreviousCheckpoint])) FlushToDisk();
-        File.Delete(this[Checkpoint]);
-        File.Delete(this[PreviousCheckpoint]);
+        DiskFile.Delete(this[Checkpoint]);
+        DiskFile.Delete(this[PreviousCheckpoint]);
     }
 
     /// <summary>Writes the model x: coefficients by the names of features, or the parameters of a network by theirs; nothing for other objectives.</summary>

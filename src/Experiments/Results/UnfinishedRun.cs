@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Gossip.Core;
 using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
@@ -24,16 +25,17 @@ internal static partial class UnfinishedRun
 
     private static string SetAside(RunFolder folder, string stem, bool withNodes)
     {
+        folder.RequireClosed();
         string name = Names(stem).First(each => !Path.Exists(folder[each]));
         RunFolder aside = new(Directory.CreateDirectory(folder[name]).FullName);
         foreach (string file in folder.Files().ToArray())
-            File.Move(folder[file], aside[file]);
+            DiskFile.Move(folder[file], aside[file]);
         if (withNodes && NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]))
-            Directory.Move(folder[RunFolder.Checkpoints], aside[RunFolder.Checkpoints]);
+            DiskFile.MoveFolder(folder[RunFolder.Checkpoints], aside[RunFolder.Checkpoints]);
         if (File.Exists(aside[RunFolder.Experiment]))
         {
             // the paths of a resolved experiment begin at its own folder, which is now one level deeper
-            string experiment = RelativeFolder().Replace(File.ReadAllText(aside[RunFolder.Experiment]), "$0../", 1);
+            string experiment = RelativeFolder().Replace(DiskFile.ReadText(aside[RunFolder.Experiment]), "$0../", 1);
             aside.Write(RunFolder.Experiment, text =>
                 text.Write(experiment.Replace(PortablePaths.Here, $"{PortablePaths.Here}../", StringComparison.Ordinal))
             );

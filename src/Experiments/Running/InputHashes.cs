@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using Gossip.Core;
 using Gossip.Objectives;
 
 namespace Gossip.Experiments.Running;
@@ -46,7 +47,7 @@ internal static class InputHashes
     {
         try
         {
-            using FileStream file = File.OpenRead(path);
+            using FileStream file = DiskFile.OpenRead(path);
             return SHA256.HashData(file);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

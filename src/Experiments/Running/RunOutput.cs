@@ -29,10 +29,12 @@ internal static class RunOutput
             PlanFile.Write(folder[RunFolder.PlanOf(k, setup.Plans.Count)], plan);
     }
 
-    /// <summary>Refuses a folder in which the run would replace one of its inputs, or another file of the user.</summary>
+    /// <summary>Refuses a folder in which the run would replace one of its inputs, or another file of the user, or one that is held open.</summary>
     public static void Check(Experiment experiment, RunFolder folder, bool isNew, bool atSite)
     {
         RefuseToReplaceInputs(experiment, folder);
+        if (Directory.Exists(folder.Path))
+            folder.RequireClosed();
         if (isNew && Directory.Exists(folder.Path))
             RunFiles.RefuseToReplace(folder, folder.Named().Where(file => Writes(experiment, file, atSite)));
         foreach (Experiment model in experiment.EachModel)

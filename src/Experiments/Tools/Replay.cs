@@ -53,8 +53,8 @@ public static class Replay
         using IEnumerator<string> again = now.GetEnumerator();
         int line = 0;
         // earlier versions had other heads
-        bool isOld = columns is not null && File.ReadLines(folder[file]).FirstOrDefault() != columns.Lines([]).First();
-        foreach (string then in isOld ? columns!.Lines(columns.Read(folder[file])) : File.ReadLines(folder[file]))
+        bool isOld = columns is not null && DiskFile.ReadLines(folder[file]).FirstOrDefault() != columns.Lines([]).First();
+        foreach (string then in isOld ? columns!.Lines(columns.Read(folder[file])) : DiskFile.ReadLines(folder[file]))
         {
             line++;
             string? found = again.MoveNext() ? again.Current : null;
@@ -69,7 +69,7 @@ public static class Replay
     {
         try
         {
-            return Summary.FromJson(File.ReadAllText(path));
+            return Summary.FromJson(DiskFile.ReadText(path));
         }
         catch (JsonException)
         {

@@ -13,7 +13,7 @@ internal static class MaskedRows
     /// <summary>What a site says openly. A count only tells whether a column has values, and a hash binds the totals to the table.</summary>
     public static SiteRows OpenPart(SiteRows rows, string file)
     {
-        using FileStream table = new(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        using FileStream table = DiskFile.OpenRead(file);
         byte[] sums = Encoding.UTF8.GetBytes(
             string.Join('\n', rows.Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
         );

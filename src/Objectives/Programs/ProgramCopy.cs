@@ -120,7 +120,7 @@ internal sealed class ProgramCopy : IDisposable
     private static ProcessStartInfo StartInfo(ProgramOptions options, string device)
     {
         string program = options.Command[0];
-        ProcessStartInfo start = new(program.Contains('/', StringComparison.Ordinal) ? Path.GetFullPath(program, options.Folder) : program, options.Command.Skip(1))
+        ProcessStartInfo start = new(Path.GetFileName(program) != program ? Path.GetFullPath(program, options.Folder) : program, options.Command.Skip(1))
         {
             WorkingDirectory = options.Folder,
             RedirectStandardInput = true,

@@ -50,7 +50,14 @@ internal sealed unsafe class SharedFile : IDisposable
         _view.SafeMemoryMappedViewHandle.ReleasePointer();
         _view.Dispose();
         _file.Dispose();
-        File.Delete(Path);
+        try
+        {
+            File.Delete(Path);
+        }
+        catch (Exception error) when (OperatingSystem.IsWindows() && error is IOException or UnauthorizedAccessException)
+        {
+            // The other process still maps it. Our Python modules open it so that it goes when they let go.
+        }
     }
 
     private static FileStream? Create(string folder, long bytes)

@@ -28,6 +28,15 @@ public sealed class Peers_on_a_device : OnTheStandIn
     }
 
     [Fact]
+    public void Repeat_by_their_seed_where_the_device_draws_its_own_dropout()
+    {
+        string normed = Peers.Replace("model: mlp, hidden: [32]", $"module: \"{Repository.PathOf("tests/Torch/data/normed.pt")}\"");
+        StandIn.Counters.Generators = 1;
+        double[] first = Train(normed, "round-robin", "runtime=sequential", "stop.time=5").Model;
+        Train(normed, "round-robin", "runtime=sequential", "stop.time=5").Model.ShouldBe(first);
+    }
+
+    [Fact]
     public void Say_so_where_the_device_is_full()
     {
         // Tensors of earlier tests would make room if they were collected during the run.

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.Json.Nodes;
 
@@ -66,6 +67,54 @@ public sealed class The_doctor : IDisposable
         string[] failure = FirstFailure();
         failure[0].ShouldMatch(@"libgomp-\w+\.so\.1: cannot open shared object file");
         failure[1].ShouldContain("LD_LIBRARY_PATH");
+    }
+
+    /// <summary>The loader's words are those of GCC 11's libstdc++, as on Red Hat 9, and of glibc 2.28, as on Red Hat 8.</summary>
+    [Theory]
+    [InlineData("/lib64/libstdc++.so.6: version `GLIBCXX_3.4.30' not found (required by x.so)", "C++ library is too old", "libstdcxx")]
+    [InlineData("/lib64/libc.so.6: version `GLIBC_2.34' not found (required by x.so)", "glibc is too old", "glibc 2.34 or later")]
+    public void Tells_which_library_of_the_system_is_too_old(string words, string fault, string cure)
+    {
+        (string Fault, string Cure) told = SystemLibraries.Explain(words).ShouldNotBeNull();
+        told.Fault.ShouldContain(fault);
+        told.Cure.ShouldContain(cure);
+    }
+
+    [LongFact]
+    public void Has_a_cure_that_works_for_the_library_of_GCC_11()
+    {
+        _processes.Variables[StandIn.Variable] = null;
+        _processes.Variables["LD_LIBRARY_PATH"] = FromConda("libstdcxx-ng=11");
+        string[] failure = FirstFailure("--device", "cpu");
+        failure[0].ShouldContain("this system's C++ library is too old, and lacks GLIBCXX_3.4.30");
+
+        string package = failure[1].Split("-c conda-forge ")[1].Split('\'')[0];
+        _processes.Variables["LD_LIBRARY_PATH"] = $"{FromConda(package)}:{_processes.Variables["LD_LIBRARY_PATH"]}";
+        (int code, string output, _) = _processes.Gossip("doctor", "--device", "cpu");
+        code.ShouldBe(0, output);
+
+        string FromConda(string name)
+        {
+            bool hasMamba = Environment.GetEnvironmentVariable("PATH")!.Split(':').Any(folder => File.Exists($"{folder}/micromamba"));
+            Assert.SkipUnless(hasMamba, "no micromamba here");
+            using Process mamba = Process.Start("micromamba", ["create", "-y", "-q", "-p", _lab[name], "-c", "conda-forge", name]);
+            mamba.WaitForExit();
+            return Path.Combine(_lab[name], "lib");
+        }
+    }
+
+    /// <summary>Nothing links to this library, as nothing does to the real one that cuDNN asks for by name.</summary>
+    [FullFact]
+    public void Loads_the_libraries_of_NVIDIA_beside_PyTorch_first()
+    {
+        StandIn.SkipIfMissing();
+        string packages = PyTorch("2.10.0+cu128");
+        string library = Path.Combine(Directory.CreateDirectory($"{packages}/nvidia/cuda_nvrtc/lib").FullName, "libnvrtc.so.12");
+        File.WriteAllText(_lab["nvrtc.cpp"], "#include <cstdio>\nint told = fputs(\"nvrtc is loaded\\n\", stderr);");
+        using (Process compiler = Process.Start("g++", ["-shared", "-fPIC", _lab["nvrtc.cpp"], "-o", library]))
+            compiler.WaitForExit();
+        _processes.Variables[StandIn.Variable] = Path.Combine(packages, "torch");
+        _processes.Gossip("doctor", "--device", "cuda:7").Error.ShouldContain("nvrtc is loaded");
     }
 
     /// <summary>The stand-in links to the program's own libraries, but conda's are other files.</summary>

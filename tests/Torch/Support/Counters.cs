@@ -24,6 +24,7 @@ internal struct Counters
     public long Deterministic;
     public long Cudnn;
     public long Blocking;
+    public long Generators;
 
     /// <summary>The numbers of the devices that have been used, such as "0 1".</summary>
     public readonly string Touched => $"{(TouchedFirst > 0 ? "0" : "")} {(TouchedSecond > 0 ? "1" : "")}".Trim();

@@ -1,6 +1,7 @@
 // A stand-in for libtorch_cuda.so, for tests alone. It presents two CUDA devices that have ordinary memory and the CPU's kernels.
 // Like CUDA, it refuses operators whose tensors lie on different devices. Unlike CUDA, it counts what each device does.
 // It shows nothing of cuDNN, TF32, streams, speed, or the loading of NVIDIA's libraries.
+#include <ATen/CPUGeneratorImpl.h>
 #include <ATen/Context.h>
 #include <ATen/EmptyTensor.h>
 #include <ATen/core/Tensor.h>
@@ -35,6 +36,7 @@ struct Counters {
   Number kernel_nanoseconds;
   Number tf32, deterministic, cudnn;  // libtorch's switches at the last download
   Number blocking;     // large copies for which a host would wait: those that say so, and those with pageable memory
+  Number generators;   // 1 gives each device its own random numbers, as CUDA does; 0 draws the CPU's
 };
 
 static long Setting(const char* name, long usual) {
@@ -126,6 +128,25 @@ static struct : Allocator {
   void copy_data(void* to, const void* from, size_t bytes) const override { memcpy(to, from, bytes); }
 } pinned_memory;
 
+// ---- Random numbers
+
+static at::Generator& GeneratorOf(DeviceIndex device) {
+  static at::Generator own[] = {at::detail::createCPUGenerator(), at::detail::createCPUGenerator()};
+  return own[device < 0 ? current : device];
+}
+
+// While it lives, the CPU's kernels draw from the generator of the current device.
+struct DeviceDraws {
+  DeviceDraws() { Swap(); }
+  ~DeviceDraws() { Swap(); }
+  static void Swap() {
+    at::Generator host = at::detail::getDefaultCPUGenerator(), device = GeneratorOf(current);
+    Tensor state = host.get_state();
+    host.set_state(device.get_state());
+    device.set_state(state);
+  }
+};
+
 // ---- What libtorch asks about devices
 
 struct Guard : impl::DeviceGuardImplInterface {
@@ -162,6 +183,7 @@ struct CUDAHooks : CUDAHooksInterface {
   DeviceIndex deviceCount() const override { return counters.devices; }
   DeviceIndex getCurrentDevice() const override { return current; }
   bool hasPrimaryContext(DeviceIndex device) const override { return counters.touched[device] > 0; }
+  const Generator& getDefaultGenerator(DeviceIndex device) const override { return GeneratorOf(device); }
   void deviceSynchronize(DeviceIndex) const override {}
   Allocator* getPinnedMemoryAllocator() const override { return &pinned_memory; }
   bool isPinnedPtr(const void* address) const override { return IsPinned(address); }
@@ -236,6 +258,8 @@ static void RunOnHost(const OperatorHandle& op, Stack* stack) {
   if (ChangesOnlyLayout(schema)) return op.callBoxedForDispatchKey(DispatchKey::CPU, *stack);
 
   KernelTime time;
+  std::optional<DeviceDraws> draws;
+  if (counters.generators && op.hasTag(at::Tag::nondeterministic_seeded)) draws.emplace();
   Stack given(stack->begin() + first, stack->end());
   for (size_t k = 0; k < count; k++) (*stack)[first + k] = WithTensors(given[k], SeenByHost);
   Stack seen(stack->begin() + first, stack->end());

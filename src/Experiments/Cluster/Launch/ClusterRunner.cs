@@ -145,7 +145,7 @@ internal static class ClusterRunner
     private static void Remove(string recordings)
     {
         // a process that was killed has left its lock
-        foreach (string file in Directory.GetFiles(recordings, ".p*.csv.lock").Concat(RecordingsIn(recordings))) File.Delete(file);
+        foreach (string file in Directory.GetFiles(recordings, ".p*.csv.lock").Concat(RecordingsIn(recordings))) DiskFile.Delete(file);
         if (!Directory.EnumerateFileSystemEntries(recordings).Any()) Directory.Delete(recordings);
     }
 

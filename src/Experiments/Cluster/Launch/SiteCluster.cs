@@ -103,7 +103,7 @@ internal sealed class SiteCluster(Setup setup, ClusterLaunch launch, ClusterSecu
         while (true)
         {
             if (Directory.EnumerateFiles(Handover, SiteRequest.ResultFile, SearchOption.AllDirectories).FirstOrDefault() is { } result)
-                return await File.ReadAllBytesAsync(result).ConfigureAwait(false);
+                return DiskFile.ReadBytes(result);
             supervisor.Look();
             RequireEnough(supervisor);
             if (IsOfPeers)

@@ -59,7 +59,7 @@ public sealed record ClusterSecurity(string? Secret, ClusterCertificate? Certifi
     {
         try
         {
-            string secret = File.ReadAllText(path).Trim();
+            string secret = DiskFile.ReadText(path).Trim();
             return secret.Length > 0 ? secret : throw InputException.At(path, "nothing", what);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

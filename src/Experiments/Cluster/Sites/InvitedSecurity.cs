@@ -37,7 +37,7 @@ internal static class InvitedSecurity
         }
         finally
         {
-            File.Delete(authority);
+            DiskFile.Delete(authority);
         }
     }
 

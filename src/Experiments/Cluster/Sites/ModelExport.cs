@@ -1,4 +1,5 @@
 using System.Formats.Tar;
+using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Running;
@@ -25,7 +26,7 @@ internal static class ModelExport
                 folder = new ModelStamp(model.Experiment, asked.Maxima[0]).On(folder);
             setup.WriteModel(folder, asked.Vector.AsSpan(0, model.Dimension));
             // The visitor has written the states of all nodes under this name.
-            File.Delete(Path.Combine(scratch.FullName, RunFolder.State));
+            DiskFile.Delete(Path.Combine(scratch.FullName, RunFolder.State));
             using MemoryStream archive = new();
             TarFile.CreateFromDirectory(scratch.FullName, archive, includeBaseDirectory: false);
             return archive.ToArray();

@@ -2,24 +2,21 @@ using Gossip.Core;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>Writes invitations and keys: whole or not at all, and on Unix so that only the owner can read them.</summary>
+/// <summary>Writes invitations and keys: whole or not at all, and so that only the owner can read them.</summary>
 internal static class PrivateFile
 {
     /// <exception cref="InputException">The place cannot be written to.</exception>
     public static void Write(string path, byte[] content, bool overwrite)
     {
-        FileStreamOptions options = new() { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         string unfinished = $"{path}.{Environment.ProcessId}.tmp";
         try
         {
-            using (FileStream file = new(unfinished, options))
+            using (FileStream file = OwnerOnly.CreateFile(unfinished))
             {
                 file.Write(content);
                 file.Flush(flushToDisk: true);
             }
-            File.Move(unfinished, path, overwrite);
+            DiskFile.Move(unfinished, path, overwrite);
         }
         catch (Exception error)
             when (error is DirectoryNotFoundException or PathTooLongException or UnauthorizedAccessException || Directory.Exists(path))
@@ -29,7 +26,7 @@ internal static class PrivateFile
         finally
         {
             if (File.Exists(unfinished))
-                File.Delete(unfinished);
+                DiskFile.Delete(unfinished);
         }
     }
 }

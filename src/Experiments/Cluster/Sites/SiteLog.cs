@@ -48,7 +48,7 @@ internal sealed class SiteLog(Experiment experiment, SiteRequest request)
         string path = Path.Combine(request.Out!, FileName);
         try
         {
-            using FileStream log = new(path, FileMode.Append, FileAccess.Write, FileShare.Read);
+            using FileStream log = DiskFile.Open(path, FileMode.Append, FileAccess.Write);
             log.Write(Encoding.UTF8.GetBytes(JsonSerializer.Serialize(_last, s_json) + "\n"));
             log.Flush(flushToDisk: true);
         }

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
@@ -74,7 +75,7 @@ internal sealed class SiteRecord : IDisposable
     private List<Row> Earlier(string path)
     {
         // A crash may have cut the last line.
-        string text = File.Exists(path) ? File.ReadAllText(path) : "";
+        string text = File.Exists(path) ? DiskFile.ReadText(path) : "";
         string whole = text[..(text.LastIndexOf('\n') + 1)];
         if (whole.Length == 0)
             return [];

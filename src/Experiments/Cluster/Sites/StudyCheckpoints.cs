@@ -30,7 +30,7 @@ internal sealed class StudyCheckpoints
 
     private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
 
-    private string? StoredHash => File.Exists(HashFile) ? File.ReadAllText(HashFile).Trim() : null;
+    private string? StoredHash => File.Exists(HashFile) ? DiskFile.ReadText(HashFile).Trim() : null;
 
     /// <exception cref="InputException">The site has trained on another table in this study.</exception>
     public void RequireSameData()

@@ -25,7 +25,7 @@ internal sealed class StudyStateFile(string folder, string site, string study)
         return from.ReadString() == Mark && !from.ReadString().Split(' ').Contains(invitation);
     }
 
-    public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), File.Delete);
+    public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), DiskFile.Delete);
 
     /// <summary>The stored state of this study; null where there is none, or only one of another study with nothing to lose.</summary>
     /// <exception cref="InputException">The file is damaged, or belongs to another study that has not finished.</exception>
@@ -71,7 +71,7 @@ internal sealed class StudyStateFile(string folder, string site, string study)
                 to.Write(member);
         });
         if (state.IsOver)
-            File.Delete($"{_path}.previous");
+            DiskFile.Delete($"{_path}.previous");
     }
 
     private static string PathOf(string folder, string site) => Path.Combine(folder, $"{Uri.EscapeDataString(site)}.study");

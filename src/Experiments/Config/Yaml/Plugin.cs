@@ -41,7 +41,7 @@ public sealed record Plugin(string Path, string Hash)
         if (!isSource && System.IO.Path.GetExtension(path) != ".dll") throw InputException.At(place, $"'{name}'", "a .NET library (.dll) or a C# file (.cs)");
         Consent.Require(place, name);
         byte[] content = InputFile.Bytes(path, "a plug-in");
-        string hash = Convert.ToHexStringLower(SHA256.HashData(isSource ? content : [.. content, .. PluginContext.Beside(path).SelectMany(library => SHA256.HashData(File.ReadAllBytes(library)))]));
+        string hash = Convert.ToHexStringLower(SHA256.HashData(isSource ? content : [.. content, .. PluginContext.Beside(path).SelectMany(library => SHA256.HashData(DiskFile.ReadBytes(library)))]));
         lock (s_gate)
         {
             if (s_loaded.TryGetValue(hash, out Plugin? known)) return known with { Path = path };

@@ -23,7 +23,7 @@ internal sealed class PluginContext(string path) : AssemblyLoadContext(Path.GetF
         Stack<string> open = new([path]);
         while (open.TryPop(out string? library))
         {
-            using PEReader file = new(File.OpenRead(library));
+            using PEReader file = new(DiskFile.OpenRead(library));
             if (!IsLibrary(file)) continue;
             MetadataReader facts = file.GetMetadataReader();
             foreach (AssemblyReferenceHandle used in facts.AssemblyReferences)

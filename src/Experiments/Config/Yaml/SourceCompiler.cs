@@ -34,7 +34,7 @@ internal static partial class SourceCompiler
     public static byte[] Compile(string path, byte[] source, Action<string> told)
     {
         string? kept = PlanCache.Folder() is { } cache ? Path.Combine(cache, "plugins", $"{KeyOf(path, source)}.dll") : null;
-        if (kept is not null && File.Exists(kept) && IsPrivate(kept)) return File.ReadAllBytes(kept);
+        if (kept is not null && File.Exists(kept) && IsPrivate(kept)) return DiskFile.ReadBytes(kept);
         string name = Path.GetFileName(path), compiler = Compiler(name);
         told($"compiling {name}");
         string folder = Directory.CreateTempSubdirectory("gossip-").FullName;
@@ -46,7 +46,7 @@ internal static partial class SourceCompiler
             File.WriteAllLines(arguments, [.. s_options, $"-out:\"{library}\"", .. PluginContext.Program.Select(file => $"-r:\"{file}\""), $"\"{own}\"", $"\"{usings}\""]);
             string output = Run("dotnet", compiler, "-noconfig", $"@{arguments}")!;
             if (!File.Exists(library)) throw new InputException(Error().Match(output) is { Success: true } error ? $"{Shown(path)}:{error.Groups[1]}: {error.Groups[2].Value.Trim()}" : $"{Shown(path)}: {output.Trim()}");
-            byte[] made = File.ReadAllBytes(library);
+            byte[] made = DiskFile.ReadBytes(library);
             if (kept is not null) Keep(kept, made);
             return made;
         }
@@ -120,7 +120,7 @@ internal static partial class SourceCompiler
         using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (string library in PluginContext.Program.Where(file => Path.GetFileName(file).StartsWith("Gossip.", StringComparison.Ordinal)).Order(StringComparer.Ordinal))
         {
-            using PEReader file = new(File.OpenRead(library));
+            using PEReader file = new(DiskFile.OpenRead(library));
             MetadataReader facts = file.GetMetadataReader();
             sha.AppendData(facts.GetGuid(facts.GetModuleDefinition().Mvid).ToByteArray());
         }

@@ -44,7 +44,7 @@ public sealed class UpdateLog : IDisposable
         Dictionary<ulong, TermRecord> terms = [];
         Dictionary<ulong, List<UpdateRecord>> updates = [];
         foreach (string path in paths)
-            foreach (string line in File.ReadLines(path))
+            foreach (string line in DiskFile.ReadLines(path))
             {
                 string[] cells = line.Split(',');
                 if (cells is ["term", var t, var from, var at, "."])

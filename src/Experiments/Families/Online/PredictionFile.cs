@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using Gossip.Core;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Online;
@@ -13,7 +14,7 @@ internal sealed class PredictionFile : IDisposable
     public PredictionFile(string path, RowLoss loss, long after)
     {
         bool isNew = after == 0 || !File.Exists(path);
-        FileStream file = new(path, isNew ? FileMode.Create : FileMode.Open, FileAccess.ReadWrite);
+        FileStream file = DiskFile.Open(path, isNew ? FileMode.Create : FileMode.Open, FileAccess.ReadWrite);
         if (!isNew) file.SetLength(file.Position = EndOf(path, after));
         _text = new(file, new UTF8Encoding(false)) { NewLine = "\n" };
         if (isNew) _text.WriteLine($"round,{Heads("prediction", loss.Outputs)},{Heads("target", loss.Outputs)},loss");
@@ -38,7 +39,7 @@ internal sealed class PredictionFile : IDisposable
     private static long EndOf(string path, long round)
     {
         long end = 0;
-        foreach (string line in File.ReadLines(path))
+        foreach (string line in DiskFile.ReadLines(path))
         {
             if (end > 0 && !(long.TryParse(line.Split(',')[0], CultureInfo.InvariantCulture, out long of) && of <= round)) break;
             end += line.Length + 1;

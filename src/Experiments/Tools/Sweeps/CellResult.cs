@@ -71,7 +71,7 @@ internal sealed record CellResult
     {
         try
         {
-            return Renamed.Once(JsonNode.Parse(File.ReadAllText(path))!).Deserialize<CellResult>(s_options);
+            return Renamed.Once(JsonNode.Parse(DiskFile.ReadText(path))!).Deserialize<CellResult>(s_options);
         }
         catch (Exception error) when (error is JsonException or IOException)
         {

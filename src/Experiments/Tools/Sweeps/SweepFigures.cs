@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Report;
 
 namespace Gossip.Experiments.Sweeps.Page;
@@ -21,7 +22,7 @@ internal static class SweepFigures
         void WriteOne(string file, IEnumerable<Panel> drawings, int columns, IReadOnlyList<(string, string)> legend)
         {
             Panel[] all = [.. drawings];
-            if (all.Length == 0) File.Delete(folder[file]);
+            if (all.Length == 0) DiskFile.Delete(folder[file]);
             else folder.Write(file, text => text.Write(new Sheet(report.Summary.Name, all, Math.Min(columns, all.Length)) { Legend = legend }.Svg()));
         }
     }

@@ -72,9 +72,9 @@ internal sealed class SweepFolder(string path, CancellationToken stop = default)
     /// <summary>Removes what an earlier sweep left.</summary>
     public void Clear()
     {
-        foreach (string file in s_files) File.Delete(_folder[file]);
+        DiskFile.DeleteAll([.. s_files.Select(file => _folder[file])]);
         if (!Directory.Exists(_folder[Cells])) return;
-        foreach (string cell in Directory.EnumerateFiles(_folder[Cells], "*.json").Where(cell => System.IO.Path.GetFileNameWithoutExtension(cell) is { Length: >= 6 } name && name.All(char.IsAsciiDigit))) File.Delete(cell);
+        foreach (string cell in Directory.EnumerateFiles(_folder[Cells], "*.json").Where(cell => System.IO.Path.GetFileNameWithoutExtension(cell) is { Length: >= 6 } name && name.All(char.IsAsciiDigit))) DiskFile.Delete(cell);
     }
 
     /// <summary>The same, and the folder of the cells.</summary>

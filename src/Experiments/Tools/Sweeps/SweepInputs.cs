@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text.Json;
+using Gossip.Core;
 using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives;
@@ -38,7 +39,7 @@ internal static class SweepInputs
     {
         try
         {
-            return JsonSerializer.Deserialize<SortedDictionary<string, string>>(File.ReadAllText(path));
+            return JsonSerializer.Deserialize<SortedDictionary<string, string>>(DiskFile.ReadText(path));
         }
         catch (Exception error) when (error is JsonException or IOException)
         {
@@ -76,7 +77,7 @@ internal static class SweepInputs
         using IncrementalHash sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         foreach (string file in files)
         {
-            using FileStream from = File.OpenRead(file);
+            using FileStream from = DiskFile.OpenRead(file);
             sha.AppendData(SHA256.HashData(from));
         }
         return Convert.ToHexStringLower(sha.GetHashAndReset());

@@ -27,7 +27,7 @@ internal static class SweepOutput
         WriteCsv(folder, SweepFolder.Curves, TableColumn<(SweepGroup Group, QuantileBand Band)>.Twice(CurveColumns(sweep)), groups.SelectMany(g => g.Bands.Select(b => (g, b))));
         IReadOnlyList<PairedDifference> paired = PairedDifference.Of(sweep, groups);
         if (sweep.Pair is not null) WriteCsv(folder, SweepFolder.Paired, PairColumns(sweep), paired);
-        else File.Delete(folder[SweepFolder.Paired]);
+        else DiskFile.Delete(folder[SweepFolder.Paired]);
         SweepSummary summary = Sum(sweep, rows, groups, paired, folder, threads, seconds);
         SweepReport report = new(sweep, summary, rows, groups, paired, resolved);
         // weights are different problems: only a measure that was asked for can rank them

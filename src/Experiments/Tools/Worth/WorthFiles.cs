@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
 
@@ -15,8 +16,7 @@ public static partial class WorthFiles
         folder.ClearWorth();
         folder.Write(Json, text => text.WriteLine(report.ToJson()));
         folder.Write(Page, text => text.Write(WorthPages.ForAll(report)));
-        DirectoryInfo own = Directory.CreateDirectory(folder[Private]);
-        if (!OperatingSystem.IsWindows()) own.UnixFileMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
+        OwnerOnly.CreateFolder(folder[Private]);
         HashSet<string> taken = new(StringComparer.OrdinalIgnoreCase), harmful = [.. report.Harmful];
         foreach (NodeWorth node in report.Nodes)
         {
