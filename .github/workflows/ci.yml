@@ -1,4 +1,4 @@
-# Every push to a branch and every pull request passes .ci/run. Tags are tested by release.yml.
+# Every push to a branch and every pull request passes .ci/run, and a short trial on Windows and macOS. Tags are tested by release.yml.
 name: ci
 on:
   push:
@@ -27,3 +27,28 @@ jobs:
       - run: .ci/run
       # The tests of the Kubernetes cluster need root, so .ci/run has skipped them.
       - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" GOSSIP_FULL=1 tests/Deploy/bin/Release/net10.0/Gossip.Deploy.Tests
+  # As a user would: the launcher of a clone, then the wheel with the quickstart, three sites with keys and a joined loop.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [windows-2025, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-dotnet@v4
+        with:
+          global-json-file: global.json
+      - uses: actions/setup-python@v5
+        with:
+          python-version: '3.12'
+      - run: ./gossip run examples/quickstart.yaml
+      - if: runner.os == 'Windows'
+        shell: pwsh
+        run: .\gossip.cmd run examples/quickstart.yaml
+      - run: python -m pip install . torch
+      - run: python tests/installed/smoke.py --join gossip
