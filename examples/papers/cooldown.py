@@ -4,6 +4,8 @@ Client 0 has 380 rows, and client 1 has 20. Both use the shared features, and ea
 The test loss is the mean of the two clients' excess risks.
 """
 
+import sys
+
 import gossip
 import numpy as np
 from numpy.typing import NDArray
@@ -18,15 +20,17 @@ SCALES = np.array([[0.5] * 10 + [0.3] * 20 + [0] * 42, [0.5] * 10 + [0] * 20 + [
 TRUTH = np.array([0.5] * 10 + [1] * 20 + [1] * 2 + [0] * 40)
 
 
-def rows_of(client: int) -> tuple[Array, Array]:
-    random = np.random.default_rng([gossip.seed, client])
+def rows_of(seed: int, client: int) -> tuple[Array, Array]:
+    random = np.random.default_rng([seed, client])
     x = random.normal(size=(ROWS[client], len(TRUTH))) * SCALES[client]
     return x, x @ TRUTH + random.normal(0, NOISE, len(x))
 
 
 class Domain:
     def __init__(self, node: int) -> None:
-        self.x, self.y = rows_of(node)
+        if gossip.nodes != len(ROWS):
+            sys.exit(f"found {gossip.nodes} clients, expected {len(ROWS)}: a common and a rare one")
+        self.x, self.y = rows_of(gossip.seed, node)
 
     def start(self) -> Array:
         return np.zeros(len(TRUTH))

@@ -7,6 +7,7 @@ Three students learn side by side, one for each divergence. Forward KL is linear
 of the teacher. For the others, each node has the whole teacher and one level of noise.
 """
 
+import sys
 from collections.abc import Callable
 
 import gossip
@@ -60,6 +61,8 @@ class Student:
 
 class Students:
     def __init__(self, node: int) -> None:
+        if gossip.nodes % len(CENTRES):
+            sys.exit(f"found {gossip.nodes} nodes, expected a multiple of {len(CENTRES)}: each has one part of the teacher")
         self.students = {name: Student(node, name) for name in DIVERGENCES}
 
     def start(self) -> dict[str, Array]:

@@ -16,15 +16,7 @@ public sealed class Bandits_with_common_features : IDisposable
         """
     );
 
-    public Bandits_with_common_features()
-    {
-        for (int task = 0; task < 3; task++)
-        {
-            double[] weights = Weights(task);
-            var arms = Enumerable.Range(1 + 180 * task, 180).Select(k => Two_layer_networks.Normal(k * k)).Chunk(6);
-            _bench.Write($"tasks/{task}.csv", arms.Select(arm => (double[])[.. arm, arm.Zip(weights, (a, w) => a * w).Sum()]));
-        }
-    }
+    public Bandits_with_common_features() => WriteTasks([1, 1, 1, 1, 1, 1, 1]);
 
     [Fact]
     public void Each_node_finds_its_own_weights_and_then_loses_nothing()
@@ -37,6 +29,16 @@ public sealed class Bandits_with_common_features : IDisposable
         regret[2].ShouldBe(regret[1], 0.01);
         regret[2].ShouldBe(State("regret_1").Average(row => row[0]), 1e-9);
         _bench.Run("runtime=actors").Digest.ShouldBe(run.Digest);
+    }
+
+    [Fact]
+    public void The_units_of_features_and_rewards_change_no_play()
+    {
+        _bench.Run("method.noise=0.5");
+        double regret = _bench.Column("metrics.csv", "bandit_regret")[^1];
+        WriteTasks([1e4, 1e-3, 1, 20, 1e-2, 1, 1000]);
+        _bench.Run("method.noise=500");
+        _bench.Column("metrics.csv", "bandit_regret")[^1].ShouldBe(1000 * regret, 1e-3);
     }
 
     [Fact]
@@ -58,6 +60,18 @@ public sealed class Bandits_with_common_features : IDisposable
     public void Dispose() => _bench.Dispose();
 
     private static double[] Weights(int task) => [0, 1 - task * 0.7, 0, 0.5, -0.3 - task, 0];
+
+    /// <summary>Each column is multiplied by its unit.</summary>
+    private void WriteTasks(double[] units)
+    {
+        for (int task = 0; task < 3; task++)
+        {
+            double[] weights = Weights(task);
+            var arms = Enumerable.Range(1 + 180 * task, 180).Select(k => Two_layer_networks.Normal(k * k)).Chunk(6);
+            var rows = arms.Select(arm => arm.Append(arm.Zip(weights, (a, w) => a * w).Sum()));
+            _bench.Write($"tasks/{task}.csv", rows.Select(row => row.Zip(units, (value, unit) => value * unit).ToArray()));
+        }
+    }
 
     private IEnumerable<double[]> State(string row) =>
         File.ReadLines(_bench["out/state.csv"])

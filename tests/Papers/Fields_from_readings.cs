@@ -37,6 +37,11 @@ public sealed class Fields_from_readings : IDisposable
             x.ShouldBe(pooled, 1e-6);
     }
 
+    /// <summary>The field less its mean is nearly one product.</summary>
+    [Fact]
+    public void One_function_of_each_coordinate_finds_a_product() =>
+        Math.Sqrt(_bench.Run("problem.rank=1").TestLoss!.Value).ShouldBeLessThan(1, "the readings have the standard deviation 10");
+
     [Fact]
     public void The_arrays_give_the_field_at_a_grid_point()
     {
@@ -66,6 +71,7 @@ public sealed class Fields_from_readings : IDisposable
     [Theory]
     [InlineData("problem.high=[1, 1, 150]", "rows.csv, line .* from 100 to 150; problem.low and problem.high")]
     [InlineData("problem.high=[1, 0, 200]", "problem.high.*more than 0")]
+    [InlineData("problem.high=[1, 90, 200]", "problem.low and problem.high.*a tenth of the range of coordinate 2")]
     [InlineData("problem.low=[0]", "problem.low.*each of the 3 coordinates")]
     [InlineData("problem.rank=7", "problem.rank.*at most 256")]
     [InlineData("problem.l2=0.1", "problem.l2.*priors")]

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
+using Gossip.Core;
 
 namespace Gossip.Papers.Tests;
 
@@ -98,6 +99,10 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
             runs.Figure(example, row["figure"]).ShouldBe(expected, Reference.Number(row["tolerance"]) * Math.Abs(expected), row["figure"]);
         }
     }
+
+    [FullFact]
+    public void A_teacher_of_four_parts_is_not_dealt_to_three_nodes() =>
+        Should.Throw<InputException>(() => runs.Folder("f-distill", "graph=ring:3")).Message.ShouldContain("expected a multiple of 4");
 
     /// <summary>Four nodes draw a row each, so the bound is 8/η. The first minimum has the trace 9 + 1/9.</summary>
     [FullFact]

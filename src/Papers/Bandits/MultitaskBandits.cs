@@ -51,11 +51,12 @@ internal sealed record MultitaskBandits(
     /// <summary>The steps of a round, for a sum over so many tasks.</summary>
     private sealed class Player(MultitaskBandits options, int d, int tasks)
     {
-        // Rows: x, the regret, Σ r², Σ rφ, the d rows of Σ φφᵀ, the node's own residuals, the sums of residuals.
+        // Rows: x, the regret, each feature's ridge λ, Σ r², Σ rφ, the d rows of Σ φφᵀ, the node's own residuals, the sums of residuals.
         private const int Regret = 1;
-        private const int Squares = 2;
-        private const int Products = 3;
-        private const int Gram = 4;
+        private const int Lambda = 2;
+        private const int Squares = 3;
+        private const int Products = 4;
+        private const int Gram = 5;
 
         /// <summary>The chance to lose the true candidate, from which β follows.</summary>
         private const double Risk = 0.1;
@@ -86,6 +87,7 @@ internal sealed record MultitaskBandits(
                     [RoundStep.Local(1, Play), .. share],
                 ],
                 ("regret", 1),
+                ("ridge", 1),
                 ("squares", 1),
                 ("products", 1),
                 ("gram", d),
@@ -97,6 +99,8 @@ internal sealed record MultitaskBandits(
         private void Play(RoundNode node)
         {
             IRegression table = (IRegression)node.Objective;
+            if (node.Round == 0)
+                SetRidge(node, table);
             Draws draws = node.Random();
             int[] offered = [.. Enumerable.Range(0, options.Arms).Select(_ => draws.Below(table.Rows))];
             double[][] features = [.. offered.Select(row => Features(node, row))];
@@ -106,12 +110,30 @@ internal sealed record MultitaskBandits(
             Learn(node, features[arm], mean + options.Noise * draws.Normal());
         }
 
+        /// <summary>
+        /// λⱼ = σ² Σφⱼ² / Σr² over the arms: a priori, each feature alone could give rewards of their size. So units do not matter.
+        /// That size is all that a node knows of its rewards beforehand.
+        /// </summary>
+        private void SetRidge(RoundNode node, IRegression table)
+        {
+            double rewards = 0;
+            double[] squares = new double[d];
+            for (int row = 0; row < table.Rows; row++)
+            {
+                rewards += Math.Pow(table.Target(row, 0), 2);
+                foreach ((int j, double φ) in Features(node, row).Index())
+                    squares[j] += φ * φ;
+            }
+            for (int j = 0; j < d; j++)
+                node.At(Lambda, j) = Variance * (squares[j] > 0 && rewards > 0 ? squares[j] / rewards : 1);
+        }
+
         /// <summary>A candidate may spend the rest of β on moving its weights: φᵀw + √(rest · φᵀA⁻¹φ).</summary>
         private int MostPromising(RoundNode node, double[][] arms)
         {
             double β = 2 * Variance * Math.Log(_candidates.Length / Risk);
             double least = node.At(Sums, Likeliest(node));
-            Ridge fit = new(options.Rank, Variance);
+            Ridge fit = new(options.Rank);
             (int Arm, double Bound) best = (0, double.NegativeInfinity);
             for (int c = 0; c < _candidates.Length; c++)
             {
@@ -136,7 +158,7 @@ internal sealed record MultitaskBandits(
             Dense.Add(reward, φ, node.Row(Products));
             for (int j = 0; j < d; j++)
                 Dense.Add(φ[j], φ, node.Row(Gram + j));
-            Ridge fit = new(options.Rank, Variance);
+            Ridge fit = new(options.Rank);
             for (int c = 0; c < _candidates.Length; c++)
             {
                 fit.Factor(node, _candidates[c]);
@@ -171,8 +193,8 @@ internal sealed record MultitaskBandits(
                     .Range(size - 1, limit - size + 1)
                     .SelectMany(last => Subsets(last, size - 1).Select(rest => (int[])[.. rest, last]));
 
-        /// <summary>Ridge regression on one candidate's k features: A = λI + Σ φφᵀ = LLᵀ, and z = L⁻¹ Σ rφ.</summary>
-        private sealed class Ridge(int k, double λ)
+        /// <summary>Ridge regression on one candidate's k features: A = diag λ + Σ φφᵀ = LLᵀ, and z = L⁻¹ Σ rφ.</summary>
+        private sealed class Ridge(int k)
         {
             private readonly double[] _l = new double[k * k];
             private readonly double[] _z = new double[k];
@@ -191,7 +213,7 @@ internal sealed record MultitaskBandits(
                     for (int j = 0; j <= i; j++)
                     {
                         double rest = gram[features[j]] - Dense.Dot(_l.AsSpan(i * k, j), _l.AsSpan(j * k));
-                        _l[i * k + j] = j < i ? rest / _l[j * k + j] : Math.Sqrt(Math.Max(rest, 0) + λ);
+                        _l[i * k + j] = j < i ? rest / _l[j * k + j] : Math.Sqrt(Math.Max(rest, 0) + node.At(Lambda, features[i]));
                     }
                 }
                 Solve(node.Row(Products), _z);

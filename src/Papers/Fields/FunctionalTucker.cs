@@ -165,7 +165,10 @@ internal sealed record TuckerShape(int Modes, int Rank, int Points)
     /// <summary>The index of the first value at a grid point.</summary>
     public int State(int mode, int point) => 1 + CoreSize + (mode * Points + point) * 2 * Rank;
 
-    /// <summary>The x whose functions are the first cosines, and whose field is zero.</summary>
+    /// <summary>
+    /// The x whose functions are the first cosines, and whose field is zero.
+    /// A single function is a quarter wave: a constant explains nothing of centred readings, and would never change.
+    /// </summary>
     public double[] Cosines()
     {
         double[] x = new double[Dimension];
@@ -175,7 +178,7 @@ internal sealed record TuckerShape(int Modes, int Rank, int Points)
             {
                 for (int r = 0; r < Rank; r++)
                 {
-                    double ω = Math.PI * r / (Points - 1);
+                    double ω = Math.PI * (Rank == 1 ? 0.5 : r) / (Points - 1);
                     x[State(k, point) + r] = Math.Cos(ω * point);
                     x[State(k, point) + Rank + r] = -ω * Math.Sin(ω * point);
                 }

@@ -178,11 +178,11 @@ def stability():
 
 
 def cooldown():
-    """Gradient descent on a weighted least squares problem, by powers of its matrix."""
+    """Gradient descent on a weighted least squares problem, by powers of its matrix: the median of ten seeds."""
     model = program("cooldown")
-    clients = [model["rows_of"](client) for client in (0, 1)]
+    draws = [[model["rows_of"](seed, client) for client in (0, 1)] for seed in range(1, 11)]
 
-    def descend(w, tau, rounds):
+    def descend(clients, w, tau, rounds):
         shares = special.softmax(np.log([380, 20]) / tau)
         step = np.eye(len(w) + 1)
         for share, (x, y) in zip(shares, clients, strict=True):
@@ -190,8 +190,8 @@ def cooldown():
         return (np.linalg.matrix_power(step, rounds) @ np.append(w, 1))[:-1]
 
     for name, first, last in ("low", 1, 1), ("middle", 2, 2), ("high", 5, 5), ("cooldown", 5, 1):
-        w = descend(descend(0 * model["TRUTH"], first, 40), last, 110)
-        yield f"{name}: test_loss", np.mean(model["SCALES"] ** 2 @ (w - model["TRUTH"]) ** 2), 1e-6
+        w = np.array([descend(clients, descend(clients, 0 * model["TRUTH"], first, 15), last, 85) for clients in draws])
+        yield f"{name}: test_loss", np.median((w - model["TRUTH"]) ** 2 @ np.mean(model["SCALES"] ** 2, 0)), 1e-6
 
 
 def functional_hashing():
@@ -255,7 +255,8 @@ def multitask_bandits():
 
     def regret(seed, pairs, mixing, count):
         random = np.random.default_rng(seed)
-        gram = np.tile(np.eye(2) / 4, (8, len(pairs), 1, 1))
+        sizes = np.sum(arms**2, 1)
+        gram = (sizes / sizes[:, -1:])[:, pairs, None] * np.eye(2) / 4
         products, squares = np.zeros((8, len(pairs), 2)), np.zeros((8, 1))
         own = sums = np.zeros((8, len(pairs)))
         lost = 0
