@@ -50,7 +50,12 @@ internal sealed class Commands : IDisposable
 
     /// <summary>The message of <c>gossip node</c> for a file that names no runtime; null if it accepts.</summary>
     public string? RefusalOfNode(Example example) =>
-        Refusal(() => NodeSetup.Of(Read(example, RunsOn.OneProcess), "0", "--nodes", new() { Ledger = new(_temp["checkpoints"]) }));
+        Refusal(() =>
+        {
+            // The command settles a network's defaults with the other processes. Here they count as given.
+            Experiment settled = Read(example, RunsOn.OneProcess) with { Defaults = [] };
+            NodeSetup.Of(settled, "0", "--nodes", new() { Ledger = new(_temp["checkpoints"]) });
+        });
 
     public Experiment Read(Example example, RunsOn place) =>
         Experiment.Parse(TextOf(example), _temp["run.yaml"], ChangesOf(example, place));

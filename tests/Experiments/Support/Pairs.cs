@@ -42,6 +42,7 @@ internal static class Pairs
             "fedfix" => Example.Server("method={ name: fedfix, interval: 1 }"),
             "oftl" => Example.Learner("method={ name: oftl, strong-convexity: 1 }"),
             "ader" or "sea-ensemble" => Example.Learner($"method={name}"),
+            _ when method.IsOfPeers => Example.Network($"method={{ name: {name} }}"),
             _ when method.HasServer => Example.Server($"method={name}"),
             _ when method.IsOnline => Example.Learner($"method={{ name: {name}, schedule: asynchronous }}", "graph=ring:4"),
             _ => Example.Graph($"method={name}"),

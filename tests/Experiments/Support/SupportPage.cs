@@ -10,24 +10,16 @@ internal sealed class SupportPage(Commands commands)
     private const string Introduction = """
         # What runs where
 
-        This page is written from the rule table in [`src/Experiments/Support`](../../src/Experiments/Support), and a test keeps it current.
-        Every command asks that table before it reads data. A few checks need the data, such as the one for a strongly convex loss; they come later.
-        [Further papers](../methods/papers.md) gives the limits of their methods.
+        A test writes this page from the [rule table](../../src/Experiments/Support), which every command asks before it reads data.
+        Checks that need the data come later. `peers` stands here with a neural network, and the other methods with a linear loss. [Further papers](../methods/papers.md) have their own limits.
 
-        | Word | Meaning |
-        |---|---|
-        | yes | The combination runs. |
-        | unsound | The result would be wrong, or a promise would be broken. |
-        | no effect | A key would change nothing. |
-        | not built | The combination could work, but the code for it does not exist. |
-        | – | The method does not have the key. |
+        - **yes**: the combination runs.
+        - **no**: it could work, but is not built.
+        - **unsound**: the result would be wrong, or a promise broken.
+        - **no effect**: the key would change nothing.
+        - **–**: the method does not have the key.
 
-        | Place | Commands |
-        |---|---|
-        | one process | `gossip run`, `gossip sweep`, and `Trainer` in C# |
-        | virtual cluster | `gossip cluster --time virtual` |
-        | real cluster | `gossip cluster`, `gossip node`, and Kubernetes |
-        | sites | `gossip invite` and `gossip join` |
+        *One process* is `gossip run`, `gossip sweep` or `Trainer`. A *virtual cluster* is `gossip cluster --time virtual`, and a *real cluster* is `gossip cluster`, `gossip node` or Kubernetes. *Sites* use `gossip join`.
 
         """;
 
@@ -37,33 +29,16 @@ internal sealed class SupportPage(Commands commands)
     {
         _page.Append(Introduction);
         var methods = Pairs.Methods().ToArray();
-        Table(
-            "Methods and places",
-            "",
-            ["Method", .. Commands.Places.Select(NameOf)],
-            methods.Select(method =>
-                (string[])[$"`{method.Name}`", .. Commands.Places.Select(place => Cell(OnNodes(method.Alone, place), place))]
-            )
+        Table("Methods and places", "", Commands.Places.Select(NameOf), methods, alone =>
+            Commands.Places.Select(place => Cell(OnNodes(alone, place), place))
         );
-        string keys = string.Join("; ", Pairs.Features.Select(feature => $"{feature.Name}: `{feature.Change}`"));
+        string keys = string.Join("; ", Pairs.Features.Select(feature => $"{feature.Name}: `{feature.Change.Split('=')[0]}`"));
         Features("Methods and features in one process", $"The columns stand for these keys. {keys}.", methods, RunsOn.OneProcess);
         Features(
             "Methods and features on a real cluster and at sites",
             "",
             [.. methods.Where(method => commands.Refusal(method.Alone, RunsOn.RealCluster) is null)],
             RunsOn.RealCluster
-        );
-        Table(
-            "The examples' files",
-            "Each rule below has an example: one of these files, with changes as for `--set`.",
-            ["Example", "File"],
-            Commands.Plain.Select(plain => (string[])[plain.Key, $"`{plain.Value}`"])
-        );
-        Table(
-            "All rules",
-            "The user hears of the first rule that is broken.",
-            ["Rule", "Where", "Why", "Example", "The message expects"],
-            SupportTable.Rules.Select(RowOf)
         );
         return _page.ToString().ReplaceLineEndings("\n");
     }
@@ -78,9 +53,7 @@ internal sealed class SupportPage(Commands commands)
             RunsOn.OneProcess => "one process",
             RunsOn.VirtualCluster => "virtual cluster",
             RunsOn.RealCluster => "real cluster",
-            RunsOn.Sites => "sites",
-            RunsOn.Anywhere => "anywhere",
-            _ => string.Join(", ", Commands.Places.Where(each => place.HasFlag(each)).Select(NameOf)),
+            _ => "sites",
         };
 
     private static string NameOf(Reason why) =>
@@ -88,17 +61,12 @@ internal sealed class SupportPage(Commands commands)
         {
             Reason.Unsound => "unsound",
             Reason.NoEffect => "no effect",
-            _ => "not built",
+            _ => "no",
         };
 
     private void Features(string title, string text, (string Name, Example Alone)[] methods, RunsOn place) =>
-        Table(
-            title,
-            text,
-            ["Method", .. Pairs.Features.Select(feature => feature.Name)],
-            methods.Select(method =>
-                (string[])[$"`{method.Name}`", .. Pairs.Features.Select(feature => Cell(method.Alone.With(feature.Change), place))]
-            )
+        Table(title, text, Pairs.Features.Select(feature => feature.Name), methods, alone =>
+            Pairs.Features.Select(feature => Cell(alone.With(feature.Change), place))
         );
 
     private string Cell(Example example, RunsOn place) =>
@@ -108,26 +76,19 @@ internal sealed class SupportPage(Commands commands)
 
     public static bool IsIgnored(string note) => note.Contains(" is ignored: ", StringComparison.Ordinal);
 
-    private string[] RowOf(Rule rule)
+    /// <summary>Methods with equal cells share a row.</summary>
+    private void Table(
+        string title,
+        string text,
+        IEnumerable<string> columns,
+        (string Name, Example Alone)[] methods,
+        Func<Example, IEnumerable<string>> cellsOf
+    )
     {
-        RunsOn place = Commands.Places.First(each => rule.Where.HasFlag(each));
-        Objection objection = commands.Ask(rule, rule.Example, place)!;
-        string changes = string.Concat(rule.Example.Changes.Select(change => $", `{change}`"));
-        string ignored = commands.Refusal(rule.Example, place) is null ? "; ignored with a note" : "";
-        return
-        [
-            rule.Name,
-            NameOf(rule.Where),
-            NameOf(rule.Why) + ignored,
-            rule.Example.Family + changes,
-            $"`{objection.Key}`: {objection.Expected}",
-        ];
-    }
-
-    private void Table(string title, string text, string[] head, IEnumerable<string[]> rows)
-    {
+        string[] head = ["Methods", .. columns];
         _page.Append($"\n## {title}\n\n{text}{(text.Length > 0 ? "\n\n" : "")}");
-        foreach (string[] row in rows.Prepend([.. head.Select(_ => "---")]).Prepend(head))
-            _page.Append($"| {string.Join(" | ", row)} |\n");
+        _page.Append($"| {string.Join(" | ", head)} |\n|{string.Concat(head.Select(_ => "---|"))}\n");
+        foreach (var row in methods.GroupBy(method => string.Join(" | ", cellsOf(method.Alone)), method => $"`{method.Name}`"))
+            _page.Append($"| {string.Join(", ", row)} | {row.Key} |\n");
     }
 }

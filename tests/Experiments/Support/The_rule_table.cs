@@ -55,17 +55,19 @@ public sealed partial class The_rule_table : IDisposable
     public void Accepts_only_pairs_that_run(string name)
     {
         Example alone = Pairs.Methods().Single(method => method.Name == name).Alone;
+        _commands.Refusal(alone, RunsOn.OneProcess).ShouldBeNull("every method runs at least in one process");
+        // The network has two inputs, 128 hidden units and two classes.
+        bool isNetwork = alone.Family == "network";
+        int parameters = isNetwork ? (2 + 1) * 128 + (128 + 1) * 2 : 2;
+        double Target(int row) => isNetwork ? row % 2 : Math.Sin(row) + 0.1 * Math.Sin(7 * row);
         using Bench bench = new(Commands.TextOf(alone));
-        bench.Write(
-            "rows.csv",
-            Enumerable.Range(1, 80).Select(row => (double[])[Math.Sin(row), Math.Cos(3 * row), Math.Sin(row) + 0.1 * Math.Sin(7 * row)])
-        );
+        bench.Write("rows.csv", Enumerable.Range(1, 80).Select(row => (double[])[Math.Sin(row), Math.Cos(3 * row), Target(row)]));
         foreach (Example example in Pairs.Features.Select(feature => alone.With(feature.Change)).Append(alone))
         {
             if (_commands.Refusal(example, RunsOn.OneProcess) is not null)
                 continue;
             TrainingResult result = Should.NotThrow(() => Trainer.Run(bench.Read([.. example.Changes])), string.Join(' ', example.Changes));
-            result.Parameters.Count.ShouldBe(2);
+            result.Parameters.Count.ShouldBe(parameters);
             result.Parameters.ShouldAllBe(x => double.IsFinite(x));
         }
     }
