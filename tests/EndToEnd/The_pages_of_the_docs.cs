@@ -8,6 +8,8 @@ public partial class The_pages_of_the_docs
     /// <summary>Its tables are the navigation of the site.</summary>
     private const string Start = "docs/README.md";
 
+    private const string Decisions = "docs/adr/README.md";
+
     [Fact]
     public void Link_to_files_and_headings_that_exist()
     {
@@ -23,12 +25,23 @@ public partial class The_pages_of_the_docs
     }
 
     [Fact]
-    public void Are_all_in_the_tables_of_the_first_one()
+    public void Are_all_in_the_tables_of_the_first_one_or_among_the_decisions()
     {
-        string[] listed = [.. Row().Matches(Text(Start)).Select(row => Path.GetRelativePath(Repository.Root, Path.GetFullPath(row.Groups[1].Value, Repository.PathOf("docs"))).Replace('\\', '/'))];
+        string[] listed = [.. Listed(Start, Row()), .. Listed(Decisions, Link())];
         Pages().Where(page => page.StartsWith("docs/", StringComparison.Ordinal) && page != Start).Except(listed).ShouldBeEmpty();
         listed.ShouldBeUnique();
     }
+
+    /// <summary>Words are counted as by <c>wc -w</c>, with those of tables and code.</summary>
+    [Fact]
+    public void Have_at_most_58000_words() => Pages()
+        .Where(page => page.StartsWith("docs/", StringComparison.Ordinal) || page is "README.md" or "CONTRIBUTING.md")
+        .Sum(page => Text(page).Split([' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).Length)
+        .ShouldBeLessThanOrEqualTo(58_000);
+
+    private static IEnumerable<string> Listed(string index, Regex entry) => entry.Matches(Text(index))
+        .Select(match => Path.GetFullPath(match.Groups[1].Value, Path.GetDirectoryName(Repository.PathOf(index))!))
+        .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'));
 
     private static bool Exists(string page, string target)
     {
