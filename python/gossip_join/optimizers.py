@@ -33,6 +33,8 @@ class Optimizers:
         if self._running not in (None, optimizer):
             return False
         if tensors.is_on_gpu and torch.cuda.is_current_stream_capturing():
+            if not self.is_captured:
+                notify("the optimizer's step is captured in a CUDA graph, whose replays Gossip cannot see; call peer.step() after each")
             self.is_captured = True
             return False
         if optimizer not in self.training and optimizer not in self._others:

@@ -29,7 +29,7 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
         string output = Run(2, "shapes.py", "resumed", "torch");
         ShouldAgree(output);
         output.ShouldContain("computes the same gradients as this peer");
-        output.ShouldContain("other weights were loaded into this peer's model");
+        output.ShouldContain("this peer's weights have jumped, as when a checkpoint is loaded");
     }
 
     [FullFact]
@@ -49,7 +49,7 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
     {
         string output = Run(2, "shapes.py", "noisy", "torch");
         ShouldAgree(output);
-        output.Split('\n').Count(line => line.Contains("other weights were loaded")).ShouldBeLessThanOrEqualTo(2);
+        output.Split('\n').Count(line => line.Contains("weights have jumped")).ShouldBeLessThanOrEqualTo(2);
     }
 
     [FullFact]

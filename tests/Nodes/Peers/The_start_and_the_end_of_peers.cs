@@ -46,6 +46,38 @@ public class The_start_and_the_end_of_peers
         world.Loops.Max(loop => loop.Uploaded).ShouldBeLessThan((long)(1.35 * ring));
     }
 
+    /// <summary>The newcomer comes around the end of the others, and one of them hears of it later, but before its loop ends.</summary>
+    [Fact]
+    public void Lose_the_training_of_nobody_however_late_a_newcomer_is()
+    {
+        HashSet<(bool HasMet, bool IsOneModel)> outcomes = [];
+        for (ulong seed = 0; seed < (Effort.IsLong ? 2000ul : 60); seed++)
+        {
+            SimulatedPeers world = new(seed) { Latency = seed % 3 == 0 ? 0.05 : 0.002, Rate = seed % 2 == 0 ? Model / 5 : Model };
+            Loop[] first = [world.Add(1, 2, 50), world.Add(1, 2, 50)];
+            (first[0].Train, first[1].Train) = (Towards(0), Towards(2));
+            world.RunUntil(() => first[0].Node.Steps > 0);
+            double comesAt = world.Now + 1.5 * world.Uniform();
+            world.RunUntil(() => world.Now >= comesAt);
+            Loop late = world.Add(1, 1, 250);
+            late.Train = Towards(100);
+            double linkedAt = world.Now + 2 * world.Uniform();
+            world.Reaches = (from, to) => world.Now > linkedAt || from == first[1] || to == first[1];
+            world.RunToEnd();
+
+            bool isOneModel = late.X.SequenceEqual(first[0].X);
+            bool hasMet = late.Notices.Any(line => line.StartsWith("took the model"));
+            outcomes.Add((hasMet, isOneModel));
+            // Without the newcomer, no number is above 2.
+            late.X.Min().ShouldBeGreaterThan(2, $"seed {seed}");
+            first[0].X.ShouldBe(first[1].X, $"seed {seed}");
+            late.Notices.Any(line => line.StartsWith("the others have ended their run")).ShouldBe(hasMet && !isOneModel, $"seed {seed}");
+            if (!isOneModel)
+                first[0].X[^1].ShouldBe((first[0].Frozen![^1] + first[1].Frozen![^1]) / 2, 1e-6, $"seed {seed}");
+        }
+        outcomes.ShouldBe([(true, true), (true, false), (false, false)], ignoreOrder: true);
+    }
+
     [Fact]
     public void Reach_one_model_where_two_peers_do_not_reach_each_other()
     {

@@ -33,6 +33,13 @@ internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
             );
     }
 
+    /// <summary>The peer has come while the others compute their final mean.</summary>
+    public void OnComingTooLate()
+    {
+        if (_given.Add("late"))
+            driver.Notice("the others have ended their run; this peer goes on from their weights without them, and ends with another model");
+    }
+
     /// <summary>The loop has come to so many steps, and another one has ended.</summary>
     public void OnTrainingOn(long steps, PeerStanding ended, bool isAnchor)
     {

@@ -70,7 +70,7 @@ internal sealed class Ending(Mirror mirror, Uploads uploads, IPeerDriver driver,
         string? smallest = others.Select(other => other.Mean).Append(Mean).Where(mean => mean.Length > 0).Min(StringComparer.Ordinal);
         if (smallest is not null && smallest != Mean)
             (_download, _wanted, Mean) = (new(mirror, newRequests()), smallest, "");
-        else if (smallest is null && others.All(other => other.Phase != PeerPhase.Finished))
+        else if (smallest is null && !others.Any(other => other.IsInRun()))
             _shared = new(self, mirror, newRequests());
     }
 

@@ -167,7 +167,7 @@ internal sealed class PeerNode
             _lineage--;
         }
         else
-            Rejoin("other weights were loaded into this peer's model");
+            Rejoin("this peer's weights have jumped, as when a checkpoint is loaded");
         Advance();
     }
 
@@ -327,6 +327,10 @@ internal sealed class PeerNode
                 return PeerPhase.Ready;
             case PeerPhase.Adopting:
                 return Adopt();
+            case PeerPhase.Ready when IsTooLate():
+                _advice.OnComingTooLate();
+                Expected = 1;
+                return Phase;
             case PeerPhase.Ready
                 when others.Count(peer => peer.Standing.HasModel()) + 1 >= Expected
                     || others.Any(peer => peer.Standing.Phase >= PeerPhase.Training):
@@ -342,9 +346,6 @@ internal sealed class PeerNode
             case PeerPhase.Finished when !OthersWillTrain():
                 _exchanges.Abandon(_ => true);
                 return _mirror.IsIdle ? PeerPhase.Frozen : Phase;
-            case PeerPhase.Frozen when OthersWillTrain() && !others.Any(peer => peer.Standing.Phase == PeerPhase.Final):
-                _ending = null;
-                return PeerPhase.Finished;
             case PeerPhase.Frozen or PeerPhase.Final:
                 return (_ending ??= new(_mirror, _uploads, _driver, NewRequests)).Advance((Address, Standing), others);
             default:
@@ -360,6 +361,10 @@ internal sealed class PeerNode
             peer.Standing.Phase <= PeerPhase.Training && (hasDonor || peer.Standing.Phase >= PeerPhase.Ready)
         );
     }
+
+    /// <summary>Whether the final mean may have begun. It cannot take in a newcomer, whose loop therefore waits until the others have left.</summary>
+    private bool IsTooLate() =>
+        _roster.Present.Any(peer => peer.Standing.Phase >= PeerPhase.Frozen) && !_roster.Present.Any(peer => peer.Standing.IsInRun());
 
     private bool IsYounger((string Address, PeerStanding Standing) peer) =>
         peer.Standing.Since > _settings.Since

@@ -18,7 +18,7 @@ internal enum PeerPhase
     /// <summary>Its loop has ended. It answers the exchanges of those that train on, and keeps its weights.</summary>
     Finished,
 
-    /// <summary>All loops have ended. It takes part in the final mean.</summary>
+    /// <summary>All loops that it knew of have ended. It takes part in the final mean, and never goes back.</summary>
     Frozen,
 
     /// <summary>It has the final mean, and hands it to the others.</summary>

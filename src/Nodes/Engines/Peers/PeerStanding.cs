@@ -58,6 +58,9 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
     /// <summary>Whether it has the common weights, and can give them to others.</summary>
     public bool HasModel() => Phase is >= PeerPhase.Ready and < PeerPhase.Left && !IsBroken;
 
+    /// <summary>Whether its loop has begun, and it is not yet frozen for the final mean.</summary>
+    public bool IsInRun() => Index is not null && Phase < PeerPhase.Frozen;
+
     /// <summary>JSON in ASCII, filled up with blanks to a multiple of 8 bytes.</summary>
     public byte[] ToBytes()
     {
