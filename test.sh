@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Builds everything and runs the tests; ends with "N passed, N failed, N skipped".
+# Builds everything and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
 #   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of every third
 #   ./test.sh -class '*Name*' other arguments go to the test programs
@@ -35,6 +35,7 @@ export -f run
 others=$(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE 'EndToEnd|Cluster|Nodes|Experiments|Conformance')
 printf '%s\n' EndToEnd Cluster Nodes Experiments Conformance $others | xargs -P 3 -I{} bash -c 'run "$@"' run {} "$@"
 
+awk -f tests/skips.awk "$results"/*.trx
 echo "slowest:"
 grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g' | sort -r | head | cut -c4-160
 count() { grep -ho "<Counters [^>]*" "$results"/*.trx | grep -o " $1=\"[0-9]*\"" | tr -dc '0-9\n' | awk '{ s += $1 } END { print s + 0 }'; }
