@@ -20,7 +20,8 @@ public sealed class A_simulated_straggler : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [FullFact]
+    /// <summary>It compares with real clocks, so it needs a quiet machine.</summary>
+    [LongFact]
     public async Task Takes_as_many_gradients_as_a_real_one_whose_neighbour_stays_busy()
     {
         CancellationToken ended = TestContext.Current.CancellationToken;

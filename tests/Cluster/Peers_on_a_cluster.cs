@@ -39,7 +39,8 @@ public sealed class Peers_on_a_cluster
         run.Code().ShouldBe(0, run.Said);
         JsonNode summary = sites.Json("out/summary.json");
         ((double)summary["time"]!).ShouldBe(300, 15);
-        ((double)summary["gradients"]!).ShouldBe(900, 150);
+        // At any pace: a node that falls behind is pulled along by the others' clocks, and none goes on beyond its own 300.
+        ((double)summary["gradients"]!).ShouldBeInRange(300, 1050);
         ((double)summary["test_accuracy"]!).ShouldBeGreaterThan(0.9);
         summary["lacks_data_of"]!.AsArray().ShouldBeEmpty();
         sites.Start("score", "out", "tables/bern.csv").Prints(@"accuracy +(0\.9|1)");

@@ -17,7 +17,8 @@ public sealed class The_busiest_node_sets_the_pace : IDisposable
 
     public void Dispose() => _lab.Dispose();
 
-    [FullFact]
+    /// <summary>It compares with real clocks, so it needs a quiet machine.</summary>
+    [LongFact]
     public async Task A_unit_lasts_a_gradient_and_its_exchanges_and_status_has_measured_them()
     {
         if (!OperatingSystem.IsLinux()) Assert.Skip("it needs several addresses on the loopback device");

@@ -106,15 +106,22 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         Run(yaml, "cluster", "--processes", "2");
         Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "").OrderBy(process => process.Touched)];
         used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).ShouldBe([("0", 0, 1), ("1", 0, 1)]);
-        // four rounds, the gradients that are timed at the start, and a round that may have begun at the end
-        used.Select(process => process.Downloads).ShouldAllBe(count => count >= 4 && count <= 9);
-        // A busy machine makes a few more uploads. One for each step would make 80.
-        used.Select(process => process.Uploads).ShouldAllBe(count => count <= 12);
 
-        Run(yaml, "run", "--set", "problem.devices=cuda:1");
+        // Only in virtual time do the counts not follow the machine's pace. Ten times the steps make no further copy.
+        (long Downloads, long Uploads) few = Copies(steps: 2);
+        few.Downloads.ShouldBeGreaterThanOrEqualTo(8);
+        Copies(steps: 20).ShouldBe(few);
         double onDevice = Loss();
         Run(yaml, "run", "--set", "problem.devices=cpu");
         onDevice.ShouldBe(Loss(), 1e-6);
+
+        (long, long) Copies(int steps)
+        {
+            int[] earlier = [.. _processes.Counted.Keys];
+            Run(yaml, "run", "--set", "problem.devices=cuda:1", "--set", $"method.local.steps={steps}", "--set", "record.every=4");
+            Counters[] later = [.. _processes.Counted.ExceptBy(earlier, process => process.Key).Select(process => process.Value)];
+            return (later.Sum(process => process.Downloads), later.Sum(process => process.Uploads));
+        }
 
         double Loss() => (double)System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(_lab["out/summary.json"]))!["loss"]!;
     }
