@@ -78,6 +78,38 @@ public sealed class First_steps(TestCluster cluster)
         user.Logs("bern-gossip-0")[^1].ShouldContain("Residual deviance: 146.13");
     }
 
+    [FullFact]
+    public async Task Join_a_site_that_only_dials_out()
+    {
+        using Operator user = new(cluster, "dialling");
+        user.Claim("patients", [Repository.PathOf("examples/sites/tables/bern.csv")]);
+        user.Run("./gossip invite examples/sites/run.yaml --seeds 10.77.0.1:4071 --out study.gossip");
+        Task<string> outside = Task.Run(() =>
+            user.Run(
+                """
+                ./gossip join study.gossip --data examples/sites/tables/graz.csv --name graz --out graz --port 4071 &
+                ./gossip join study.gossip --data examples/sites/tables/oslo.csv --name oslo --out oslo --host 10.77.0.1
+                wait $!
+                """
+            )
+        );
+        user.Run(
+            """
+            kubectl create secret generic study --from-file=invitation=study.gossip
+            helm install bern deploy/helm/gossip --set mode=job,image.repository=registry.example/gossip,networkPolicy.enabled=true \
+              --set site.invitation=study,site.data=/data/bern.csv,data.volume.persistentVolumeClaim.claimName=patients,site.outboundOnly=true
+            kubectl wait job/bern-gossip --for=condition=complete --timeout=1h
+            kubectl rollout status deploy/bern-gossip-results
+            kubectl exec deploy/bern-gossip-results -- gossip export --out - > model.tar
+            """
+        );
+        await outside;
+        user.Unpack();
+        File.ReadAllText(user.Files["model/model.json"]).ShouldBe(File.ReadAllText(user.Files["oslo/model.json"]));
+        user.Run("kubectl get services").ShouldNotContain("bern-gossip-site");
+        user.Run("kubectl get networkpolicies -o jsonpath='{.items[*].spec.ingress}'").ShouldNotContain("ipBlock");
+    }
+
     [Fact]
     public void Are_all_run_by_some_test()
     {

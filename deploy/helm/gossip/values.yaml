@@ -55,6 +55,8 @@ site:
   name: ""
   # The site's table, such as /data/patients.csv.
   data: ""
+  # true: the site only dials out. It gets no Service, and needs no publicHost.
+  outboundOnly: false
   # The address at which the other sites reach the Service below.
   publicHost: ""
   # Whether programs and plug-ins of the invitation may run.

@@ -46,11 +46,15 @@
 {{- if include "gossip.invitation" . -}}
 {{- if not $isJob -}}
 {{- fail "site.invitation: a site ends with the model; mode=job" -}}
-{{- else if not .Values.site.publicHost -}}
-{{- fail "site.publicHost: nothing; the address at which the other sites reach this one" -}}
+{{- else if not (or .Values.site.publicHost .Values.site.outboundOnly) -}}
+{{- fail "site.publicHost: nothing; the address at which the other sites reach this one, or site.outboundOnly=true" -}}
+{{- else if and .Values.site.publicHost .Values.site.outboundOnly -}}
+{{- fail "site: publicHost and outboundOnly; one of the two" -}}
 {{- else if .Values.experiment -}}
 {{- fail "experiment: a file, but the invitation has the experiment; one of the two" -}}
 {{- end -}}
+{{- else if (.Values.site).outboundOnly -}}
+{{- fail "site.outboundOnly: true without site.invitation; the Secret with the invitation" -}}
 {{- end -}}
 {{- end -}}
 

@@ -166,9 +166,13 @@ volumeMounts:
 {{- if and .Values.command (not $isSite) }}
 - { name: GOSSIP_PEERS, value: "{{ include "gossip.pods" . }}" }
 {{- end }}
+{{- if (.Values.site).outboundOnly }}
+- { name: GOSSIP_OUTBOUND_ONLY, value: "true" }
+{{- else }}
 - { name: GOSSIP_HOST, value: "0.0.0.0" }
 - { name: GOSSIP_PUBLIC_HOST, value: {{ if $isSite }}{{ quote .Values.site.publicHost }}{{ else }}"$(GOSSIP_NAME).{{ $name }}"{{ end }} }
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
+{{- end }}
 - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
 {{- if (.Values.resources.limits).memory }}
 - name: GOSSIP_MEMORY_LIMIT

@@ -21,7 +21,7 @@ spec:
         {{- end }}
       ports:
         - { port: http, protocol: TCP }
-    {{- if include "gossip.invitation" . }}
+    {{- if and (include "gossip.invitation" .) (not (.Values.site).outboundOnly) }}
     - from: {{- toYaml $sites | nindent 8 }}
       ports:
         - { port: control, protocol: TCP }

@@ -30,7 +30,7 @@ spec:
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:
     - { name: http, port: {{ .Values.ports.http }}, targetPort: http, protocol: TCP }
-{{- if include "gossip.invitation" . }}
+{{- if and (include "gossip.invitation" .) (not (.Values.site).outboundOnly) }}
 {{- $service := .Values.site.service | default dict }}
 ---
 # the way in for other sites, also while this one waits for them
