@@ -27,7 +27,8 @@ archive() {
 
 debian() {
   local machine=${1/x64/amd64} root=$artifacts/debian
-  mkdir -p "$root/DEBIAN" "$root/usr/bin" "$root/usr/lib"
+  mkdir -p "$root/DEBIAN" "$root/usr/bin" "$root/usr/lib" "$root/usr/share/doc/gossip"
+  cat "$2/LICENSE" "$2/THIRD-PARTY-NOTICES.txt" >"$root/usr/share/doc/gossip/copyright"
   cp -r "$2" "$root/usr/lib/gossip"
   ln -s ../lib/gossip/gossip "$root/usr/bin/gossip"
   cat >"$root/DEBIAN/control" <<END
@@ -35,7 +36,8 @@ Package: gossip
 Version: $version
 Architecture: $machine
 Maintainer: The Gossip authors <maintainers@gossip.invalid>
-Depends: libc6, libgcc-s1, libstdc++6
+Depends: libc6 (>= 2.27), libgcc-s1, libstdc++6, libssl3 | libssl3t64
+Recommends: ca-certificates
 Section: science
 Priority: optional
 Description: decentralized optimization from one experiment file
@@ -48,7 +50,7 @@ END
 # A wheel without its program would install, and fail at the first call.
 wheels() {
   local platform wheel
-  [ $# -gt 0 ] || set -- linux-x64 linux-arm64 osx-x64 osx-arm64 win-x64
+  [ $# -gt 0 ] || set -- linux-x64 linux-x64-without-networks linux-arm64 osx-x64 osx-arm64 win-x64
   for platform; do
     GOSSIP_PLATFORM=$platform python3 -m pip wheel -q --no-deps -w "$artifacts" .
   done

@@ -865,7 +865,9 @@ def _program() -> str:
     """The command: the one that this file came with, or else the one on the PATH."""
     here, name = os.path.dirname(os.path.abspath(__file__)), "gossip.exe" if os.name == "nt" else "gossip"
     # of a wheel, where this file is the package gossip; beside this file; of a clone or a build
-    own = [os.path.join(folder, "gossip_program", name) for folder in (os.path.dirname(here), here)] + [os.path.join(os.path.dirname(here), name)]
+    # An editable install has the program on the search path, without the package beside it.
+    editable = [folder for folder in sys.path if not os.path.isdir(os.path.join(folder, "gossip"))]
+    own = [os.path.join(folder, "gossip_program", name) for folder in (os.path.dirname(here), here, *editable)] + [os.path.join(os.path.dirname(here), name)]
     program = next((path for path in own if os.access(path, os.X_OK) and os.path.isfile(path)), None) or shutil.which("gossip")
     if not program:
         raise Error("gossip is not on the PATH")

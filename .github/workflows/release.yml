@@ -1,59 +1,50 @@
-# A tag such as v1.0.0 publishes the packages, the programs, the wheels, the images and the chart of its version.
+# Builds the packages, the programs, the wheels, the images and the chart on each push to main.
+# A tag such as v1.0.0 publishes them, but only when all are built and the tests have passed.
 name: release
 on:
   push:
+    branches: [main]
     tags: ['v*']
 permissions:
   contents: read
 jobs:
-  publish:
+  test:
+    if: github.ref_type == 'tag'
+    uses: ./.github/workflows/ci.yml
+
+  packages:
     runs-on: ubuntu-24.04
-    timeout-minutes: 180
-    permissions:
-      contents: write
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-dotnet@v4
         with:
           global-json-file: global.json
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: azure/setup-helm@v4
         with:
-          init-shell: none
-      - name: The tag is the version
+          version: v4.2.0
+      - name: The tag is the version, and NuGet's key is there
+        if: github.ref_type == 'tag'
         run: |
           grep -q "<Version>${GITHUB_REF_NAME#v}</Version>" Directory.Build.props
           grep -q "^appVersion: \"${GITHUB_REF_NAME#v}\"" deploy/helm/gossip/Chart.yaml
-      - run: .ci/run
-      # The tests of the Kubernetes cluster need root, so .ci/run has skipped them.
-      - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" GOSSIP_FULL=1 tests/Deploy/bin/Release/net10.0/Gossip.Deploy.Tests
-      - run: deploy/publish.sh
-      - uses: actions/upload-artifact@v4
-        with:
-          name: wheels
-          path: artifacts/*.whl
-          if-no-files-found: error
-      - run: dotnet nuget push 'artifacts/*.nupkg' --source nuget.org --api-key "$KEY" --skip-duplicate
+          grep -q "^version: ${GITHUB_REF_NAME#v}$" deploy/helm/gossip/Chart.yaml
+          test -n "$KEY"
         env:
           KEY: ${{ secrets.NUGET_API_KEY }}
-      - run: gh release create "$GITHUB_REF_NAME" artifacts/*.tar.gz artifacts/*.zip artifacts/*.deb artifacts/*.whl artifacts/SHA256SUMS --generate-notes
-        env:
-          GH_TOKEN: ${{ github.token }}
-
-  # PyPI has to know this workflow as a trusted publisher of gossip-optimizer.
-  wheels:
-    needs: publish
-    runs-on: ubuntu-24.04
-    permissions:
-      id-token: write
-    steps:
-      - uses: actions/download-artifact@v4
+      - run: deploy/publish.sh
+      - run: tests/installed/packages.sh artifacts
+      - name: The chart names the published images
+        run: |
+          sed -i "s|^  repository: gossip$|  repository: ghcr.io/${GITHUB_REPOSITORY,,}|" deploy/helm/gossip/values.yaml
+          helm package deploy/helm/gossip --destination artifacts
+      - uses: actions/upload-artifact@v4
         with:
-          name: wheels
-          path: dist
-      - uses: pypa/gh-action-pypi-publish@release/v1
+          name: packages
+          path: artifacts
+          if-no-files-found: error
 
   images:
-    needs: publish
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     permissions:
@@ -67,36 +58,67 @@ jobs:
           - { suffix: '-python', target: python, torch: none, platforms: 'linux/amd64,linux/arm64' }
           - { suffix: '-cuda', target: final, torch: cuda, platforms: linux/amd64 }
     steps:
+      - name: Make room for PyTorch, which the build holds twice
+        if: matrix.torch == 'cuda'
+        run: sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet /usr/share/swift /opt/hostedtoolcache
       - uses: actions/checkout@v4
       - uses: docker/setup-qemu-action@v3
       - uses: docker/setup-buildx-action@v3
+      - uses: docker/login-action@v3
+        if: github.ref_type == 'tag'
+        with:
+          registry: ghcr.io
+          username: ${{ github.actor }}
+          password: ${{ github.token }}
+      # For a tag, the image waits in the registry without a name.
+      - run: |
+          docker buildx build -f deploy/Dockerfile --platform '${{ matrix.platforms }}' \
+            --target '${{ matrix.target }}' --build-arg 'TORCH=${{ matrix.torch }}' --metadata-file built.json \
+            --output "type=image,name=ghcr.io/${GITHUB_REPOSITORY,,},push-by-digest=true,push=${{ github.ref_type == 'tag' }}" .
+          jq -er '."containerimage.digest"' built.json >'digest${{ matrix.suffix }}'
+      - uses: actions/upload-artifact@v4
+        with:
+          name: digest${{ matrix.suffix }}
+          path: digest${{ matrix.suffix }}
+
+  # PyPI and NuGet come last, since they cannot be undone. Each step may run again.
+  publish:
+    if: github.ref_type == 'tag'
+    needs: [test, packages, images]
+    runs-on: ubuntu-24.04
+    permissions:
+      contents: write
+      packages: write
+      id-token: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: '{packages,digest*}'
+          merge-multiple: true
+      - uses: azure/setup-helm@v4
+        with:
+          version: v4.2.0
       - uses: docker/login-action@v3
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ github.token }}
-      - run: >-
-          docker buildx build --push -f deploy/Dockerfile --platform '${{ matrix.platforms }}'
-          --target '${{ matrix.target }}' --build-arg 'TORCH=${{ matrix.torch }}'
-          -t "ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}${{ matrix.suffix }}" .
-
-  chart:
-    needs: images
-    runs-on: ubuntu-24.04
-    permissions:
-      contents: read
-      packages: write
-    steps:
-      - uses: actions/checkout@v4
-      - uses: azure/setup-helm@v4
-        with:
-          version: v4.2.0
-      - name: The published chart names the published images
-        run: |
-          sed -i "s|^  repository: gossip$|  repository: ghcr.io/${GITHUB_REPOSITORY,,}|" deploy/helm/gossip/values.yaml
-          helm package deploy/helm/gossip --version "${GITHUB_REF_NAME#v}"
       - run: |
-          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<<"$TOKEN"
+          image=ghcr.io/${GITHUB_REPOSITORY,,}
+          for file in digest*; do docker buildx imagetools create -t "$image:${GITHUB_REF_NAME#v}${file#digest}" "$image@$(cat "$file")"; done
           helm push gossip-*.tgz "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+      - run: |
+          gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --generate-notes
+          gh release upload "$GITHUB_REF_NAME" --clobber ./*.tar.gz ./*.zip ./*.deb ./*.whl SHA256SUMS
+          mkdir dist
+          mv ./*.whl dist
         env:
-          TOKEN: ${{ github.token }}
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+      # PyPI has to know this workflow as a trusted publisher of gossip-optimizer.
+      - uses: pypa/gh-action-pypi-publish@release/v1
+        with:
+          skip-existing: true
+      - run: dotnet nuget push '*.nupkg' --source nuget.org --api-key "$KEY" --skip-duplicate
+        env:
+          KEY: ${{ secrets.NUGET_API_KEY }}
