@@ -1,9 +1,10 @@
-# Every push to a branch and every pull request passes .ci/run, and a short trial on Windows and macOS. Tags are tested by release.yml.
+# Every push to a branch and every pull request passes .ci/run, and a short trial on Windows and macOS. release.yml calls this for tags.
 name: ci
 on:
   push:
     branches: ['**']
   pull_request:
+  workflow_call:
 permissions:
   contents: read
 concurrency:
@@ -22,11 +23,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      # .ci/run installs these itself only as root. Without them, the tests against other programs skip.
-      - run: sudo apt-get update && sudo apt-get install -y --no-install-recommends coinor-csdp python3-numpy python3-networkx python3-pandas
-      - run: .ci/run
-      # The tests of the Kubernetes cluster need root, so .ci/run has skipped them.
-      - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" GOSSIP_FULL=1 tests/Deploy/bin/Release/net10.0/Gossip.Deploy.Tests
+      - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true .ci/run
   # As a user would: the launcher of a clone, then the wheel with the quickstart, three sites with keys and a joined loop.
   systems:
     strategy:

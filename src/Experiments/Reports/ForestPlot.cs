@@ -6,14 +6,22 @@ namespace Gossip.Experiments.Report;
 internal static class ForestPlot
 {
     private const int MostLines = 150;
-    private const double Width = 680, Left = 270, Right = 655, Top = 14, Line = 18, Foot = 46;
+    private const double Width = 680,
+        Left = 270,
+        Right = 655,
+        Top = 14,
+        Line = 18,
+        Foot = 46;
 
     private static readonly double[] s_ratios = [0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100];
 
     /// <summary>Writes the figure, unless it would have no line or too many.</summary>
     public static void Write(Markup page, FitFacts fit)
     {
-        FitCoefficient[] shown = [.. fit.Coefficients.Where(each => each is { Name: not FitCoefficient.Intercept, State: null, Low: not null })];
+        FitCoefficient[] shown =
+        [
+            .. fit.Coefficients.Where(each => each is { Name: not FitCoefficient.Intercept, State: null, Low: not null }),
+        ];
         if (shown.Length is 0 or > MostLines)
             return;
         ValueAxis axis = ValueAxis.Covering([0, .. shown.SelectMany(each => (double[])[each.Low!.Value, each.High!.Value])]);
@@ -25,7 +33,9 @@ internal static class ForestPlot
             svg.Add($"<text class=\"tick\" text-anchor=\"middle\" x=\"{Across(at)}\" y=\"{bottom + 16}\">{label}</text>");
         }
         svg.Add($"<path class=\"neutral\" d=\"M{Across(0)} {Top}V{bottom}\"/>");
-        svg.Add($"<text text-anchor=\"middle\" x=\"{(Left + Right) / 2}\" y=\"{bottom + 36}\">{fit.Ratio ?? "coefficient"}, with its 95 % interval</text>");
+        svg.Add(
+            $"<text text-anchor=\"middle\" x=\"{(Left + Right) / 2}\" y=\"{bottom + 36}\">{fit.Ratio ?? "coefficient"}, with its 95 % interval</text>"
+        );
         foreach ((int k, FitCoefficient each) in shown.Index())
         {
             double y = Top + Line * (k + 0.5);

@@ -63,7 +63,13 @@ public sealed class Peer : optim.Optimizer
     /// <param name="stop">Ends the waiting for other peers.</param>
     /// <exception cref="InputException">An option is wrong, or the other peers have another model.</exception>
     /// <exception cref="RunFailedException">No peer has finite weights at the end.</exception>
-    public static void Join(nn.Module model, optim.Optimizer optimizer, PeerOptions options, Action<Peer> loop, CancellationToken stop = default)
+    public static void Join(
+        nn.Module model,
+        optim.Optimizer optimizer,
+        PeerOptions options,
+        Action<Peer> loop,
+        CancellationToken stop = default
+    )
     {
         using ModuleLoop driver = ModuleLoop.Join(model, options, stop);
         using Peer peer = new(optimizer, driver, stop);

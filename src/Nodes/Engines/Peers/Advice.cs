@@ -37,7 +37,9 @@ internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
     public void OnComingTooLate()
     {
         if (_given.Add("late"))
-            driver.Notice("the others have ended their run; this peer goes on from their weights without them, and ends with another model");
+            driver.Notice(
+                "the others have ended their run; this peer goes on from their weights without them, and ends with another model"
+            );
     }
 
     /// <summary>The loop has come to so many steps, and another one has ended.</summary>
