@@ -13,7 +13,7 @@ public static class Libtorch
     private static readonly Lazy<nint> Optimize = new(FindOptimize);
 
     /// <summary>Whether only libtorch itself is missing, which can be fetched: the program was published without it.</summary>
-    public static bool IsToBeFetched => HasBinding && !HasOwn && Outside is null;
+    public static bool IsToBeFetched => HasBinding && SystemLibraries.Lacking is null && !HasOwn && Outside is null;
 
     /// <summary>Why they cannot be loaded; null where they are.</summary>
     public static string? Failure => Loading.Value;
@@ -44,7 +44,7 @@ public static class Libtorch
         if (IsToBeFetched)
             throw new InputException($"{place}: '{word}' needs libtorch, which is not installed; run 'gossip install torch' ({LibtorchPackage.Here!.Megabytes} MB)") { Installable = "torch" };
         if (Failure is not { } failure) return;
-        (string fault, string cure) = SystemLibraries.Explain(failure) ?? (failure, Cure());
+        (string fault, string cure) = SystemLibraries.Lacking ?? SystemLibraries.OfCppLibrary(failure) ?? new(failure, Cure());
         throw InputException.At(place, $"'{word}', but libtorch does not load here: {fault}", $"{cure}; 'gossip doctor' checks it");
     }
 
@@ -71,7 +71,7 @@ public static class Libtorch
 
     private static string? Load()
     {
-        if (SystemLibraries.MissingOnWindows() is { } missing) return missing;
+        if (SystemLibraries.Lacking is { } lack) return lack.Fault;
         try
         {
             foreach (string file in Outside?.Companions ?? []) NativeLibrary.TryLoad(file, out _);

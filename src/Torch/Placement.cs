@@ -37,7 +37,7 @@ internal sealed class Placement
     {
         if (text == "cpu") return new();
         Libtorch.WantsGpu = true;
-        if (text == Auto && (Libtorch.IsToBeFetched || !Libtorch.HasBinding)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
+        if (text == Auto && (Libtorch.IsToBeFetched || !Libtorch.HasBinding || SystemLibraries.Lacking is not null)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
         Libtorch.Require(place, text);
         return AmongLoaded(text, place, needsFloat64);
     }

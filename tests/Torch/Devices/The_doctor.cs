@@ -69,29 +69,35 @@ public sealed class The_doctor : IDisposable
         failure[1].ShouldContain("LD_LIBRARY_PATH");
     }
 
-    /// <summary>The loader's words are those of GCC 11's libstdc++, as on Red Hat 9, and of glibc 2.28, as on Red Hat 8.</summary>
-    [Theory]
-    [InlineData("/lib64/libstdc++.so.6: version `GLIBCXX_3.4.30' not found (required by x.so)", "C++ library is too old", "libstdcxx")]
-    [InlineData("/lib64/libc.so.6: version `GLIBC_2.34' not found (required by x.so)", "glibc is too old", "glibc 2.34 or later")]
-    public void Tells_which_library_of_the_system_is_too_old(string words, string fault, string cure)
+    [Fact]
+    public void Tells_which_library_of_the_system_is_too_old()
     {
-        (string Fault, string Cure) told = SystemLibraries.Explain(words).ShouldNotBeNull();
-        told.Fault.ShouldContain(fault);
-        told.Cure.ShouldContain(cure);
+        SystemLibraries.OfGlibc(new(2, 28))!.Fault.ShouldBe("this system's glibc 2.28 is too old");
+        SystemLibraries.OfGlibc(new(2, 34)).ShouldBeNull();
+        const string Words = "/lib64/libstdc++.so.6: version `GLIBCXX_3.4.29' not found (required by libLibTorchSharp.so)";
+        SystemLibraries.OfCppLibrary(Words)!.Fault.ShouldBe("this system's C++ library is too old, and lacks GLIBCXX_3.4.29");
     }
 
+    /// <summary>Red Hat 9 has the library of GCC 11.</summary>
     [LongFact]
-    public void Has_a_cure_that_works_for_the_library_of_GCC_11()
+    public void Passes_with_the_library_of_GCC_11_and_has_a_cure_that_works_for_older_ones()
     {
         _processes.Variables[StandIn.Variable] = null;
         _processes.Variables["LD_LIBRARY_PATH"] = FromConda("libstdcxx-ng=11");
-        string[] failure = FirstFailure("--device", "cpu");
-        failure[0].ShouldContain("this system's C++ library is too old, and lacks GLIBCXX_3.4.30");
+        ShouldPass();
 
+        _processes.Variables["LD_LIBRARY_PATH"] = FromConda("libstdcxx-ng=10");
+        string[] failure = FirstFailure("--device", "cpu");
+        failure[0].ShouldContain("this system's C++ library is too old");
         string package = failure[1].Split("-c conda-forge ")[1].Split('\'')[0];
         _processes.Variables["LD_LIBRARY_PATH"] = $"{FromConda(package)}:{_processes.Variables["LD_LIBRARY_PATH"]}";
-        (int code, string output, _) = _processes.Gossip("doctor", "--device", "cpu");
-        code.ShouldBe(0, output);
+        ShouldPass();
+
+        void ShouldPass()
+        {
+            (int code, string output, _) = _processes.Gossip("doctor", "--device", "cpu");
+            code.ShouldBe(0, output);
+        }
 
         string FromConda(string name)
         {
