@@ -25,7 +25,7 @@ Where the loss is expensive and the model cheap, surrogates need `outputs(x, dra
 
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
 """
-import collections, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
+import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
 from typing import TYPE_CHECKING, Any, Dict, List, Tuple
 import numpy as np
 
@@ -79,7 +79,7 @@ def serve(model):
     """Serves a class, or any function from a node's number to a model. A program that Gossip did not start only checks it."""
     if _streams is None:
         return check(model)
-    for name in "SIGTERM", "SIGHUP", "SIGBREAK":    # of the whole group: Gossip has its last questions, and then closes the streams
+    for name in "SIGTERM", "SIGHUP":    # of the whole group: Gossip has its last questions, and then closes the streams
         if hasattr(signal, name):
             signal.signal(getattr(signal, name), signal.SIG_IGN)
     _Server(model).run(*_streams)
@@ -877,9 +877,9 @@ def _program() -> str:
 def _call(*words):
     """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
     program = _program()
-    with tempfile.TemporaryFile("w+", encoding="utf-8") as output:
+    with tempfile.TemporaryFile("w+", encoding="utf-8") as output, _interruption() as (variables, interrupt):
         # it hears Ctrl-C from here alone, once
-        process = subprocess.Popen([program, *words], stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace", **_APART)
+        process = subprocess.Popen([program, *words], env=variables, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace", **_APART)
         # on Windows, a thread that waits for a pipe hears no Ctrl-C
         lines = queue.SimpleQueue()
         threading.Thread(target=_queue_lines, args=(process, lines), daemon=True).start()
@@ -897,7 +897,7 @@ def _call(*words):
                 pass
             except KeyboardInterrupt:
                 is_stopped = True
-                _interrupt(process)
+                interrupt(process)
         if is_stopped:
             raise KeyboardInterrupt
         if code:
@@ -914,12 +914,25 @@ def _queue_lines(process: Any, lines: Any) -> None:
     lines.put(process.wait())
 
 
-def _interrupt(process: Any) -> None:
-    """Asks the command to save its state and end. On Windows, only Ctrl-Break reaches one child, and only through a console."""
+@contextlib.contextmanager
+def _interruption() -> Any:
+    """The variables for a command, and a function that is Ctrl-C to it. Windows cannot send that to one process, and sets an event instead."""
+    if sys.platform != "win32":
+        yield None, lambda process: process.send_signal(signal.SIGINT)
+        return
+    import ctypes
+    kernel, name = ctypes.WinDLL("kernel32"), f"gossip-{os.urandom(16).hex()}"
+    kernel.CreateEventW.restype = ctypes.c_void_p
+    event = ctypes.c_void_p(kernel.CreateEventW(None, True, False, name))
+
+    def interrupt(process: Any) -> None:
+        is_second = kernel.WaitForSingleObject(event, 0) == 0
+        process.terminate() if is_second else kernel.SetEvent(event)
+
     try:
-        process.send_signal(getattr(signal, "CTRL_BREAK_EVENT", signal.SIGINT))
-    except OSError:
-        process.terminate()
+        yield {**os.environ, "GOSSIP_INTERRUPT_EVENT": name}, interrupt
+    finally:
+        kernel.CloseHandle(event)
 
 
 def _plain(value, key=""):

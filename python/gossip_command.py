@@ -13,8 +13,7 @@ def main() -> None:
     os.environ["PATH"] = os.pathsep.join([os.path.dirname(sys.executable), os.environ.get("PATH", "")])
     program = gossip._program()
     if sys.platform == "win32":
-        # The program hears these keys itself, and must not be killed while it saves its state.
-        for key in signal.SIGINT, signal.SIGBREAK:
-            signal.signal(key, lambda *_: None)
+        # The program hears Ctrl-C itself, and must not be killed while it saves its state.
+        signal.signal(signal.SIGINT, lambda *_: None)
         sys.exit(subprocess.call([program, *sys.argv[1:]]))
     os.execv(program, [program, *sys.argv[1:]])

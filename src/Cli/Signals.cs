@@ -8,22 +8,25 @@ internal sealed class Signals : IDisposable
 {
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(50), s_most = TimeSpan.FromSeconds(1), s_least = TimeSpan.FromSeconds(0.5);
 
+    /// <summary>Windows cannot send Ctrl-C to one process, so a parent such as gossip.py names an event that stands for it.</summary>
+    private static readonly EventWaitHandle? s_interruption =
+        OperatingSystem.IsWindows() && Environment.GetEnvironmentVariable("GOSSIP_INTERRUPT_EVENT") is { Length: > 0 } name
+        && EventWaitHandle.TryOpenExisting(name, out EventWaitHandle? named) ? named : null;
+
     // never disposed of: a signal may still be on its way when the command has ended
     private readonly CancellationTokenSource _source = new(), _late = new();
     private readonly TaskCompletionSource<PosixSignal> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly PosixSignalRegistration[] _registrations;
+    private readonly RegisteredWaitHandle? _interrupted;
     private Timer? _watch;
 
-    public Signals(bool ignoreInterrupt = false) =>
-        _registrations = [.. Heard.Select(signal => PosixSignalRegistration.Create(signal, context =>
-        {
-            PosixSignal meant = signal == PosixSignal.SIGQUIT ? PosixSignal.SIGINT : signal;
-            bool isIgnored = ignoreInterrupt && meant == PosixSignal.SIGINT;
-            context.Cancel = isIgnored || _first.TrySetResult(meant);
-            if (isIgnored || _source.IsCancellationRequested) return;
-            _watch = Watch();
-            _source.Cancel();
-        }))];
+    public Signals(bool ignoreInterrupt = false)
+    {
+        _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context =>
+            context.Cancel = (ignoreInterrupt && signal == PosixSignal.SIGINT) || Hear(signal)))];
+        if (s_interruption is not null)
+            _interrupted = ThreadPool.RegisterWaitForSingleObject(s_interruption, (_, _) => Hear(PosixSignal.SIGINT), null, Timeout.Infinite, executeOnlyOnce: true);
+    }
 
     /// <summary>Done with the first signal.</summary>
     public Task<PosixSignal> First => _first.Task;
@@ -36,14 +39,20 @@ internal sealed class Signals : IDisposable
     /// </summary>
     public CancellationToken Late => _late.Token;
 
-    /// <summary>On Windows, SIGQUIT is Ctrl-Break. It counts as Ctrl-C, which a program cannot send to one child there.</summary>
-    private static PosixSignal[] Heard =>
-        [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP, .. OperatingSystem.IsWindows() ? [PosixSignal.SIGQUIT] : Array.Empty<PosixSignal>()];
-
     public void Dispose()
     {
         foreach (PosixSignalRegistration registration in _registrations) registration.Dispose();
+        _interrupted?.Unregister(null);
         _watch?.Dispose();
+    }
+
+    /// <summary>Asks the command to end; false where that has been done before.</summary>
+    private bool Hear(PosixSignal signal)
+    {
+        if (!_first.TrySetResult(signal)) return false;
+        _watch = Watch();
+        _source.Cancel();
+        return true;
     }
 
     private Timer Watch()

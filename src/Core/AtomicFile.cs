@@ -42,6 +42,9 @@ public static class AtomicFile
     /// <returns>The files that this happens to, each with that name.</returns>
     internal static IReadOnlyDictionary<string, string> WriteBesideHeldFiles() => s_beside.Value = new();
 
+    /// <summary>The file with the content that was last written for a path: the path itself, unless it was held open.</summary>
+    internal static string Newest(string path) => s_beside.Value is { IsEmpty: false } beside ? beside.GetValueOrDefault(Path.GetFullPath(path), path) : path;
+
     private static void Replace(string unfinished, string path)
     {
         try

@@ -31,7 +31,7 @@ internal static class DiskFile
         return file!;
     }
 
-    public static FileStream OpenRead(string path) => Open(path, FileMode.Open, FileAccess.Read);
+    public static FileStream OpenRead(string path) => Open(AtomicFile.Newest(path), FileMode.Open, FileAccess.Read);
 
     public static string ReadText(string path)
     {
