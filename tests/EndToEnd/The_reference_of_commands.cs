@@ -73,7 +73,8 @@ public sealed partial class The_reference_of_commands : IDisposable
                         paragraph.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Skip(1)
                     ),
             ];
-        string usage = Lines("Usage:")[0].Replace(" [options]", "");
+        // The usage begins with the name of the executable, which here is that of the tests.
+        string usage = "gossip " + Lines("Usage:")[0].Split(' ', 2)[1].Replace(" [options]", "");
         return new(command, $"`{usage}`: {Escaped(string.Join(' ', Lines("Description:")))}", [.. Lines("Options:").Select(Entry)]);
     }
 
