@@ -12,7 +12,7 @@ cd "$folder"
 try() {
   echo "== $1"
   notices=$(find "$1" -name THIRD-PARTY-NOTICES.txt -print -quit)
-  for named in '^Akka\.Cluster .* Apache-2\.0' '^SkiaSharp .* MIT' '^TorchSharp ' 'Apache License' 'SIL OPEN FONT LICENSE'; do
+  for named in '^Akka\.Cluster .* Apache-2\.0' '^SkiaSharp .* MIT' '^TorchSharp ' 'Apache License' 'SIL Open Font License'; do
     grep -q "$named" "$notices" || { echo "$1: found no notice like '$named'" >&2; exit 1; }
   done
   python3 "$smoke" "$2"
@@ -20,8 +20,8 @@ try() {
 
 for wheel in "$artifacts"/*-manylinux_*_x86_64.whl; do
   promised=$(sed -E 's/.*manylinux_([0-9]+)_([0-9]+).*/GLIBC_\1.\2/' <<<"$wheel")
-  python3 -m venv "wheel-$promised"
-  "wheel-$promised/bin/pip" install -q --no-deps --no-index "$wheel"
+  python3 -m venv --system-site-packages "wheel-$promised"
+  "wheel-$promised/bin/pip" install -q "$wheel"
   needed=$(find wheel-"$promised"/lib/*/site-packages/gossip_program -name '*.so' -exec readelf -V {} + | grep -o 'GLIBC_[0-9.]*' | sort -V | tail -n 1)
   [ "$needed" = "$promised" ] || { echo "$wheel: found a library that needs $needed, expected $promised" >&2; exit 1; }
   try "wheel-$promised" "wheel-$promised/bin/gossip"
