@@ -25,7 +25,25 @@ internal sealed record Funbat(
             throw facts.Refusal("problem.loss", $"functional-tucker: {Name} fits nothing else");
         if (l2 != 0)
             throw facts.Refusal("problem.l2", $"0: {Name} has priors instead");
+        // Of a cluster's processes, the one that drives the run has all rows.
+        if (facts.Objectives.Count == facts.Nodes)
+            RequireSpread(shape, [.. facts.Objectives.Cast<FunctionalTucker.Readings>()]);
         return new Passes(shape, new(shape.Rank, Length * (shape.Points - 1)), facts.Nodes).Method(Name);
+    }
+
+    /// <summary>In a small part of the range, neither the grid nor the kernel can follow the field.</summary>
+    private static void RequireSpread(TuckerShape shape, FunctionalTucker.Readings[] nodes)
+    {
+        for (int k = 0; k < shape.Modes; k++)
+        {
+            int[] points = [.. nodes.SelectMany(node => Enumerable.Range(0, node.Rows).Select(row => node.Place(row, k).Point))];
+            if (10 * (points.Max() - points.Min()) < shape.Points - 1)
+                throw InputException.At(
+                    "problem.low and problem.high",
+                    $"all rows within a tenth of the range of coordinate {k + 1}",
+                    "a range that fits the rows; problem.drop leaves out a constant column"
+                );
+        }
     }
 
     /// <summary>The steps of a round, and where their numbers lie in a node's rows.</summary>
@@ -152,24 +170,11 @@ internal sealed record Funbat(
         {
             double τ = node.At(Precision);
             var sums = Enumerable.Range(0, shape.Points).Select(point => Sums(node, point * (S * S + S), S)).ToList();
-            if (node.Round == 0)
-                RequireSpread(k, sums.FindLastIndex(sum => sum.Precision[0, 0] > 0) - sums.FindIndex(sum => sum.Precision[0, 0] > 0));
             foreach ((int point, Gaussian state) in prior.Posterior([.. sums.Select(sum => (τ * sum.Precision, τ * sum.Shift))]).Index())
             {
                 Write(node, 0, shape.State(k, point), state.Mean);
                 Write(node, Covariances, CovarianceAt(k, point), state.Covariance.Enumerate());
             }
-        }
-
-        /// <summary>In a small part of the range, neither the grid nor the kernel can follow the field. Only the sums show all nodes' rows.</summary>
-        private void RequireSpread(int k, int steps)
-        {
-            if (10 * steps < shape.Points - 1)
-                throw InputException.At(
-                    "problem.low and problem.high",
-                    $"all rows within a tenth of the range of coordinate {k + 1}",
-                    "a range that fits the rows; problem.drop leaves out a constant column"
-                );
         }
 
         /// <summary>E zzᵀ and E z of z = U¹ ⊗ … ⊗ Uᴷ at a row, with ones in the place of one mode.</summary>
