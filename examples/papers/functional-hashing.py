@@ -5,6 +5,7 @@ Nodes average the moments of their own rows, which give each candidate's best fa
 The argument is `hashed` or `all`.
 """
 
+import functools
 import itertools
 import sys
 
@@ -17,19 +18,24 @@ Array = NDArray[np.float64]
 INSTRUCTIONS = 3
 OPERATIONS = (np.add, np.subtract, np.multiply)
 
-
-def outputs(registers: list[Array], instructions: int = INSTRUCTIONS) -> list[Array]:
-    """The results of all programs. An instruction combines two registers into a new one."""
-    if instructions == 0:
-        return registers[-1:]
-    choices = itertools.product(OPERATIONS, registers, registers)
-    return [result for operation, left, right in choices for result in outputs([*registers, operation(left, right)], instructions - 1)]
+# An instruction combines two registers into a new one. The first two registers are the inputs.
+Program = tuple[tuple[np.ufunc, int, int], ...]
+PROGRAMS = list(itertools.product(*(itertools.product(OPERATIONS, range(n), range(n)) for n in range(2, 2 + INSTRUCTIONS))))
 
 
-def distinct() -> list[int]:
+def output(program: Program, inputs: Array) -> Array:
+    registers = list(inputs)
+    for operation, left, right in program:
+        registers.append(operation(registers[left], registers[right]))
+    return np.asarray(registers[-1])
+
+
+@functools.cache
+def distinct() -> list[Program]:
     """One program for each hash. All nodes take the same inputs, which are nobody's data."""
     trial = np.random.default_rng(0).uniform(-1, 1, (2, 3))
-    return list({tuple(output): program for program, output in enumerate(np.round(outputs(list(trial)), 9).tolist())}.values())
+    hashes = np.round([output(program, trial) for program in PROGRAMS], 9).tolist()
+    return list(dict(zip(map(tuple, hashes), PROGRAMS, strict=True)).values())
 
 
 def rows_of(node: int) -> tuple[Array, Array]:
@@ -41,9 +47,8 @@ def rows_of(node: int) -> tuple[Array, Array]:
 class Search:
     def __init__(self, node: int) -> None:
         inputs, y = rows_of(node)
-        f = np.array(outputs(list(inputs)))
-        if {"hashed": True, "all": False}[sys.argv[1]]:
-            f = f[distinct()]
+        programs = distinct() if {"hashed": True, "all": False}[sys.argv[1]] else PROGRAMS
+        f = np.array([output(program, inputs) for program in programs])
         self.squares = np.mean(y**2)
         self.moments = np.array([np.mean(f * f, axis=1), np.mean(f * y, axis=1)])
 
