@@ -55,6 +55,20 @@ public sealed class Fields_from_readings : IDisposable
     }
 
     [Fact]
+    public void Texts_are_no_coordinates_and_large_ones_get_no_advice_to_standardise()
+    {
+        var rows = Readings(1, 100)
+            .Select((row, k) => FormattableString.Invariant($"{(k % 2 == 0 ? "old" : "new")},{row[0]},{row[1]},{row[2]},{row[3]}"));
+        _bench.Write("rows.csv", $"sensor,a,b,c,reading\n{string.Join('\n', rows)}");
+        string[] changes = ["problem.test=null", "stop.time=1"];
+        Should.Throw<InputException>(() => _bench.Run(changes)).Message.ShouldMatch("rows.csv.*texts in column 'sensor'.*problem.drop");
+
+        List<string> notes = [];
+        Runner.Run(_bench.Read([.. changes, "problem.drop=sensor"]), new() { Folder = _bench["out"], Notice = notes.Add });
+        notes.ShouldAllBe(note => !note.Contains("standardise"));
+    }
+
+    [Fact]
     public void The_gradient_is_the_slope_of_the_loss()
     {
         Table rows = new("", ["a", "b"], [0.1, 0.7, 0.52, 0.33, 1, 0], [1, -2, 0.5]);
@@ -75,6 +89,9 @@ public sealed class Fields_from_readings : IDisposable
     [InlineData("problem.low=[0]", "problem.low.*each of the 3 coordinates")]
     [InlineData("problem.rank=7", "problem.rank.*at most 256")]
     [InlineData("problem.l2=0.1", "problem.l2.*priors")]
+    [InlineData("problem.standardise=true", "problem.standardise.*coordinates as they are")]
+    [InlineData("problem.scale=2", "problem.scale.*coordinates as they are")]
+    [InlineData("problem.bias=true", "problem.bias.*coordinates as they are")]
     [InlineData("problem.batch=4", "problem.batch")]
     [InlineData("problem={ loss: least-squares, data: rows.csv }", "problem.loss.*functional-tucker")]
     public void Bad_input_is_refused_with_its_cure(string change, string message) =>

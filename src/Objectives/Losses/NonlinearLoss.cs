@@ -9,6 +9,9 @@ namespace Gossip.Objectives;
 /// </summary>
 public abstract record NonlinearLoss : RowsLoss
 {
+    /// <summary>Whether features are coordinates, which the loss scales itself. Text columns and keys that change features are then refused.</summary>
+    public virtual bool HasCoordinates => false;
+
     /// <summary>x₀ of all nodes, for rows with so many features; null for the origin.</summary>
     public virtual double[]? Start(int features, ulong seed) => null;
 

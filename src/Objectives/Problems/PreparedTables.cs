@@ -45,6 +45,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         TableSet read = TableSet.Read(source, options.Test is { } file && isAll ? DataSource.Find(UserPath.Combine(options.Folder, file), columns) : null, columns, reading);
         AllSums? sums = columns.All;
         if (!isAll && read.NeedsAll && sums is null) return null;
+        bool hasCoordinates = loss is NonlinearLoss { HasCoordinates: true };
+        if (hasCoordinates) RequireCoordinates(read, options);
         (IReadOnlyList<Table> tables, Table? test) = (read.Tables, read.Test);
         // networks, gates and attacks fill the rows
         if (loss is null or NonlinearLoss || options.Gates is not null || options.Perturbation is not null)
@@ -90,12 +92,29 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         }
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
         if (!options.Bias && loss is not (null or NonlinearLoss or CoxLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
-        if (!options.Standardise && options.Gates is null && !columns.IsOfFit && advises) notes.AddRange(Sizes.Note(tables));
+        if (!options.Standardise && options.Gates is null && !columns.IsOfFit && !hasCoordinates && advises) notes.AddRange(Sizes.Note(tables));
         // Each node is a stratum of Cox's model, and strata that were dealt at random would change its answer.
         if (isOneFile && loss is CoxLoss) tables = [tables[0], .. Enumerable.Range(1, (options.Nodes ?? 1) - 1).Select(_ => tables[0].Part([]))];
         else if (isOneFile && columns.Cluster is not null) tables = ByClusters(tables[0], options.Nodes!.Value);
         else if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
         return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes, Described = described };
+    }
+
+    /// <summary>A model of coordinates has no model.json that could say how its features were made, so they must be the file's own numbers.</summary>
+    private static void RequireCoordinates(TableSet read, ProblemOptions options)
+    {
+        if (read.Categories.Keys.FirstOrDefault() is { } column)
+            throw InputException.At(read.Tables[0].Source, $"texts in column '{column}'", "coordinates: problem.drop leaves a column out, and problem.dates: days reads dates");
+        string? key = options switch
+        {
+            { Standardise: true } => "standardise",
+            { Given: not null } => "means and problem.deviations",
+            { Scale: not 1 } => "scale",
+            { Bias: true } => "bias",
+            { Gates: not null } => "features",
+            _ => null,
+        };
+        if (key is not null) throw InputException.At($"problem.{key}", "a change of the features", "none: this loss takes coordinates as they are");
     }
 
     private static NodeShare<FirstTable>[] Describe(IReadOnlyList<Table> tables, DataSource source, TableSet read, ProblemOptions options)

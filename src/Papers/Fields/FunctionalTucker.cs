@@ -18,6 +18,9 @@ internal sealed record FunctionalTucker(
     private const int LargestCore = 256;
 
     /// <inheritdoc/>
+    public override bool HasCoordinates => true;
+
+    /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes)
     {
         TuckerShape shape = ShapeOf(data.Width);
