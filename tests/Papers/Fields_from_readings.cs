@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
@@ -52,6 +53,21 @@ public sealed class Fields_from_readings : IDisposable
         field.ShouldBe(Field(1, 0, 200), 2);
 
         double U(int mode, int point, int r) => x[9 + (mode * 12 + point) * 4 + r];
+    }
+
+    [Fact]
+    public void The_field_at_new_places_comes_from_a_program_and_not_from_score()
+    {
+        double loss = _bench.Run().TestLoss!.Value;
+        Should.Throw<InputException>(() => TrainedModels.Read(_bench["out"])).Message.ShouldContain("only arrays in model.safetensors");
+
+        _bench.Write("places.csv", $"a,b,c,reading\n{File.ReadAllText(_bench["test.csv"])}");
+        string[] arguments = [Repository.PathOf("examples/papers/funbat-map.py"), _bench["out"], _bench["places.csv"], "a", "b", "c"];
+        using Process process = Process.Start(new ProcessStartInfo(Python.With("numpy"), arguments) { RedirectStandardOutput = true })!;
+        _bench.Write("map.csv", process.StandardOutput.ReadToEnd());
+        double[][] map = Bench.Numbers(_bench["map.csv"]);
+        map.Length.ShouldBe(50);
+        map.Average(row => Math.Pow(row[3] - Field(row[0], row[1], row[2]), 2)).ShouldBe(loss, 1e-9);
     }
 
     [Fact]

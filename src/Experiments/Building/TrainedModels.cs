@@ -14,6 +14,7 @@ public static class TrainedModels
             if (!File.Exists(new RunFolder(path)[RunFolder.Model]))
                 throw InputException.At(path, $"no {RunFolder.Model}", Results.RunFiles.ModelsOf(new(path)) is [_, ..] models
                     ? $"the folder of one of its models: {WordList.Of([.. models.Select(model => Path.Combine(path, model))])}"
+                    : File.Exists(new RunFolder(path)[RunFolder.Parameters]) ? $"a linear model or loss: torch; this run's model is only arrays in {RunFolder.Parameters}, for a program of yours"
                     : "the folder of a run that trained a model on rows");
             path = new RunFolder(path)[RunFolder.Model];
         }
