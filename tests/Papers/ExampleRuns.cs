@@ -3,6 +3,7 @@ using System.Text.Json;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
+using Gossip.Experiments.Worth;
 using MathNet.Numerics.Statistics;
 
 namespace Gossip.Papers.Tests;
@@ -10,6 +11,9 @@ namespace Gossip.Papers.Tests;
 /// <summary>Runs each file of examples/papers once, as it stands, and reads figures from what it leaves.</summary>
 public sealed class ExampleRuns : IDisposable
 {
+    /// <summary>The figure of <c>gossip worth --retrain</c>.</summary>
+    public const string Retraining = "correlation with retraining";
+
     private readonly TempFolder _temp = new();
     private readonly ConcurrentDictionary<string, string> _folders = [];
 
@@ -22,6 +26,11 @@ public sealed class ExampleRuns : IDisposable
     public double Figure(string example, string figure, params string[] changes)
     {
         string folder = Folder(example, changes);
+        if (figure == Retraining)
+        {
+            IReadOnlyList<NodeWorth> nodes = Valuation.Of(folder, new(Retrains: true)).Nodes;
+            return Correlation.Pearson(nodes.Select(node => node.Worth), nodes.Select(node => node.Retrained!.Value));
+        }
         int colon = figure.LastIndexOf(':');
         string[] values = colon < 0 ? [] : figure[..colon].Split(" & ");
         string[] parts = figure[(colon + 1)..].Trim().Split('@');

@@ -40,7 +40,7 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
         ["multitask-bandits"] = Finals("gossip", "alone", "features known"),
         ["adam-batches"] = Finals("small batch", "root", "unchanged"),
         ["stability"] = ["single_trace", "full_trace"],
-        ["influence"] = [],
+        ["influence"] = [ExampleRuns.Retraining],
         ["joint-codebooks"] = Finals("joint", "levels"),
         ["functional-hashing"] = ["hashed: candidates", "all: candidates"],
         ["stretched-directions"] = ["iterations", "levels_alone", "conjugate_gradients"],
@@ -78,7 +78,6 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
     public void The_figures_of_the_table_come_out(string example)
     {
         Assert.SkipUnless(Effort.IsFull, Effort.WhyNotFull ?? "");
-        Directory.Exists(runs.Folder(example)).ShouldBeTrue();
         string row = s_rows.Single(row => row.Groups["example"].Value == example).Value;
         foreach ((string figure, Match number) in s_figures[example].Zip(Bold().Matches(row)))
         {
