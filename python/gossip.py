@@ -880,21 +880,17 @@ def _call(*words):
     with tempfile.TemporaryFile("w+", encoding="utf-8") as output, _interruption() as (variables, interrupt):
         # it hears Ctrl-C from here alone, once
         process = subprocess.Popen([program, *words], env=variables, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace", **_APART)
-        # on Windows, a thread that waits for a pipe hears no Ctrl-C
         lines = queue.SimpleQueue()
         threading.Thread(target=_queue_lines, args=(process, lines), daemon=True).start()
         mistake, is_stopped, code = "", False, None
         while code is None:
             try:
-                line = lines.get(timeout=0.2)
-                if isinstance(line, int):
-                    code = line
-                elif line.startswith("error: "):
-                    mistake = line[len("error: "):].strip()
-                else:
-                    sys.stderr.write(line)
-            except queue.Empty:
-                pass
+                while not isinstance(line := _next(lines), int):
+                    if line.startswith("error: "):
+                        mistake = line[len("error: "):].strip()
+                    else:
+                        sys.stderr.write(line)
+                code = line
             except KeyboardInterrupt:
                 is_stopped = True
                 interrupt(process)
@@ -912,6 +908,13 @@ def _queue_lines(process: Any, lines: Any) -> None:
         for line in process.stderr:
             lines.put(line)
     lines.put(process.wait())
+
+
+def _next(lines: Any) -> Any:
+    """Waits in short turns: on Windows, a thread that waits for a pipe or a queue hears no Ctrl-C."""
+    while True:
+        with contextlib.suppress(queue.Empty):
+            return lines.get(timeout=0.2)
 
 
 @contextlib.contextmanager

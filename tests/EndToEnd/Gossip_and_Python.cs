@@ -141,6 +141,30 @@ public sealed class Gossip_and_Python : IDisposable
         finished.Out.ShouldContain(@"\u017buraw", customMessage: finished.Error);
     }
 
+    /// <summary>As on Windows, this interruption ends no waiting: Python notices it when it next runs.</summary>
+    [FullFact]
+    public void An_interruption_by_a_notebook_saves_the_state()
+    {
+        const string Script = """
+            import _thread, os, threading, time, gossip
+
+            def press():
+                while not os.path.exists("out/metrics.csv"):
+                    time.sleep(0.05)
+                _thread.interrupt_main()
+
+            threading.Thread(target=press, daemon=True).start()
+            open("rows.csv", "wb").write(b"x,y\n" + b"1,2\n3,5\n" * 8)
+            problem = {"data": "rows.csv", "loss": "least-squares", "l2": 0.1}
+            try:
+                gossip.run({"problem": problem, "graph": "ring:4", "stop": {"time": 1e9}}, out="out")
+            except KeyboardInterrupt:
+                print(os.path.exists("out/checkpoint.bin"))
+            """;
+        Finished finished = Shell.Wait(Start(Script, "numpy"));
+        finished.Out.ShouldBe("True\n", finished.Error);
+    }
+
     [FullFact]
     public void Convolutions_follow_both_switches_of_PyTorch_for_TF32()
     {
