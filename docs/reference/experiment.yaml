@@ -358,7 +358,7 @@ problem:                    # the objective and its data
   deviations: null          # then divide features by these numbers, as { age: 15 }
   sheet: null               # the sheet of a workbook, by its name or its number from 1; default: the first visible one
   encoding: null            # the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252
-  not-missing: null         # words such as None or NA that are categories in text columns; default: these two, as long as missing is refuse
+  not-missing: null         # words such as None or NA that are categories in text columns; default: None, and NA while missing is refuse
   codes: null               # the names of columns whose fields are categories as they are spelt, even numbers such as 250.1 and 250.10
   deterministic: null       # (device) false lets GPUs take faster kernels, whose last bits may vary from run to run; default true
 models: null                # for newton and lbfgs: several models of the same tables, each with a name and its keys of problem, such as { crude: {

@@ -95,7 +95,7 @@ public sealed record ProblemSettings(
     public string? Encoding { get; init; }
 
     /// <summary>Words that are categories in text columns, and no gaps; null leaves None and NA to <see cref="Missing"/>.</summary>
-    [Key("words such as None or NA that are categories in text columns; default: these two, as long as missing is refuse", Without = "loss: quadratic | loss: dispatch | loss: process")]
+    [Key("words such as None or NA that are categories in text columns; default: None, and NA while missing is refuse", Without = "loss: quadratic | loss: dispatch | loss: process")]
     public IReadOnlyList<string>? NotMissing { get; init; }
 
     /// <summary>The columns whose fields are categories, even where they look like numbers; null for none.</summary>

@@ -13,7 +13,7 @@ internal static class Pairs
         ("penalty", "problem.regulariser={ l1: 0.1 }"),
         ("bounds", "problem.domain=nonnegative"),
         ("bits", "exchange.bits=4"),
-        ("messages", "messages=dither"),
+        ("dither", "messages=dither"),
         ("privacy", "privacy={ noise: 1 }"),
         ("secure sums", "exchange.secure=true"),
         ("clip", "exchange.clip=1"),
