@@ -48,4 +48,6 @@ jobs:
         shell: pwsh
         run: .\gossip.cmd run examples/quickstart.yaml
       - run: python -m pip install . torch
-      - run: python tests/installed/smoke.py --join gossip
+      # In the root, Windows would take the clone's gossip.cmd for the wheel's command.
+      - working-directory: tests/installed
+        run: python smoke.py --join gossip
