@@ -25,9 +25,11 @@ run() {
   local name=$1 began=$SECONDS; shift
   "tests/$name/bin/Release/net10.0/Gossip.$name.Tests" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1
   local code=$?
-  # a project that crashed wrote no results and must not count as nothing
-  [ -s "$results/$name.trx" ] || echo "$name ended with code $code" >"$results/$name.crash"
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
+  # A project that crashed, or failed outside its tests as in a fixture's cleanup, counts as one failure.
+  if [ ! -s "$results/$name.trx" ] || { [ "$code" -ne 0 ] && grep -q '<Counters .* failed="0"' "$results/$name.trx"; }; then
+    echo "$name ended with code $code" | tee "$results/$name.crash"
+  fi
   echo "$name: $((SECONDS - began)) s"
 }
 export -f run
@@ -39,6 +41,6 @@ awk -f tests/skips.awk "$results"/*.trx
 echo "slowest:"
 grep -ho '<UnitTestResult [^>]*' "$results"/*.trx | sed -E 's/.* testName="([^"]*)".* duration="([^"]*)".*/\2 \1/; s/\\&quot;/"/g' | sort -r | head | cut -c4-160
 count() { grep -ho "<Counters [^>]*" "$results"/*.trx | grep -o " $1=\"[0-9]*\"" | tr -dc '0-9\n' | awk '{ s += $1 } END { print s + 0 }'; }
-passed=$(count passed); broken=$(($(count failed) + $(ls "$results" | grep -c 'crash$'))); total=$(count total)
-echo "$passed passed, $broken failed, $((total > passed + broken ? total - passed - broken : 0)) skipped"
+passed=$(count passed); failed=$(count failed); broken=$((failed + $(ls "$results" | grep -c 'crash$')))
+echo "$passed passed, $broken failed, $(($(count total) - passed - failed)) skipped"
 [ "$broken" -eq 0 ]
