@@ -70,6 +70,19 @@ public sealed class A_clone_is_built_when_it_must
         clone.Gossip().Out.ShouldBe("aone\n");
     }
 
+    /// <summary>A full disk leaves these two files, and so does a caller that dies while it takes a lock away.</summary>
+    [Fact]
+    public void A_lock_that_cannot_be_taken_away_is_named()
+    {
+        using Clone clone = new();
+        clone.WriteTool("sleep", "#!/bin/sh\n");
+        clone.Write("src/Cli/obj/built/lock", "");
+        clone.Write("src/Cli/obj/built/lock.of", "");
+        Finished refused = clone.Gossip();
+        refused.Code.ShouldBe(1);
+        refused.Error.ShouldEndWith($"remove {clone["src/Cli/obj/built/lock"]}*\n");
+    }
+
     /// <summary>As when the machine has too little memory.</summary>
     [Fact]
     public void A_build_that_is_killed_without_a_word_is_told()
