@@ -24,7 +24,7 @@ internal sealed class Signals : IDisposable
     {
         _registrations = [.. new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP }.Select(signal => PosixSignalRegistration.Create(signal, context =>
             context.Cancel = (ignoreInterrupt && signal == PosixSignal.SIGINT) || Hear(signal)))];
-        if (s_interruption is not null)
+        if (s_interruption is not null && !ignoreInterrupt)
             _interrupted = ThreadPool.RegisterWaitForSingleObject(s_interruption, (_, _) => Hear(PosixSignal.SIGINT), null, Timeout.Infinite, executeOnlyOnce: true);
     }
 
