@@ -52,9 +52,9 @@ public sealed class Installed_from_packages : IDisposable
         Do("tools/gossip", "install", "torch");
         Do("tools/gossip", network);
 
-        // GPUs, where the stand-in for CUDA has been built
+        // GPUs
         _libtorch = Repository.PathOf("tests/Torch/obj/standin/torch");
-        if (!Directory.Exists(_libtorch)) return;
+        Assert.SkipUnless(Directory.Exists(_libtorch), "no stand-in for CUDA: tests/Torch/standin/build.sh builds it");
         Try("tools/gossip", onGpus).Error.ShouldContain("auto computes on cuda:0, cuda:1");
         Do("tools/gossip", "doctor", "--device", "cuda:1").ShouldContain("4 nodes on cuda:1 reach");
     }

@@ -67,8 +67,7 @@ public sealed class Other_formats : IDisposable
             .ShouldBe(["0 1 rate=2.5 cost=7", "0 2 rate=1 cost=0.5", "1 2 rate=1E-07 cost=3"]);
         document.Descendants(ml + "key").Select(k => (string)k.Attribute("attr.type")!).ShouldBe(["double", "double"]);
 
-        Assert.SkipUnless(_shell.Other("python3", "-c", "import networkx") is not null, "python3 with networkx is not installed");
-        _shell.Other("python3", "-c", "import networkx as nx; g = nx.read_graphml('g.graphml'); print(g.number_of_nodes(), g.is_directed(), g['0']['1']['rate'], g['1']['2']['rate'], g['0']['2']['cost'])")
+        _shell.Other(Python.With("networkx"), "-c", "import networkx as nx; g = nx.read_graphml('g.graphml'); print(g.number_of_nodes(), g.is_directed(), g['0']['1']['rate'], g['1']['2']['rate'], g['0']['2']['cost'])")
             .ShouldBe("3 False 2.5 1e-07 0.5");
     }
 
