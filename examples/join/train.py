@@ -11,7 +11,8 @@ from torch import nn
 STEPS = 600
 
 # Each copy keeps its own share of the digits. On separate machines, each would read its own file.
-rows = torch.tensor(numpy.loadtxt(Path(__file__).parents[1] / "data" / "digits.csv", delimiter=",", skiprows=1), dtype=torch.float32)
+table = numpy.loadtxt(Path(__file__).parents[1] / "data" / "digits.csv", delimiter=",", skiprows=1, encoding="utf-8")
+rows = torch.tensor(table, dtype=torch.float32)
 test, own = rows[:300], rows[300:][int(os.environ.get("GOSSIP_REPLICA", 0)) :: int(os.environ.get("GOSSIP_REPLICAS", 1))]
 
 model = nn.Sequential(nn.Linear(64, 128), nn.BatchNorm1d(128), nn.ReLU(), nn.Dropout(0.1), nn.Linear(128, 10))

@@ -6,7 +6,7 @@ The gradient vanishes exponentially in |W|. So the step of round t is multiplied
 import os, sys, numpy as np, gossip
 
 growth = float(sys.argv[1])
-rows = np.loadtxt(os.path.join(os.path.dirname(__file__), "attention.csv"), delimiter=",", skiprows=1)
+rows = np.loadtxt(os.path.join(os.path.dirname(__file__), "attention.csv"), delimiter=",", skiprows=1, encoding="utf-8")
 labels, tokens = rows[::4, 1], rows[:, 2:].reshape(8, 4, -1)
 scores = labels[:, None] * tokens[:, :, 0]
 
@@ -51,7 +51,7 @@ class Attention:
         return {"loss": np.mean(np.log1p(np.exp(-self.attend(w)[1]))), "norm": norm, "degrees_from_svm": np.degrees(np.arccos(cosine))}
 
     def save(self, w, folder):
-        np.savetxt(f"{folder}/weights.csv", w, delimiter=",", header="W")
+        np.savetxt(f"{folder}/weights.csv", w, delimiter=",", header="W", encoding="utf-8")
 
 
 gossip.serve(Attention)

@@ -37,7 +37,7 @@ class Addition:
         return measured
 
     def save(self, w, folder):
-        np.savetxt(f"{folder}/weights.csv", w.T, delimiter=",", header="a line for each neuron: U, V, W")
+        np.savetxt(f"{folder}/weights.csv", w.T, delimiter=",", header="a line for each neuron: U, V, W", encoding="utf-8")
 
 
 gossip.serve(Addition)

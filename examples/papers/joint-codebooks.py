@@ -16,7 +16,7 @@ Array = NDArray[np.float64]
 
 PIXELS, NEURONS, LEVELS = 64, 16, 4
 
-DIGITS = np.loadtxt(Path(__file__).parent.parent / "data" / "digits.csv", delimiter=",", skiprows=1)[:, :PIXELS] / 16
+DIGITS = np.loadtxt(Path(__file__).parent.parent / "data" / "digits.csv", delimiter=",", skiprows=1, encoding="utf-8")[:, :PIXELS] / 16
 CALIBRATION, TEST = np.split(DIGITS - DIGITS[:1200].mean(0), [1200])
 LAYER = np.random.default_rng(gossip.seed).normal(size=(NEURONS, PIXELS))
 

@@ -15,7 +15,7 @@ Array = NDArray[np.float64]
 PIXELS, HIDDEN, CLASSES = 64, 12, 10
 SPARSITY, STAGES, DAMPING = 0.8, 8, 1e-3
 
-DIGITS = np.loadtxt(Path(__file__).parent.parent / "data" / "digits.csv", delimiter=",", skiprows=1)
+DIGITS = np.loadtxt(Path(__file__).parent.parent / "data" / "digits.csv", delimiter=",", skiprows=1, encoding="utf-8")
 DIGITS = DIGITS[np.random.default_rng(gossip.seed).permutation(len(DIGITS))]
 TRAIN, TEST = DIGITS[:800], DIGITS[800:]
 

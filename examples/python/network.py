@@ -9,7 +9,7 @@ module = nn.Sequential(
     nn.Conv2d(16, 32, 3, padding=1), nn.ReLU(), nn.MaxPool2d(2),
     nn.Flatten(), nn.Linear(128, 64), nn.ReLU(), nn.Linear(64, 10))
 
-rows = np.loadtxt("../data/digits.csv", delimiter=",", skiprows=1)
+rows = np.loadtxt("../data/digits.csv", delimiter=",", skiprows=1, encoding="utf-8")
 images, digits = torch.tensor(rows[:, :64] / 16, dtype=torch.float32).view(-1, 1, 8, 8), torch.tensor(rows[:, 64], dtype=torch.long)
 
 gossip.serve(gossip.from_torch(module, nn.functional.cross_entropy, DataLoader(TensorDataset(images, digits), batch_size=16)))

@@ -26,7 +26,7 @@ public sealed class Other_systems
     [Fact]
     public void Python_names_the_encoding_of_every_text()
     {
-        const string OpensFile = @"(?<![\w.])open\(|\.(read|write)_text\(|TemporaryFile\(""|text=True";
+        const string OpensFile = @"(?<![\w.])open\(|\.(read|write)_text\(|\.(load|save)txt\(|TemporaryFile\(""|text=True";
         (string File, string Text)[] opening = Lines(OpensFile, "*.py", "python", "examples");
         opening.ShouldNotBeEmpty();
         opening.ShouldAllBe(line => Regex.IsMatch(line.Text, """encoding="utf-8"|"[rwa]\+?b"[,)]"""));
