@@ -16,6 +16,18 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>What an edge takes until it is part of a graph.</summary>
     internal const int NumbersEach = 8;
 
+    /// <summary>Refuses more links than there is room for.</summary>
+    internal static void RequireRoom(long links, string place)
+    {
+        long most = Capacity.Numbers / NumbersEach;
+        if (links > most)
+            throw InputException.At(
+                place,
+                FormattableString.Invariant($"{links:N0} links or more"),
+                FormattableString.Invariant($"at most {most:N0}, the limit of this machine's memory; take fewer nodes, or a sparser graph")
+            );
+    }
+
     /// <summary>Kilometres that light in a fibre comes in a millisecond: two thirds of its speed in a vacuum.</summary>
     private const double Fibre = 299.792458 * 2 / 3;
 

@@ -45,7 +45,7 @@ public static class GraphSpec
         long count = 0;
         foreach (Edge edge in edges)
         {
-            Capacity.Require(++count, GraphFile.NumbersEach, place);
+            GraphFile.RequireRoom(++count, place);
             yield return edge;
         }
     }

@@ -32,7 +32,7 @@ public sealed class MixingRounds
             List<Share> all = [];
             foreach (Share share in shares)
             {
-                Capacity.Require(++count, GraphFile.NumbersEach, place);
+                GraphFile.RequireRoom(++count, place);
                 all.Add(share);
             }
             return Checked(all, (node, sum, way) => InputException.At(place,

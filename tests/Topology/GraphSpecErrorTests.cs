@@ -49,7 +49,7 @@ public class GraphSpecErrorTests
 
     [FullFact]
     public void A_graph_with_more_edges_than_there_is_room_for_is_refused() =>
-        Should.Throw<InputException>(() => GraphSpec.Limited(Enumerable.Repeat(new Edge(0, 1), int.MaxValue), "graph").Count()).Message.ShouldContain("numbers, the limit of this machine's memory");
+        Should.Throw<InputException>(() => GraphSpec.Limited(Enumerable.Repeat(new Edge(0, 1), int.MaxValue), "graph").Count()).Message.ShouldMatch(@"^graph: found [\d,]+ links or more, expected at most [\d,]+, the limit of this machine's memory; take fewer nodes, or a sparser graph$");
 
     [Fact]
     public void What_is_neither_generator_nor_file_names_both()

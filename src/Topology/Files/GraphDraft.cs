@@ -94,7 +94,7 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Adds a link; what is said of links then is said of it.</summary>
     public void Link(int from, int to)
     {
-        Capacity.Require(Links.Count, GraphFile.NumbersEach, Name);
+        GraphFile.RequireRoom(Links.Count, Name);
         Links.Add((from, to));
     }
 

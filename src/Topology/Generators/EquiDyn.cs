@@ -17,7 +17,7 @@ internal sealed class EquiDyn : RoundGenerator
         int n = given.Size(2, Examples[0]);
         double weight = given.Number("eta", 1, usual: 0.5) * (n - 1) / n;
         int count = given.Whole("rounds", 1, MostRounds, usual: 4 * Doublings(n));
-        Capacity.Require((long)n * count, GraphFile.NumbersEach, given.Place);
+        GraphFile.RequireRoom((long)n * count, given.Place);
         Draws draws = new CounterStream(given.Seed, RandomStreamId.Graph).From();
         List<Share[]> rounds = [];
         for (UnionFind parts = new(n); rounds.Count < count || parts.Sets > 1;)

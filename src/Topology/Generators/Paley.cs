@@ -11,7 +11,7 @@ internal sealed class Paley : GraphGenerator
     public override (int Nodes, IEnumerable<Edge> Edges) Build(GraphArguments given)
     {
         int q = given.Prime(size => size % 4 == 1, "a prime that is 1 modulo 4");
-        Capacity.Require((long)q * q / 4, GraphFile.NumbersEach, given.Place);
+        GraphFile.RequireRoom((long)q * q / 4, given.Place);
         HashSet<int> squares = [.. Enumerable.Range(1, q / 2).Select(x => (int)((long)x * x % q))];
         return (q, Complete.Of(0, q).Where(e => squares.Contains(e.J - e.I)));
     }

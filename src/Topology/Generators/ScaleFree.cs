@@ -12,7 +12,7 @@ internal sealed class ScaleFree : GraphGenerator
 
     private static List<Edge> Of(int n, int k, ulong seed)
     {
-        Capacity.Require((long)n * k, GraphFile.NumbersEach, "scale-free");
+        GraphFile.RequireRoom((long)n * k, "scale-free");
         Draws draws = new CounterStream(seed, RandomStreamId.Graph).From();
         List<Edge> edges = [.. Star.Of(k + 1)];
         HashSet<int> chosen = [];
