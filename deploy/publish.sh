@@ -57,6 +57,7 @@ wheels() {
   for wheel in "$artifacts"/*.whl; do
     [ "$(python3 -m zipfile -l "$wheel" | grep -cE '^gossip_program/(gossip(\.exe)?|(lib)?coreclr\.(so|dylib|dll)) ')" = 2 ] ||
       { echo "$wheel: found no program with its .NET" >&2; exit 1; }
+    [ "$(wc -c <"$wheel")" -le $((100 << 20)) ] || { echo "$wheel: found more than the 100 MiB that PyPI takes" >&2; exit 1; }
   done
 }
 
