@@ -1,3 +1,4 @@
+using Gossip.Nodes.Engines.Peers;
 using static Gossip.Nodes.Tests.Peers_in_simulated_time;
 using static Gossip.Nodes.Tests.SimulatedPeers;
 
@@ -76,6 +77,23 @@ public class The_start_and_the_end_of_peers
                 first[0].X[^1].ShouldBe((first[0].Frozen![^1] + first[1].Frozen![^1]) / 2, 1e-6, $"seed {seed}");
         }
         outcomes.ShouldBe([(true, true), (true, false), (false, false)], ignoreOrder: true);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Say_so_where_a_newcomer_loses_its_last_donor_and_begins_anew(bool hasHeardIt)
+    {
+        SimulatedPeers world = new(1) { Rate = Model, Latency = 0.05 };
+        Loop first = world.Add(1, 1, 1000);
+        world.RunUntil(() => first.Node.Steps > 10);
+        Loop late = world.Add(5, 1, 10);
+        double metAt = world.Now;
+        world.RunUntil(() => world.Now > metAt && (!hasHeardIt || late.Node.Phase == PeerPhase.Adopting));
+        first.IsDead = true;
+        world.RunToEnd();
+        late.Notices.ShouldContain(line => line.Contains("a new run begins, from this peer's own weights"));
+        first.Notices.ShouldNotContain(line => line.Contains("a new run begins"));
     }
 
     [Fact]

@@ -41,6 +41,9 @@ internal sealed class PeerNode
     private int _waitsWith = -1;
     private bool _hasStarted;
 
+    /// <summary>Whether a peer that may have had a model went while this one had none.</summary>
+    private bool _hasMissedModel;
+
     /// <summary>Whether it took the model when others had already trained it.</summary>
     private bool _cameLate;
 
@@ -309,6 +312,7 @@ internal sealed class PeerNode
     private void Forget(string address, PeerStanding? standing)
     {
         Drop(address);
+        _hasMissedModel |= Phase < PeerPhase.Ready && standing is null or { Phase: >= PeerPhase.Ready };
         if (standing is { Phase: >= PeerPhase.Training } && Phase < PeerPhase.Final)
             _driver.Notice(
                 $"{standing.Name} has left, and the model learns no more from its data; {_roster.Present.Count + 1} of the peers remain"
@@ -324,6 +328,8 @@ internal sealed class PeerNode
                 return BeginAdopting(donor);
             case PeerPhase.Waiting when IsAdmitted && _roster.HasHeardAll && others.Count + 1 >= Expected && others.All(YieldsFounding):
                 _lineage = _settings.Since;
+                if (_hasMissedModel)
+                    _driver.Notice("a peer has gone before it could give its model, so a new run begins, from this peer's own weights");
                 return PeerPhase.Ready;
             case PeerPhase.Adopting:
                 return Adopt();
