@@ -26,7 +26,7 @@ Where the loss is expensive and the model cheap, surrogates need `outputs(x, dra
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
 """
 import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
-from typing import TYPE_CHECKING, Any, Dict, List, Tuple
+from typing import TYPE_CHECKING, Any, Dict, List, Optional, Tuple, Union
 import numpy as np
 
 if TYPE_CHECKING:
@@ -731,9 +731,10 @@ class Table(dict):
         return pandas.DataFrame(self)
 
 
-def join(model: Any, optimizer: Any = None, *, seeds: Any = None, port: Any = None, peers: Any = None, every: Any = None,
-         invitation: Any = None, secret: Any = None, name: Any = None, outbound_only: Any = None, lead: Any = None,
-         steps: Any = None) -> "gossip_join.Peer":
+def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tuple[str, ...], None] = None, port: Optional[int] = None,
+         peers: Optional[int] = None, every: Optional[float] = None, invitation: "Union[str, os.PathLike[str], None]" = None,
+         secret: Optional[str] = None, name: Optional[str] = None, outbound_only: Optional[bool] = None, lead: Optional[float] = None,
+         steps: Optional[int] = None) -> "gossip_join.Peer":
     """Lets a PyTorch training loop train one model with its peers (docs/how-to/join-with-your-loop.md):
 
         with gossip.join(model, optimizer, seeds="10.0.0.1:4053", port=4053, peers=4) as peer:

@@ -119,6 +119,7 @@ jobs:
       - uses: pypa/gh-action-pypi-publish@release/v1
         with:
           skip-existing: true
-      - run: dotnet nuget push '*.nupkg' --source nuget.org --api-key "$KEY" --skip-duplicate
+      # The tool's own package names those of the platforms, so it follows them.
+      - run: for package in [Gg]ossip.[!0-9]*.nupkg gossip.[0-9]*.nupkg; do dotnet nuget push "$package" --source nuget.org --api-key "$KEY" --skip-duplicate; done
         env:
           KEY: ${{ secrets.NUGET_API_KEY }}

@@ -24,6 +24,9 @@ public static class Libtorch
     /// <summary>The installation of another package manager that is taken; null where the program's own libraries are.</summary>
     internal static LibtorchFolder? Outside => Choosing.Value;
 
+    /// <summary>The programs that have what <see cref="HasBinding"/> asks for.</summary>
+    internal const string WithNetworks = "a Gossip with networks: on Linux the wheel for manylinux_2_34, the archive, or a build without -p:TorchBackend=none";
+
     /// <summary>Whether the program has the small library between TorchSharp and libtorch.</summary>
     internal static bool HasBinding => LibtorchPackage.Here is { } package && IsOwn(package.Binding);
 
@@ -147,6 +150,6 @@ public static class Libtorch
     private static string Cure() =>
         Outside is { } folder ? $"a complete PyTorch in {folder.Path}, or the folder of the library that it lacks in LD_LIBRARY_PATH"
         : HasCuda ? "NVIDIA's libraries in LD_LIBRARY_PATH, or a build without -p:TorchBackend=cuda and 'gossip install torch --cuda'"
-        : RuntimeInformation.OSArchitecture == Architecture.X64 ? "a build for this system with -p:TorchBackend=cpu, the default"
+        : RuntimeInformation.OSArchitecture == Architecture.X64 ? WithNetworks
         : "linux-x64, win-x64 or osx-arm64";
 }

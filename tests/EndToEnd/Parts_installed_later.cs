@@ -27,11 +27,19 @@ public sealed class Parts_installed_later : IDisposable
         Directory.EnumerateFileSystemEntries(_shell["data/gossip"]).ShouldBeEmpty();
     }
 
-    private Finished Install()
+    [Fact]
+    public void Are_refused_in_one_line_where_the_data_folder_cannot_be_written()
+    {
+        Assert.SkipWhen(LibtorchPackage.Here is null, "no libtorch for this machine");
+        _shell.Write("data/gossip", "a file in the folder's place");
+        Install(code: 2).Messages.ShouldContain("which cannot be written, expected a writable data folder");
+    }
+
+    private Finished Install(int code = 1)
     {
         using Process process = _shell.StartIn("NUGET_PACKAGES=$PWD/packages XDG_DATA_HOME=$PWD/data exec \"$@\"", "install", "torch");
         Finished finished = Shell.Wait(process);
-        finished.Code.ShouldBe(1);
+        finished.Code.ShouldBe(code);
         return finished;
     }
 }

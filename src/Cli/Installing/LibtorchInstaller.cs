@@ -16,9 +16,10 @@ internal static class LibtorchInstaller
     public static bool Install(Action<string> told, CancellationToken stop)
     {
         LibtorchPackage package = Package;
+        if (!Libtorch.HasBinding) throw InputException.At("gossip install", "'torch' for a program that cannot use it", SystemLibraries.Lacking?.Cure ?? Libtorch.WithNetworks);
         if (Directory.Exists(LibtorchPackage.Folder)) return false;
         string unfinished = $"{LibtorchPackage.Folder}.{Environment.ProcessId}.tmp", archive = Path.Combine(unfinished, "package");
-        Directory.CreateDirectory(unfinished);
+        Create(unfinished);
         try
         {
             using (new Timer(_ => told($"{Length(archive) / 1_000_000} of {package.Megabytes} MB"), null, TimeSpan.Zero, TimeSpan.FromSeconds(0.5)))
@@ -40,6 +41,18 @@ internal static class LibtorchInstaller
         }
 
         void Unpack(ZipArchive zip, string entry) => zip.GetEntry(entry)!.ExtractToFile(Path.Combine(unfinished, Path.GetFileName(entry)));
+    }
+
+    private static void Create(string folder)
+    {
+        try
+        {
+            Directory.CreateDirectory(folder);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw InputException.At("gossip install", $"'{Path.GetDirectoryName(folder)}', which cannot be written", "a writable data folder; on Linux, XDG_DATA_HOME names it");
+        }
     }
 
     private static long Length(string path) => new FileInfo(path) is { Exists: true } file ? file.Length : 0;
