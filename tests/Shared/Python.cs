@@ -22,7 +22,9 @@ internal static class Python
     {
         try
         {
-            using Process process = Process.Start(new ProcessStartInfo(program, ["-c", $"import {string.Join(", ", modules)}"]) { RedirectStandardError = true })!;
+            // The current folder may be that of another test, and go during the import.
+            ProcessStartInfo start = new(program, ["-c", $"import {string.Join(", ", modules)}"]) { RedirectStandardError = true, WorkingDirectory = AppContext.BaseDirectory };
+            using Process process = Process.Start(start)!;
             process.StandardError.ReadToEnd();
             process.WaitForExit();
             return process.ExitCode == 0;
