@@ -63,7 +63,7 @@ public class Sites_beside_one_process
         }
         sites.Invite(
             "problem: { data: tables, codes: icd, loss: least-squares }\nclients: { count: 3 }\n"
-                + "method: { name: fedavg, local: { steps: 1, step-size: 0.9 } }\nstop: { time: 120 }"
+                + "method: { name: fedavg, local: { steps: 1, step-size: 0.9 } }\nstop: { rounds: 120 }"
         );
 
         sites.ShouldAllEndWell([.. ThreeSites.Names.Select(name => sites.Join(name))]);
