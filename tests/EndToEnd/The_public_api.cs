@@ -67,7 +67,7 @@ public class The_public_api
 
     /// <summary>The help text of a key or a choice follows the product. Its name, default and limits stay.</summary>
     private static string WithoutHelp(string member) =>
-        Regex.Replace(member, @"(Gossip\.Core\.(?:Key\(|Choice\(""[^""]*"", ))""(?:[^""\\]|\\.)*""", "$1…");
+        Regex.Replace(member, @"(Gossip\.Core\.(?:Key\(|Choice\(""[^""]*"", ))@?""(?:[^""\\]|\\.)*""", "$1…");
 
     /// <summary>The namespace and the type.</summary>
     private static string TypeOf(string member) => string.Join(Separator, member.Split(Separator).Take(2));

@@ -26,8 +26,8 @@ internal sealed class Operator : IDisposable
             chmod 600 kubeconfig
             cp -r "{Repository.PathOf("deploy")}" .
             ln -s "{Repository.PathOf("examples")}" "{AppContext.BaseDirectory}gossip" .
-            docker build -f deploy/Dockerfile -t registry.example/gossip:0.2.0 .
-            docker push registry.example/gossip:0.2.0
+            docker build -f deploy/Dockerfile -t registry.example/gossip:0.3.0 .
+            docker push registry.example/gossip:0.3.0
             """
         );
         Apply("Namespace", $"name: {space}, labels: {{ pod-security.kubernetes.io/enforce: restricted }}", "");

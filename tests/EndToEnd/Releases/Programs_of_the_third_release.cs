@@ -46,10 +46,13 @@ public sealed class Programs_of_the_third_release : IDisposable
         (result.Parameters.Count, result.Measurements.Count > 0).ShouldBe((result.Summary.Dimension, true));
     }
 
-    [Fact]
-    public void Commands_keep_their_options()
+    [Theory]
+    [InlineData("c2a6ad55")]
+    [InlineData("8b1b222a")]
+    public void Commands_keep_their_options(string release)
     {
-        foreach (string[] words in File.ReadLines(_shell["programs/flags.txt"]).Select(line => line.Split(' ')))
+        string flags = Repository.Data("releases", release, "programs", "flags.txt");
+        foreach (string[] words in File.ReadLines(flags).Select(line => line.Split(' ')))
         {
             string help = _shell.Inside(words[0], "--help").Out;
             foreach (string option in words[1..])

@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 
 namespace Gossip.EndToEnd.Tests;
 
@@ -33,7 +31,7 @@ public sealed class Studies_of_the_third_release : IDisposable
     public void A_site_that_has_finished_writes_its_result_again_without_the_others(string study)
     {
         File.Delete(_shell[$"stored/{study}/graz/model.json"]);
-        Join(study, $"stored/{study}", "graz");
+        StoredSites.Join(_shell, study, $"stored/{study}", ["graz"]);
         StoredNumbers.FolderShouldStay(Repository.Data("releases", "c2a6ad55", "stored", study, "graz"), _shell[$"stored/{study}/graz"]);
     }
 
@@ -43,7 +41,7 @@ public sealed class Studies_of_the_third_release : IDisposable
     public void Interrupted_sites_end_with_one_model(string study)
     {
         string folder = $"stored/{study}-interrupted";
-        Join(study, folder, s_sites);
+        StoredSites.Join(_shell, study, folder, s_sites);
         s_sites.Select(site => _shell.Read($"{folder}/{site}/model.json")).Distinct().Count().ShouldBe(1);
         if (study == "sites-newton")
             StoredNumbers.FileShouldStay(_shell[$"stored/{study}/bern/model.json"], _shell[$"{folder}/bern/model.json"]);
@@ -52,32 +50,6 @@ public sealed class Studies_of_the_third_release : IDisposable
     }
 
     private double Loss(string folder) => JsonNode.Parse(_shell.Read($"{folder}/bern/summary.json"))!["loss"]!.GetValue<double>();
-
-    private void Join(string study, string folder, params string[] sites)
-    {
-        string invitation = $"stored/{study}.gossip";
-        string port = Regex.Match(_shell.Read(invitation), @"seeds: .*:(\d+)").Groups[1].Value;
-        Process[] all = [.. sites.Select(Start)];
-        try
-        {
-            foreach (Finished finished in all.Select(Shell.Wait))
-                finished.Code.ShouldBe(0, finished.Error);
-        }
-        finally
-        {
-            foreach (Process process in all)
-            {
-                process.Kill();
-                process.Dispose();
-            }
-        }
-
-        Process Start(string site)
-        {
-            string[] join = ["join", invitation, "--data", $"data/sites/{site}.csv", "--name", site, "--out", $"{folder}/{site}"];
-            return _shell.Start(site == s_sites[0] ? [.. join, "--port", port] : join);
-        }
-    }
 
     private void Succeeds(params string[] arguments)
     {

@@ -12,7 +12,7 @@ public sealed class What_releases_stored : IDisposable
 
     private readonly Shell _shell = new();
 
-    /// <summary>The third release has runs only of what was new in it.</summary>
+    /// <summary>Later releases have runs only of what was new in them.</summary>
     public static TheoryData<string> Releases => [First, "6176e78f"];
 
     public static TheoryData<string, string> FinishedRuns =>
@@ -153,7 +153,7 @@ public sealed class What_releases_stored : IDisposable
     private string ScoredTable(string release, string run)
     {
         string experiment = _shell.Read($"stored/{run}/experiment.yaml");
-        string usual = release == "c2a6ad55" ? "sites/bern.csv" : "three.csv";
+        string usual = release is "c2a6ad55" or "8b1b222a" ? "sites/bern.csv" : "three.csv";
         return ((string[])["two.csv", "three.csv", "sparse.svm"]).FirstOrDefault(experiment.Contains, usual);
     }
 
