@@ -15,14 +15,13 @@ namespace Gossip.Experiments.Running;
 /// <param name="end">When it ends, where that is not the experiment's own end.</param>
 internal sealed class Session(Setup setup, Runnable run, double? end = null) : IDisposable
 {
-    private const double SliceSeconds = 0.2;
     private readonly Experiment _experiment = setup.Experiment;
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, end ?? run.End);
     private readonly StopRule _rule = new(setup.Experiment);
     private readonly KeptMoment _kept = new();
     private readonly SliceGuard _guard = new();
     private CancellationToken _late;
-    private double _slice = run.Slice;
+    private readonly SliceLength _slice = new(run.Slice);
     private Action<Row> _measured = _ => { };
     private Action _save = () => { };
     private double _measuredAt = double.NaN;
@@ -219,14 +218,13 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
 
     private void Advance(double limit)
     {
-        double until = Math.Min(limit, run.Time + _slice);
+        double until = Math.Min(limit, run.Time + _slice.Units);
         long began = Stopwatch.GetTimestamp();
         if (!_guard.Advance(run, until)) return;
         double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
         Seconds += seconds;
-        if (seconds > 1.5 * SliceSeconds) _slice /= 2;
-        else if (until < limit && seconds < 0.5 * SliceSeconds) _slice *= 2;
-        if (Stopwatch.GetElapsedTime(_told).TotalSeconds < SliceSeconds / 2) return;
+        _slice.Adapt(seconds, isWhole: until < limit);
+        if (Stopwatch.GetElapsedTime(_told).TotalSeconds < SliceLength.Seconds / 2) return;
         _told = Stopwatch.GetTimestamp();
         Progressed(Tell());
     }

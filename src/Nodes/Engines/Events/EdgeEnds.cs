@@ -7,7 +7,8 @@ namespace Gossip.Nodes.Virtual;
 /// <summary>The ends of all edge clocks that join two shards.</summary>
 internal sealed unsafe class EdgeEnds : IDisposable
 {
-    private readonly EdgeEnd?[] _atI, _atJ;
+    /// <summary>The end of each clock at its first node. The other end is its peer, and lies right behind it in memory.</summary>
+    private readonly EdgeEnd?[] _atI;
     private readonly int[] _shardOf;
     private readonly ClockEnds[] _nodes;
     private readonly AlignedBuffer _slots;
@@ -16,7 +17,7 @@ internal sealed unsafe class EdgeEnds : IDisposable
     public EdgeEnds(ClockTable clocks, int[] shardOf, int dimension)
     {
         (_shardOf, _nodes) = (shardOf, clocks.Ends);
-        (_atI, _atJ) = (new EdgeEnd?[clocks.Count], new EdgeEnd?[clocks.Count]);
+        _atI = new EdgeEnd?[clocks.Count];
         int size = Padding.Of(dimension);
         long crossing = 0;
         for (int c = 0; c < clocks.Count; c++)
@@ -28,7 +29,7 @@ internal sealed unsafe class EdgeEnds : IDisposable
         {
             if (!Crosses(c) || clocks.Rate[c] <= 0) continue;
             (EdgeEnd i, EdgeEnd j) = (new(_nodes[c].I, slots, size), new(_nodes[c].J, slots + 2 * size, size));
-            (i.Peer, j.Peer, _atI[c], _atJ[c]) = (j, i, i, j);
+            (i.Peer, j.Peer, _atI[c]) = (j, i, i);
             slots += 4 * size;
         }
     }
@@ -37,12 +38,15 @@ internal sealed unsafe class EdgeEnds : IDisposable
     public bool IsEmpty { get; }
 
     /// <summary>A shard's end of an edge clock, or null where both nodes are its own.</summary>
-    public EdgeEnd? Of(int shard, int clock) => _shardOf[_nodes[clock].I] == shard ? _atI[clock] : _atJ[clock];
+    public EdgeEnd? Of(int shard, int clock) => _shardOf[_nodes[clock].I] == shard ? _atI[clock] : _atI[clock]?.Peer;
+
+    /// <summary>The end of an edge clock at its first node, or null where both nodes belong to one shard.</summary>
+    public EdgeEnd? AtFirstNode(int clock) => _atI[clock];
 
     /// <summary>Says whom to wake for each end: the actor of its node's shard.</summary>
     public void Assign(IReadOnlyList<IActorRef> owners)
     {
-        foreach (EdgeEnd? end in _atI.Concat(_atJ))
+        foreach (EdgeEnd? end in _atI.Concat(_atI.Select(end => end?.Peer)))
             if (end is not null && _shardOf[end.Node] >= 0) end.Owner = owners[_shardOf[end.Node]];
     }
 
@@ -51,7 +55,7 @@ internal sealed unsafe class EdgeEnds : IDisposable
     {
         for (int c = 0; c < _atI.Length; c++)
         {
-            if (_atI[c] is not { } i || _atJ[c] is not { } j) continue;
+            if (_atI[c] is not { Peer: var j } i) continue;
             if (_shardOf[j.Node] < 0) yield return (c, i, j);
             if (_shardOf[i.Node] < 0) yield return (c, j, i);
         }

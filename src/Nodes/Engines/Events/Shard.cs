@@ -26,6 +26,9 @@ internal sealed unsafe class Shard : IDisposable
     /// <summary>Batches whose nodes are asked for at once, and how many events lie between asking for a node's rows and going over them.</summary>
     private const int BatchesAhead = 8, EventsAhead = 16;
 
+    /// <summary>The cache lines of a single node's shard with the small arrays that its constructor allocates right behind it.</summary>
+    private const int OwnLines = 12;
+
     private readonly int _id, _batch, _pattern, _padded, _nodeSize, _spins;
     private readonly IObjective[] _objectives;
     private readonly NodeStates _state;
@@ -40,13 +43,13 @@ internal sealed unsafe class Shard : IDisposable
 
     private readonly AlignedBuffer _memory;
     private readonly NodeSlot* _slots;
-    private readonly double* _rows, _spans, _entries, _lateEntries, _x, _v, _w;
+    private readonly double* _rows, _firstRows, _spans, _entries, _lateEntries, _x, _v, _w;
     private readonly bool _isDual, _makesMessages;
     private readonly int[] _nodes, _firstSpan;
     private readonly Event[] _events;
-    private readonly bool _prefetches;
+    private readonly bool _prefetches, _isSingle;
     private readonly EdgeEnd[] _owed;
-    private readonly List<EdgeEnd> _waiting = [];
+    private readonly List<EdgeEnd> _waiting = new(1);
     private readonly List<Deferred> _deferred = [];
     private LinearKernel _kernel;
     private Flow _flow;
@@ -88,6 +91,8 @@ internal sealed unsafe class Shard : IDisposable
         _pending = _started is null ? PendingSteps.Of(nodes, objectives, state.Kernel.Method) : null;
         ReadState();
         _prefetches = Sse.IsSupported && nodes.Length * (long)_nodeSize * sizeof(double) > SecondLevelCache && _nodeSize <= 512;
+        _isSingle = Sse.IsSupported && nodes.Length == 1 && ends is not null && _nodeSize <= 512;
+        _firstRows = nodes.Length == 0 ? null : Rows(nodes[0]);
         int taken = _prefetches ? BatchesAhead * _batch : _batch;
         (_events, _firstSpan) = (new Event[taken], new int[taken]);
         if (_prefetches) FindData();
@@ -105,6 +110,7 @@ internal sealed unsafe class Shard : IDisposable
     /// </summary>
     public bool Run(double until)
     {
+        if (_isSingle) PrefetchOwn();
         // a shard that has no event of a stage left begins the next, whatever the others do
         for (double end; (end = _state.Kernel.EndOf(_stage)) < until; EndStage(end))
             if (!RunInStage(end)) return false;
@@ -227,6 +233,37 @@ internal sealed unsafe class Shard : IDisposable
         }
     }
 
+    /// <summary>
+    /// Asks for all that a single node needs when it wakes. Among thousands of shards, none of that is in a cache any more, and
+    /// misses that overlap cost a fraction of those in turn.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
+    private void PrefetchOwn()
+    {
+        PrefetchObject(this, OwnLines);
+        PrefetchObject(_source, 2);
+        PrefetchObject(_nodes, 1);
+        Sse.Prefetch0(_slots);
+        for (int k = 0; k < _nodeSize; k += 8) Sse.Prefetch0(_firstRows + k);
+        for (double* line = _entries; line < _entries + 8 * _pattern; line += 8) Sse.Prefetch0(line);
+        for (double* line = _x; line < _w; line += 8) Sse.Prefetch0(line);
+        for (int k = _position; k < Math.Min(_position + 2, _count); k++)
+        {
+            int clock = _events[k].Clock;
+            Sse.Prefetch0(Unsafe.AsPointer(ref _clockEnds[clock]));
+            if (clock < _objectives.Length) PrefetchObject(_objectives[_nodes[0]], 2);
+            else PrefetchObject(_ends!.AtFirstNode(clock), 3);
+        }
+    }
+
+    /// <summary>Asks for the lines at the address that a reference is; should the object move in between, nothing is lost.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void PrefetchObject(object? target, int lines)
+    {
+        byte* address = *(byte**)Unsafe.AsPointer(ref target);
+        for (int line = 0; line < lines; line++) Sse.Prefetch0(address + 64 * line);
+    }
+
     /// <summary>Asks for all that an event will go over: rows, and of a gradient the objective with its data.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Prefetch(int clock)
@@ -238,10 +275,7 @@ internal sealed unsafe class Shard : IDisposable
             if (Owns(j)) PrefetchRows(j);
             return;
         }
-        // the object itself, at the address that its reference is; should it move in between, nothing is lost
-        byte* objective = *(byte**)Unsafe.AsPointer(ref _objectives[i]);
-        Sse.Prefetch0(objective);
-        Sse.Prefetch0(objective + 64);
+        PrefetchObject(_objectives[i], 2);
         NodeSlot* slot = Slot(i);
         byte* data = (byte*)slot->Data;
         for (int line = 0; line < slot->DataLines; line++) Sse.Prefetch0(data + 64 * line);

@@ -16,7 +16,7 @@ internal sealed class ShardActor(Shard shard) : UntypedActor
         {
             if (!shard.Run(running.Until)) return;
             _slice = null;
-            running.Done();
+            running.Done(shard);
         }
 #pragma warning disable CA1031 // whatever a node's objective throws belongs to the caller of the run
         catch (Exception cause)

@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Configuration;
 using Gossip.Methods.Messages;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Events;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Virtual;
@@ -13,6 +14,7 @@ internal sealed class ShardPool : IDisposable
     private readonly Shard[] _shards;
     private readonly IActorRef[] _actors;
     private readonly EdgeEnds _ends;
+    private Slice? _last;
 
     /// <summary>Actors for the shards of a partition, each with a source of its events.</summary>
     public ShardPool(Partition partition, IObjective[] objectives, NodeStates state, ClockTable clocks, IEventSource[] sources, EdgeEnds ends, int threads, Outbox? outbox)
@@ -22,23 +24,23 @@ internal sealed class ShardPool : IDisposable
         _shards = [.. partition.Nodes.Select((nodes, s) =>
             new Shard(s, nodes, objectives, state, clocks, sources[s], partition.ShardOf, partition.LocalOf, ends.IsEmpty ? null : ends, spins, outbox))];
         _system = ActorSystem.Create("shards", Configuration(threads, count));
-        _actors = [.. _shards.Select(shard => _system.ActorOf(Props.Create(() => new ShardActor(shard)).WithDispatcher("shards")))];
+        _actors = [.. _shards.Select(shard => _system.ActorOf(Props.Create(() => new ShardActor(shard)).WithDispatcher("shards").WithMailbox("shard-mailbox")))];
         ends.Assign(_actors);
     }
 
     /// <summary>Number of actors.</summary>
     public int Count => _actors.Length;
 
-    /// <summary>Gradient events so far.</summary>
-    public long Gradients => _shards.Sum(s => s.Gradients);
+    /// <summary>Gradient events up to the end of the last slice.</summary>
+    public long Gradients => _last?.Gradients ?? 0;
 
-    /// <summary>Exchanges so far, each counted where its lower-numbered node lives.</summary>
-    public long Exchanges => _shards.Sum(s => s.Exchanges);
+    /// <summary>Exchanges up to the end of the last slice, each counted where its lower-numbered node lives.</summary>
+    public long Exchanges => _last?.Exchanges ?? 0;
 
     /// <summary>Runs all events before a time; fails with what an objective throws.</summary>
     public Task Run(double until)
     {
-        Slice slice = new(until, _actors.Length);
+        Slice slice = _last = new(until, _actors.Length);
         foreach (IActorRef actor in _actors) actor.Tell(slice, ActorRefs.NoSender);
         return slice.Completion;
     }
@@ -69,9 +71,11 @@ internal sealed class ShardPool : IDisposable
           coordinated-shutdown.run-by-clr-shutdown-hook = off
         }
         shards {
-          type = {{(threads >= Math.Min(actors, Environment.ProcessorCount) ? "Dispatcher" : "ForkJoinDispatcher")}}
+          type = Dispatcher
+          executor = "{{(threads >= Math.Min(actors, Environment.ProcessorCount) ? "default-executor" : typeof(ShardThreads).AssemblyQualifiedName)}}"
           throughput = 10
-          dedicated-thread-pool { thread-count = {{threads}} }
+          thread-count = {{threads}}
         }
+        shard-mailbox.mailbox-type = "{{typeof(ShardMailbox).AssemblyQualifiedName}}"
         """);
 }

@@ -5,6 +5,7 @@ internal sealed class Slice(double until, int shards)
 {
     private readonly TaskCompletionSource _done = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _left = shards;
+    private long _gradients, _exchanges;
 
     /// <summary>Events earlier than this are to be run.</summary>
     public double Until { get; } = until;
@@ -12,7 +13,21 @@ internal sealed class Slice(double until, int shards)
     /// <summary>Ends when every shard is through, or with the first failure.</summary>
     public Task Completion => _done.Task;
 
-    /// <summary>One shard is through.</summary>
+    /// <summary>The gradients since the start of the run, of the shards that are through.</summary>
+    public long Gradients => Volatile.Read(ref _gradients);
+
+    /// <summary>The exchanges since the start of the run, of the shards that are through.</summary>
+    public long Exchanges => Volatile.Read(ref _exchanges);
+
+    /// <summary>One shard is through. Its counts are added now, while they are in the processor's cache.</summary>
+    public void Done(Shard shard)
+    {
+        Interlocked.Add(ref _gradients, shard.Gradients);
+        Interlocked.Add(ref _exchanges, shard.Exchanges);
+        Done();
+    }
+
+    /// <summary>One actor is through.</summary>
     public void Done()
     {
         if (Interlocked.Decrement(ref _left) == 0) _done.TrySetResult();
