@@ -82,4 +82,50 @@ public sealed class Dadao_with_tuned_constants : IDisposable
         (run.L / run.Mu).ShouldBe(1000, 1e-6);
         run.StopReason.ShouldBe(StopReason.Error);
     }
+
+    [Theory]
+    [InlineData("nodes.speed={ 0: 0.2 }")]
+    [InlineData("nodes.speed={ 0: 0.01 }")]
+    [InlineData("nodes={ speed: { 0: 0.05 }, overlap: false }")]
+    [InlineData("nodes.downtime={ fraction: 0.2, mean-duration: 1 }")]
+    [InlineData("nodes.downtime={ fraction: 0.4, mean-duration: 1 }")]
+    [InlineData("nodes={ speed: { 0: 0.1 }, downtime: { fraction: 0.3, mean-duration: 0.3 } }")]
+    [InlineData("method.chi1=30")]
+    public void Adapts_to_a_setting_under_which_it_would_diverge_and_says_so(string change)
+    {
+        string[] changes = [.. OnHardParabolas(), change];
+
+        _bench.Run(changes).StopReason.ShouldBe(StopReason.Error);
+
+        using Setup setup = Setup.Of(_bench.Read(changes));
+        setup.Warnings.ShouldContain(note => note.StartsWith("tuned constants may diverge", StringComparison.Ordinal));
+    }
+
+    /// <summary>Node 0 takes half a gradient in a unit, which then lasts five gradients of the others.</summary>
+    [Fact]
+    public void Counts_the_time_that_a_very_slow_node_costs()
+    {
+        Summary run = _bench.Run([.. OnHardParabolas(), "nodes.speed={ 0: 0.1 }", "stop={ time: 1000 }"]);
+
+        _bench.Column("metrics.csv", "simulated_time")[^1].ShouldBe(5000, 1e-9);
+        ((double)run.Gradients).ShouldBe(15_500, 500);
+    }
+
+    [Fact]
+    public void Bears_an_l_that_is_a_tenth_too_low_and_names_a_lower_one()
+    {
+        _bench.Run([.. OnHardParabolas(), "problem.l=900"]).StopReason.ShouldBe(StopReason.Error);
+
+        Summary run = _bench.Run([.. OnHardParabolas(), "problem.l=800"]);
+
+        run.StopReason.ShouldBe(StopReason.Diverged);
+        run.Outcome.ShouldContain("your problem.l, 800, is below the 1000 of the data");
+    }
+
+    /// <summary>Sixteen nodes on a ring, whose curvatures are 1,000 and 1 in turn.</summary>
+    private string[] OnHardParabolas()
+    {
+        _bench.Write("hard.csv", Enumerable.Range(0, 16).Select(node => (double[])[node % 2 == 0 ? 1000 : 1, Math.Sin(node)]));
+        return [Tuned, "problem={ loss: quadratic, data: hard.csv }", "graph=ring:16", "record.every=100"];
+    }
 }

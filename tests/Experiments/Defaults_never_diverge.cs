@@ -18,6 +18,8 @@ public sealed class Defaults_never_diverge
     [InlineData(Tuned)]
     [InlineData(Tuned + "\nexchange: { bits: 2 }")]
     [InlineData(Tuned + "\nnodes: { timed-gradients: true, speed: { 0: 0.2 } }")]
+    [InlineData(Tuned + "\nnodes: { speed: { 0: 0.05 } }")]
+    [InlineData(Tuned + "\nnodes: { downtime: { fraction: 0.4, mean-duration: 1 } }")]
     [InlineData("ad-psgd")]
     [InlineData("{ name: ad-psgd, memory: true }")]
     [InlineData("{ name: ad-psgd, outer: nesterov }")]

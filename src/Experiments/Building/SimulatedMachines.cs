@@ -24,6 +24,7 @@ internal static class SimulatedMachines
             Overlap = experiment.Overlaps,
             // in rounds, gradients always take time
             TimesGradients = experiment is { Nodes.TimedGradients: true, Profile: { IsOnGraph: true, IsInRounds: false } },
+            KeepsRatesUp = experiment is { Method: Dadao { IsTuned: true }, Runtime.IsReal: false },
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,
             Seed = experiment.Seed,

@@ -17,6 +17,21 @@ internal static class Divergence
         return size;
     }
 
+    /// <summary>
+    /// What to tell, in brackets, of a run that has diverged with steps from the user's own <c>problem.l</c>. Null where none is given,
+    /// or where the objectives show that it is large enough.
+    /// </summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="problem">The objectives, or some of them; null where none are at hand.</param>
+    public static string? OfGivenL(Experiment experiment, Objectives.Problem? problem)
+    {
+        if (experiment.Problem.L is not { } given) return null;
+        // a program may echo the given value, and the L of private rows is secret
+        double own = problem is null || experiment.Problem.Program is not null || experiment.HasSecretNoise ? double.NaN : problem.Objectives.Max(f => f.L);
+        if (!double.IsFinite(own)) return $" (the steps follow from your problem.l, {NumberFormat.Number(given)}, which may be too low; raise it)";
+        return given < own ? $" (your problem.l, {NumberFormat.Number(given)}, is below the {NumberFormat.Number(own)} of the data; raise or remove it)" : null;
+    }
+
     /// <summary>The largest entry of a model, NaN where one is no number. With secret noise it replaces error and loss, which come from the rows.</summary>
     public static double Of(ReadOnlySpan<double> model)
     {

@@ -14,6 +14,8 @@ internal sealed class FederatedDescription(FederatedSetup setup) : RunDescriptio
     {
         LocalUpdate local = setup.Federation.Method.Local;
         string cure = $" (a local.step-size below {NumberFormat.Number(local.Rate)} or a smaller server-step-size may help)";
+        if (setup.Experiment.Profile.Local is { Rate: null })
+            cure = Divergence.OfGivenL(setup.Experiment, setup.Problem) ?? cure;
         string advice = BatchBound.Advice(setup.Problem, local.Optimizer.IsNormalised ? double.NaN : local.Rate, cure);
         return Endings.Of(run, setup.Experiment.Stop, advice);
     }

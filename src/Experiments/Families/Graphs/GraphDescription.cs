@@ -37,11 +37,11 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
     private string CureOfDivergence() =>
         Method switch
         {
+            { StepSize: null } when Divergence.OfGivenL(Experiment, setup.Problem) is { } advice => advice,
             _ when Experiment.Messages is not null => " (finer messages, or exchange.bits instead, may help)",
             GossipSgd { Kappa: not null } => " (a smaller method.kappa may help)",
             GossipSgd { Outer: not null } => " (a smaller method.outer.step-size or method.step-size may help)",
             { StepSize: not null } => " (a smaller method.step-size may help)",
-            _ when Experiment.Problem.L is not null => " (a larger problem.l may help)",
             _ => "",
         };
 

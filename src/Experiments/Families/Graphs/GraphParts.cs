@@ -65,8 +65,16 @@ internal sealed class GraphParts
     /// <summary>The rows of all nodes, where a process of a cluster knows them.</summary>
     private IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
 
-    /// <summary>χ₁ as DADAO was given it, or that of the rates.</summary>
-    public double Chi1 => (Experiment.Method as Dadao)?.Chi1 ?? Schedule.Chi1;
+    /// <summary>χ₁ as DADAO was given it, or that of the rates. Tuned constants bear only a fifth more than the largest safe one.</summary>
+    public double Chi1 =>
+        Experiment.Method switch
+        {
+            Dadao { IsTuned: true, Chi1: { } given } when given > 1.2 * LargestChi1 => LargestChi1,
+            Dadao { Chi1: { } given } => given,
+            _ => Schedule.Chi1,
+        };
+
+    private double LargestChi1 => Experiment.LargestChiProduct / Schedule.Chi2;
 
     /// <summary>Reads the data, and builds the nodes.</summary>
     /// <param name="experiment">The experiment.</param>

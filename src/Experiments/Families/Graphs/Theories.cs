@@ -55,14 +55,18 @@ internal static class Theories
         if (setup.Schedule.Graphs.Length > 1) yield return "time-varying graph: the convergence proof does not apply, but the method works in practice";
         if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
         else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
-        if (setup.Machines.AwayShare is > 0 and var away)
+        if (setup.Machines.Stretch is > 1 and var stretch)
+            yield return $"tuned constants may diverge beside a node below half the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
+        if (setup.Machines.Presence < 1) yield return "tuned constants may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
+        else if (setup.Machines.AwayShare is > 0 and var away)
         {
             double happen = (1 - away) * (1 - away);
             if (setup.Chi1 * setup.Schedule.Chi2 > setup.Experiment.LargestChiProduct * happen * happen * (1 + Rounding))
                 yield return string.Create(CultureInfo.InvariantCulture, $"outside the safe region: exchanges need both nodes, so only {happen:P0} happen; set edge-rates.total = {NumberFormat.Number(setup.Schedule.Graphs.Max(g => g.TotalRate) / happen)}");
         }
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
-        if (IsBelowRates(setup)) yield return "method.chi1 is too small for these rates: the convergence proof does not apply";
+        if (((Dadao)setup.Options).Chi1 > setup.Chi1) yield return $"tuned constants may diverge with so large a method.chi1, so they take {NumberFormat.Number(setup.Chi1)}";
+        else if (IsBelowRates(setup)) yield return "method.chi1 is too small for these rates: the convergence proof does not apply";
         else if (IsTooLarge(setup)) yield return "method.chi1 is too large for these rates: the convergence proof does not apply";
     }
 

@@ -12,6 +12,12 @@ namespace Gossip.Nodes.Simulated;
 /// </summary>
 public sealed record Machines
 {
+    /// <summary>DADAO's tuned constants keep their pace at so many gradients of a node in a unit, and diverge at 0.3.</summary>
+    private const double LeastRate = 0.5;
+
+    /// <summary>DADAO's tuned constants keep their pace at such absences, and diverge at twice as many.</summary>
+    private const double HarmlessAwayShare = 0.1;
+
     /// <summary>sᵢ, gradients per unit of time of each node that never waits.</summary>
     public required IReadOnlyList<double> Speeds { get; init; }
 
@@ -42,11 +48,36 @@ public sealed record Machines
     /// </summary>
     internal bool TimesGradients { get; init; }
 
+    /// <summary>
+    /// Whether the clocks make up for very slow nodes and for frequent absences, which a method with long steps does not bear.
+    /// A unit of time then lasts longer, as on a real cluster: see <see cref="Stretch"/> and <see cref="Presence"/>.
+    /// </summary>
+    internal bool KeepsRatesUp { get; init; }
+
+    /// <summary>The factor by which a unit grows, so that the slowest node takes <see cref="LeastRate"/> gradients in it. No node takes more than one.</summary>
+    internal double Stretch => KeepsRatesUp && !TimesGradients ? Math.Max(1, LeastRate / Speeds.Min()) : 1;
+
+    /// <summary>The share of time that a node is there, where clocks tick faster to make up for the rest; else 1.</summary>
+    internal double Presence => KeepsRatesUp && AwayShare > HarmlessAwayShare ? 1 - AwayShare : 1;
+
     /// <summary>Whether it changes which events happen.</summary>
     public bool ChangesEvents => IsUneven || TimesGradients;
 
     /// <summary>Whether some nodes are slow or away.</summary>
     internal bool IsUneven => AwayShare > 0 || Speeds.Any(s => s != 1);
+
+    /// <summary>Sets the rates of a run's clocks, which are those of equal machines before.</summary>
+    internal Clocks.ClockTable Paced(Clocks.ClockTable clocks)
+    {
+        (double stretch, double presence) = (Stretch, Presence);
+        for (int c = 0; c < clocks.Count; c++)
+        {
+            if (c >= clocks.Nodes) clocks.Rate[c] /= presence * presence;
+            else if (TimesGradients) clocks.Rate[c] /= presence;
+            else clocks.Rate[c] *= (stretch > 1 ? Math.Min(1, stretch * Speeds[c]) : Speeds[c]) / presence;
+        }
+        return clocks;
+    }
 
     /// <summary>The units of time that a gradient takes on each node, with <see cref="TimesGradients"/>.</summary>
     internal double[] Durations(TimeVaryingGraph schedule)
@@ -68,8 +99,8 @@ public sealed record Machines
                     if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, Latency[union.IndexOf(i, other.Node)]));
                 slowest = Math.Max(slowest, latency * Math.Min(1, rate));
             }
-        double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed)) : 1;
-        return Math.Max(ofGradients, 2 * UnitRule.RoundTrips * slowest);
+        double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed)) : Stretch;
+        return Math.Max(ofGradients / Presence, 2 * UnitRule.RoundTrips * slowest);
     }
 
     /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>

@@ -38,5 +38,9 @@ public sealed record RunDefinition
     public int Dimension => Objectives[0].Dimension;
 
     /// <summary>All its clocks.</summary>
-    internal ClockTable Clocks() => new(Schedule, Seed, Method.TakesGradients, Machines is { TimesGradients: false } ? Machines.Speeds : null);
+    internal ClockTable Clocks()
+    {
+        ClockTable clocks = new(Schedule, Seed, Method.TakesGradients);
+        return Machines?.Paced(clocks) ?? clocks;
+    }
 }

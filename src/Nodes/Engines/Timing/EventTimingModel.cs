@@ -16,7 +16,7 @@ public sealed class EventTimingModel : TimingModel
 
     /// <summary>The clock of a run without rounds.</summary>
     public EventTimingModel(RunDefinition definition, Machines machines) =>
-        _unit = machines.Overlap ? machines.OverlappingUnit(definition.Schedule) : (definition.Method.TakesGradients ? 1 : 0) + machines.Loads(definition.Schedule).Max();
+        _unit = machines.Overlap ? machines.OverlappingUnit(definition.Schedule) : ((definition.Method.TakesGradients ? machines.Stretch : 0) + machines.Loads(definition.Schedule).Max() / machines.Presence) / machines.Presence;
 
     /// <inheritdoc/>
     public override double At(double time) => _unit * time;
