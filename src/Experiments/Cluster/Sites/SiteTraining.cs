@@ -154,6 +154,8 @@ internal sealed class SiteTraining : ISiteRun
         if (row.Time == 0)
             _startLoss = row["loss"];
         StopReason? verdict = ends ? Judge(row, measured.Model, reason) : null;
+        if (!ends && Experiment.Profile.HasServer)
+            StopIfDiverged(row, measured.Model);
         if (reason is null && verdict is not null)
         {
             Pause(AtEnd);
@@ -181,6 +183,17 @@ internal sealed class SiteTraining : ISiteRun
         RequireEnd(row);
         Row start = _record.Columns.Row(("loss", _startLoss));
         return _rule.Verdict(start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts, _agreedSeconds);
+    }
+
+    /// <summary>Even a run without an end stops when it diverges. All members judge the same numbers, so all stop.</summary>
+    private void StopIfDiverged(Row row, double[] model)
+    {
+        Row start = _record.Columns.Row(("loss", _startLoss));
+        if (new StopRule(Experiment).Verdict(start, row, () => Divergence.Of(model), otherwise: null) is null)
+            return;
+        double largest = Divergence.Of(model);
+        string size = double.IsFinite(largest) ? $"has grown to {NumberFormat.Number(largest)}" : "is no longer finite";
+        Host.Diverge($"the model {size} at time {NumberFormat.Number(row.Time)} (a smaller method.local.step-size may help)");
     }
 
     /// <summary>Refuses, at its first measurement, a run that asks for a measure which sites do not have, or that nothing would end.</summary>

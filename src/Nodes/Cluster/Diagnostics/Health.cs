@@ -67,6 +67,7 @@ public sealed class Health : IDisposable
 
     private static IEnumerable<string> Faults(StatusSampler pulse)
     {
+        if (pulse.Host.Divergence is { } divergence) yield return divergence;
         if (pulse.Host.Clocks.SinceLook is > Longest and var late) yield return $"its clock has been stopped for {late:0} s";
         if (pulse.Silence is > Longest and var silent) yield return $"its nodes have not answered for {silent:0} s";
     }
@@ -80,7 +81,7 @@ public sealed class Health : IDisposable
 
     private IEnumerable<string> Notes()
     {
-        if (Pulse is not { } pulse || pulse.Last is not { } report) yield break;
+        if (Pulse is not { } pulse || pulse.Last is not { } report || pulse.Host.Divergence is not null) yield break;
         if (report.Trouble.Length > 0) yield return report.Trouble;
         if (pulse.Host.IsHeld) yield return "its clocks are paused on request";
         if (report.Margin < 0.5) yield return $"it is outside the safe region: a margin of {report.Margin:G2}";

@@ -14,10 +14,10 @@ namespace Gossip.Nodes.Live;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class ProcessHost : ClusterHost
 {
-    private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2), ShowDivergenceFor = TimeSpan.FromSeconds(5);
     private readonly Lock _ordering = new();
     private readonly ConcurrentDictionary<int, string> _suspects = new();
-    private volatile string? _heldBecause;
+    private volatile string? _heldBecause, _divergence;
 
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
         : base(options, nodes, digest, numbers, incarnation)
@@ -66,6 +66,9 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Why time stands still; null where it does not.</summary>
     internal string? PausedBecause { get; private set; } = "";
 
+    /// <summary>How the run has diverged here, in one line; null where it has not.</summary>
+    internal string? Divergence => _divergence;
+
     /// <summary>Whether there is anything to let time go on for.</summary>
     private protected abstract bool IsReady { get; }
 
@@ -79,6 +82,14 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>Lets the clocks run on.</summary>
     public void Release() => _heldBecause = null;
+
+    /// <summary>Stops a run that has diverged. The process ends with code 1, after probes and people have had a moment to see why.</summary>
+    internal void Diverge(string how)
+    {
+        if (Interlocked.CompareExchange(ref _divergence, $"diverged: {how}", null) is not null) return;
+        Hold(_divergence);
+        _ = Task.Delay(ShowDivergenceFor).ContinueWith(_ => Fail(1, _divergence), TaskScheduler.Default);
+    }
 
     /// <summary>Takes an order of somebody who was let in; other processes hear of it. One that cannot be carried out is an <see cref="InputException"/>.</summary>
     internal void Obey(OperatorCommand order)
@@ -239,6 +250,7 @@ public abstract class ProcessHost : ClusterHost
 
     private IEnumerable<string> Troubles()
     {
+        if (_divergence is not null) yield return _divergence;
         foreach (int node in _suspects.Keys.Except(Orders.Excluded).Order().Take(10)) yield return _suspects[node];
         if (Checkpoints?.Trouble is { Length: > 0 } trouble) yield return trouble;
         if (Options.Certificate?.TimeLeft is { } left && left < CertificateWarning)
