@@ -1,6 +1,8 @@
 using Gossip.Core;
+using Gossip.Experiments.Federated;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Federated;
 
 namespace Gossip.Experiments.Tests;
 
@@ -32,6 +34,35 @@ public sealed class Staleness_in_a_summary : IDisposable
         (summary.Updates, summary.Rounds, summary.Staleness!.Dropped).ShouldBe((32, 30, 2));
         using Setup setup = Setup.Of(_bench.Read(changes));
         setup.Warnings.ShouldContain(note => note.Contains("client 3 has weight 0 instead of 0.25", StringComparison.Ordinal));
+    }
+
+    /// <summary>With random times, the slow clients' updates are fresh enough now and then.</summary>
+    [Theory]
+    [InlineData("unbiased")]
+    [InlineData("estimated")]
+    public void Names_all_clients_that_are_nearly_shut_out_and_caps_their_weights(string weights)
+    {
+        string[] changes =
+        [
+            "clients={ round-times: [1, 1, 40, 60], distribution: exponential }",
+            $"method={{ name: async-fedavg, max-staleness: 3, aggregation-weights: {weights}, local: {{ step-size: 0.001 }} }}",
+            "stop.time=20000",
+            "record.every=1000",
+        ];
+        using FederatedSetup setup = FederatedSetup.Of(_bench.Read(changes));
+
+        double[] ofClient2 =
+        [
+            .. FederationSchedule
+                .Updates(setup.Federation, 20_000)
+                .Where(each => each.Update is { Client: 2, Time: > 10_000 })
+                .Select(each => each.Update.Weight),
+        ];
+
+        setup.Warnings.ShouldContain(note => note.Contains("three quarters of the updates of clients 2-3", StringComparison.Ordinal));
+        setup.UnheardNodes.ShouldBe([2, 3]);
+        // Without drops, client 2 would be heard in one of 82 rounds, with the weight 82/4. Making up for all drops would take about 400.
+        ofClient2.Max().ShouldBeInRange(20, 4 * 82 / 4);
     }
 
     [Theory]

@@ -47,10 +47,11 @@ public static class ClusterDigest
     }
 
     /// <summary>The same for methods with a server, whose weights follow from the clients' times and the run's, and which know no μ and L; 32 bytes.</summary>
-    internal static byte[] OfFederated(Experiment experiment, Federation federation)
+    /// <remarks><paramref name="earlierRate"/> is the local step size that earlier releases chose, where that differs.</remarks>
+    internal static byte[] OfFederated(Experiment experiment, Federation federation, double? earlierRate = null)
     {
-        byte[] rate = Encoding.UTF8.GetBytes(FormattableString.Invariant($"rate={federation.Method.Local.Rate:E8}\n"));
-        return Hash(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients, [.. rate, .. MemoryMarshal.AsBytes((federation.Graph?.Edges ?? []).AsSpan())]);
+        byte[] With(double rate) => [.. Encoding.UTF8.GetBytes(FormattableString.Invariant($"rate={rate:E8}\n")), .. MemoryMarshal.AsBytes((federation.Graph?.Edges ?? []).AsSpan())];
+        return Hash(experiment, [.. Agreed, .. OfServers], federation.Dimension, federation.Clients, With(federation.Method.Local.Rate), earlierRate is { } earlier ? With(earlier) : null);
     }
 
     /// <summary>The same for learners on a graph, who agree on how many rounds there are, and on their domain; 32 bytes.</summary>
@@ -77,20 +78,22 @@ public static class ClusterDigest
     }
 
     /// <summary>The hash of the agreed settings, the sizes and the rest. The first release listed the settings in another way, which its checkpoints still show.</summary>
-    private static byte[] Hash(Experiment experiment, string[] agreed, int dimension, int nodes, byte[] rest)
+    private static byte[] Hash(Experiment experiment, string[] agreed, int dimension, int nodes, byte[] rest, byte[]? earlierRest = null)
     {
         KeyValuePair<string, string>[] settings = [.. experiment.HashedSettings().Where(pair => IsAgreed(pair.Key))];
-        byte[] digest = Of(settings);
+        byte[] digest = Of(settings, rest);
         KeyValuePair<string, string>[] withoutConstants = WithoutConstants(settings);
-        EarlierDigests.Add(digest, FirstReleaseSettings.Of(withoutConstants).Select(Of).Prepend(Of(withoutConstants)));
+        IEnumerable<IEnumerable<KeyValuePair<string, string>>> earlier = Support.AsynchronousDefaults.Earlier(withoutConstants).Prepend(withoutConstants)
+            .SelectMany(listed => FirstReleaseSettings.Of(listed).Prepend<IEnumerable<KeyValuePair<string, string>>>(listed));
+        EarlierDigests.Add(digest, earlier.Select(listed => Of(listed, earlierRest ?? rest)));
         return digest;
 
         bool IsAgreed(string key) => agreed.Any(a => a.EndsWith('.') ? key.StartsWith(a, StringComparison.Ordinal) : key == a) && !Own.Contains(key);
 
-        byte[] Of(IEnumerable<KeyValuePair<string, string>> listed)
+        byte[] Of(IEnumerable<KeyValuePair<string, string>> listed, byte[] tail)
         {
             string text = FormattableString.Invariant($"gossip cluster 1\n{string.Concat(listed.Select(pair => $"{pair.Key}={pair.Value}\n"))}d={dimension}\nn={nodes}\n");
-            return SHA256.HashData([.. Encoding.UTF8.GetBytes(text), .. rest]);
+            return SHA256.HashData([.. Encoding.UTF8.GetBytes(text), .. tail]);
         }
     }
 }

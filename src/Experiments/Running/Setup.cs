@@ -63,6 +63,9 @@ public abstract class Setup : IDisposable
     /// <summary>What the nodes minimise; null for online learners.</summary>
     internal virtual Problem? Data => null;
 
+    /// <summary>The nodes whose data hardly reach the model.</summary>
+    internal virtual IEnumerable<int> UnheardNodes => [];
+
     /// <summary>The size of a safe gradient step on a graph: 1/L, or the method's where L is not known.</summary>
     internal double PlainStep => double.IsFinite(Data!.L) ? 1 / Data.L : Experiment.Profile.StepSize ?? 0;
 

@@ -22,9 +22,12 @@ internal sealed class StepSearch
     private readonly Problem _problem;
     private readonly IObjective? _sample;
 
-    public StepSearch(Setup setup)
+    /// <summary>A search that judges by the rows of all nodes but the <paramref name="unheard"/> ones, whose loss no step size can lower.</summary>
+    public StepSearch(Setup setup, IEnumerable<int>? unheard = null)
     {
-        _problem = setup.Data!;
+        Problem all = setup.Data!;
+        int[] heard = [.. Enumerable.Range(0, all.Nodes).Except(unheard ?? [])];
+        _problem = heard.Length == 0 || heard.Length == all.Nodes ? all : new([.. heard.Select(node => all.Objectives[node])]);
         _sample = NetworkModels.Pool(_problem, Rows);
         Start = new double[Padding.Of(_problem.Dimension)];
         using Runnable begun = setup.Begin();

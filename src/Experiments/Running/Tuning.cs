@@ -43,7 +43,7 @@ internal static class Tuning
     {
         using Setup any = make(experiment.With(key, 1).InOneProcess(), options);
         double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, any.TrialTime);
-        StepSearch search = new(any);
+        StepSearch search = new(any, any.UnheardNodes);
         double γ = search.Find(Trial, time, end, experiment.Profile.Local is { Optimizer.IsNormalised: true })
             ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
         return (γ, search.Trials, any.Data);

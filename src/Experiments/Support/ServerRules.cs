@@ -118,7 +118,7 @@ internal static class ServerRules
             new Rule<ServerOptions>("weights-of-unknown-times", Reason.Unsound)
             {
                 Where = RunsOn.RealTime,
-                Example = Example.Server("method=async-fedavg", "clients.round-times=measured"),
+                Example = Example.Server("method={ name: async-fedavg, aggregation-weights: unbiased }", "clients.round-times=measured"),
                 Check = (e, method) =>
                     e.Clients.IsMeasured && method is { Weights: UnbiasedWeights or GivenWeights } and not FedAvg
                         ? new("method.aggregation-weights", "estimated: the times are unknown in advance")

@@ -32,6 +32,9 @@ public sealed partial class FederatedServer(
     /// <summary>The method's protocol at work; null where it has none, or rounds are played without a model.</summary>
     public ProtocolRun? Protocol { get; init; }
 
+    /// <summary>What estimates the weights where round times are measured; else null.</summary>
+    internal ClientCredits? Credits { get; init; }
+
     private Noise Noise => field ??= method.Privacy?.Secret?.For([Number]) ?? new SeededNoise(seed, ~Number);
 
     private RoundSum Sum => field ??= method.Privacy is { } privacy ? new PrivateSum(state, privacy, Noise, weights.Max(), _cohort?.Sampling ?? default)
@@ -65,6 +68,7 @@ public sealed partial class FederatedServer(
         if (τ > _buffer?.MaxStaleness)
         {
             state.Staleness!.CountDropped(client);
+            Credits?.CountDropped(client);
             state.Updates[client]++;
             state.AllUpdates++;
             return null;
@@ -96,6 +100,8 @@ public sealed partial class FederatedServer(
         state.Pending[client] += ω;
         state.LastRound[client] = state.Rounds;
         state.Next[state.Gathered++] = client;
+        // such a client may come again within the round, and needs credit for that
+        if (_buffer is { RestartsAtOnce: true }) Credits?.Accrue(1.0 / _buffer.Size);
         return ω;
     }
 
@@ -134,6 +140,7 @@ public sealed partial class FederatedServer(
             state.Averaged++;
         }
         state.Gathered = 0;
+        if (_buffer is not { RestartsAtOnce: true }) Credits?.Accrue(1);
         _next = _cohort is not null ? Draw().Length : _buffer is { RestartsAtOnce: true } ? 0 : gathered.Length;
         // coins may choose nobody: that round is over at once
         return _tossesCoins && _next == 0 ? Close() : Next;
@@ -142,10 +149,13 @@ public sealed partial class FederatedServer(
     private double Weigh(int client)
     {
         if (_estimated is null) return _countsDraws ? state.Times[client] * weights[client] : weights[client];
+        if (Credits is not null) return _importance[client] * Credits.Spend(client);
         ref double gap = ref state.Gap[client];
         long applied = state.Updates[client] - (state.Staleness?.Of(client).Dropped ?? 0);
         gap = _estimated.Next(gap, state.Rounds - state.LastRound[client], applied);
-        return _importance[client] * gap;
+        if (applied == state.Updates[client]) return _importance[client] * gap;
+        double betweenArrivals = (state.Rounds + 1.0) / (state.Updates[client] + 1);
+        return _importance[client] * Math.Min(gap, Weighting.MostCompensation * betweenArrivals);
     }
 
     private ReadOnlySpan<int> Draw()

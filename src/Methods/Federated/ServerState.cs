@@ -62,7 +62,7 @@ public sealed class ServerState : IDisposable
     /// <summary>Σ ωᵢ over the updates of each client in the rounds that have ended.</summary>
     public double[] Weight { get; }
 
-    /// <summary>ĝᵢ, the mean number of rounds between two updates of a client.</summary>
+    /// <summary>ĝᵢ, the mean number of rounds between two updates of a client. With measured round times, the credit that its next update spends.</summary>
     public double[] Gap { get; }
 
     /// <summary>What a private or robust sum keeps.</summary>

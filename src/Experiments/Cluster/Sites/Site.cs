@@ -50,10 +50,11 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     {
         (_experiment, _request, Digest) = (experiment, request, StudyDigest.Of(experiment));
         _folder = request.Out is null ? null : new(request.Out);
-        string id = $"{Convert.ToHexStringLower(Digest)} {request.Invitation} {(request.Out is null ? "" : StudyDigest.OfEnd(experiment))}";
+        string digest = StoredDigest() ?? Convert.ToHexStringLower(Digest);
+        string id = $"{digest} {request.Invitation} {(request.Out is null ? "" : StudyDigest.OfEnd(experiment))}";
         _file = request.Checkpoints is null ? null : new(request.Checkpoints.Folder, request.Name, id);
         _earlier = _file?.Read();
-        _id = StudyDigest.OfEnd(experiment, request.Invitation ?? Convert.ToHexStringLower(Digest));
+        _id = StudyDigest.OfEnd(experiment, request.Invitation ?? digest);
         _log = request is { Invitation: not null, Out: not null } ? new(experiment, request) : null;
         Continues = _folder is not null && HasOwnFiles(_folder);
         if (_folder is not null && !request.WithParent)
@@ -265,7 +266,11 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
 
     private StudyPlan PlanOf(int nodes)
     {
-        StudyPlan usual = new(nodes, SiteCount.GraphOf(_experiment)) { WantsResult = _folder is not null };
+        StudyPlan usual = new(nodes, SiteCount.GraphOf(_experiment))
+        {
+            WantsResult = _folder is not null,
+            TrainsWithoutAbsent = _experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
+        };
         if (_request.WithParent)
             usual = usual with { WaitToStart = ShortWait, WaitForReturn = ShortWait };
         double waitForReturn = _experiment.Cluster.WaitForReturn ?? usual.WaitForReturn;
@@ -275,6 +280,12 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
             WaitForReturn = WasOver ? Math.Max(ShortWait, waitForReturn) : waitForReturn,
         };
     }
+
+    /// <summary>The digest by which an earlier release named this study in the checkpoints; null where none did.</summary>
+    private string? StoredDigest() =>
+        _request.Checkpoints is { } checkpoints && StudyStateFile.HashesIn(checkpoints.Folder, _request.Name) is { } stored
+            ? StudyDigest.Earlier(_experiment).Select(digest => Convert.ToHexStringLower(digest)).FirstOrDefault(stored.Contains)
+            : null;
 
     /// <summary>Whether the files in the output folder are this study's. Earlier releases did not stamp them.</summary>
     private bool HasOwnFiles(RunFolder folder)

@@ -26,25 +26,32 @@ internal static class StudyDigest
     ];
 
     /// <summary>The hash of all that the set-up depends on; 32 bytes.</summary>
-    public static byte[] Of(Experiment experiment)
-    {
-        string edges = string.Join(' ', SiteCount.GraphOf(experiment)?.Edges.Select(edge => $"{edge.I}-{edge.J}") ?? []);
-        return Hash($"gossip study 1\n{edges}\n{Lines(experiment, key => !IsIn(key, s_own) && !IsIn(key, s_ofEnd))}");
-    }
+    public static byte[] Of(Experiment experiment) => Of(experiment, experiment.HashedSettings());
+
+    /// <summary>The hashes that earlier releases, with their other defaults, may have had for the same file.</summary>
+    public static IEnumerable<byte[]> Earlier(Experiment experiment) =>
+        Support.AsynchronousDefaults.Earlier(experiment.HashedSettings()).Select(settings => Of(experiment, settings));
 
     /// <summary>A short hash of when a run ends and what it measures, and of further texts.</summary>
     public static string OfEnd(Experiment experiment, params IEnumerable<string> further) =>
-        Convert.ToHexStringLower(Hash($"{Lines(experiment, key => IsIn(key, s_ofEnd))}\n{string.Join('\n', further)}"), 0, 8);
+        Convert.ToHexStringLower(
+            Hash($"{Lines(experiment.HashedSettings(), key => IsIn(key, s_ofEnd))}\n{string.Join('\n', further)}"),
+            0,
+            8
+        );
 
     /// <summary>Whether a key is one of some keys, or lies below one.</summary>
     public static bool IsIn(string key, IEnumerable<string> sections) =>
         sections.Any(section => $"{key}.".StartsWith($"{section}.", StringComparison.Ordinal));
 
-    private static string Lines(Experiment experiment, Func<string, bool> counts) =>
-        string.Join(
-            '\n',
-            experiment.HashedSettings().Where(setting => counts(setting.Key)).Select(setting => $"{setting.Key}={setting.Value}")
-        );
+    private static byte[] Of(Experiment experiment, IEnumerable<KeyValuePair<string, string>> settings)
+    {
+        string edges = string.Join(' ', SiteCount.GraphOf(experiment)?.Edges.Select(edge => $"{edge.I}-{edge.J}") ?? []);
+        return Hash($"gossip study 1\n{edges}\n{Lines(settings, key => !IsIn(key, s_own) && !IsIn(key, s_ofEnd))}");
+    }
+
+    private static string Lines(IEnumerable<KeyValuePair<string, string>> settings, Func<string, bool> counts) =>
+        string.Join('\n', settings.Where(setting => counts(setting.Key)).Select(setting => $"{setting.Key}={setting.Value}"));
 
     private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
 }

@@ -17,12 +17,15 @@ internal sealed class StudyStateFile(string folder, string site, string study)
     public static bool IsIn(string folder, string site) => Copies(folder, site).Any(File.Exists);
 
     /// <summary>Whether the site's stored state in a folder is intact, and belongs to another invitation.</summary>
-    public static bool IsOfOther(string folder, string site, string invitation)
+    public static bool IsOfOther(string folder, string site, string invitation) => HashesIn(folder, site)?.Contains(invitation) == false;
+
+    /// <summary>The hashes that name the study of a site's stored state; null where the folder has no intact state.</summary>
+    public static string[]? HashesIn(string folder, string site)
     {
         if (ChecksummedFile.Newest(Copies(folder, site)) is not { } whole)
-            return false;
+            return null;
         using BinaryReader from = ChecksummedFile.Open(whole);
-        return from.ReadString() == Mark && !from.ReadString().Split(' ').Contains(invitation);
+        return from.ReadString() == Mark ? from.ReadString().Split(' ') : null;
     }
 
     public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), DiskFile.Delete);

@@ -54,6 +54,14 @@ public sealed partial class Document
     /// <summary>The same file with further changes, not read yet.</summary>
     internal Func<IEnumerable<Change>, Document> With { get; private set; } = null!;
 
+    /// <summary>The same file with defaults that depend on other keys, not read yet. <see cref="With"/> leaves them open again.</summary>
+    internal Document WithDefaults(IEnumerable<Change> defaults)
+    {
+        Document filled = With(defaults);
+        filled.With = With;
+        return filled;
+    }
+
     /// <summary>Reads YAML; <paramref name="name"/> is what mistakes are told under.</summary>
     public static Document Parse(string text, string name, IEnumerable<string>? changes = null) =>
         Parse(text, name, (changes ?? []).Select(Change.OfOption));

@@ -65,6 +65,12 @@ public sealed class FederatedSetup : Setup
     internal override Problem Data => Problem;
 
     /// <inheritdoc/>
+    internal override IEnumerable<int> UnheardNodes => Federation.ShutOut;
+
+    /// <inheritdoc cref="LocalUpdates.EarlierRate"/>
+    private double? EarlierRate { get; init; }
+
+    /// <inheritdoc/>
     internal override double StepSize => Federation.Method is { Local: { Optimizer: Sgd } local, Protocol: null, Server: PlainServer, ServerRate: var η } && (η == 1 || local.Steps == 1) ? η * local.Rate : double.NaN;
 
     /// <inheritdoc/>
@@ -128,6 +134,7 @@ public sealed class FederatedSetup : Setup
             ? federation with { AverageFrom = Math.Max(1, (long)(left * rounds + 1e-9)) }
             : federation with { Averaged = new(left, horizon, method, times, federation.Importance, experiment.Seed, graph) };
         double[]? point = StartingPoints.OfServer(experiment, problem);
+        double? earlierRate = LocalUpdates.EarlierRate(experiment, problem, federation, point, options.Sites);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
         federation = federation with { Method = Protocols.In(experiment, federation) };
         if (own is null && !options.OnlyPredicts && experiment.Stop.Goals?.ContainsKey("rounds") != true)
@@ -136,7 +143,7 @@ public sealed class FederatedSetup : Setup
         if (account is not null) federation = new Protection(experiment, account, options).WithServer(federation);
         problem = Liars.Without(experiment, problem);
         if (own is null) options.Begin("computing the optimum");
-        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account };
+        FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account, EarlierRate = earlierRate };
         if (own is not null) return setup;
         if (setup.KnowsOptimum) _ = problem.Optimum;
         options.Begin("hashing the data");
@@ -252,7 +259,7 @@ public sealed class FederatedSetup : Setup
         Start = Point,
         Secure = Experiment.Exchange.SecureAggregation,
         IsMeasured = Experiment.Clients.IsMeasured,
-        Digest = ClusterDigest.OfFederated(Experiment, Federation),
+        Digest = ClusterDigest.OfFederated(Experiment, Federation, EarlierRate),
     };
 
     /// <summary>|x̃* − x*| for the optimum x̃* of Σ q̃ᵢ fᵢ; NaN where it is not known.</summary>
@@ -308,6 +315,14 @@ public sealed class FederatedSetup : Setup
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
             yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";
+        if (Experiment is { Clients.IsMeasured: true, Profile.HasAsynchronousRounds: true })
+        {
+            if (Federation.Method is { Weights: IdenticalWeights } or { Trigger: BufferTrigger { StalenessExponent: > 0 } })
+                yield return "these weights favour fast clients: round times are measured, so the bias is known only afterwards (effective_client_weights)";
+            yield break;
+        }
+        if (Federation.ShutOut.ToArray() is [_, ..] shutOut)
+            yield return $"method.max-staleness drops more than three quarters of the updates of {(shutOut.Length == 1 ? "client" : "clients")} {NodeList.Text(shutOut)}, whose data weigh less or nothing; raise the limit, or lower method.concurrency";
         double[] expected = Federation.ExpectedSurrogate();
         double bias = Surrogate.Bias(expected, Federation.Importance);
         if (bias < 1e-6) yield break;

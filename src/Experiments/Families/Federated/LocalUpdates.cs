@@ -60,6 +60,14 @@ internal static class LocalUpdates
         return update with { Rate = rate };
     }
 
+    /// <summary>The default step size of releases that capped no weight, which their checkpoints hash; null where no cap changes it.</summary>
+    public static double? EarlierRate(Experiment experiment, Problem problem, Federation federation, double[]? start, ISites? sites)
+    {
+        if (!experiment.Runtime.IsReal || experiment.Profile.Local!.Rate is not null || !federation.ShutOut.Any()) return null;
+        double[] uncapped = Weighting.Of(federation.Method, federation.Importance, federation.UpdatesPerRound[0]);
+        return Of(experiment, problem, federation with { Weights = [uncapped], AppliedShares = null }, start, sites).Rate;
+    }
+
     /// <summary>The update by a program's optimizer, with room for the state that clients keep.</summary>
     private static LocalUpdate WithState(Experiment experiment, Problem problem, LocalUpdate update)
     {

@@ -18,6 +18,9 @@ internal sealed record MethodProfile
     /// <summary>Whether clients send their updates to servers.</summary>
     public bool HasServer { get; private init; }
 
+    /// <summary>Whether a server ends its rounds without waiting for particular clients.</summary>
+    public bool HasAsynchronousRounds { get; private init; }
+
     /// <summary>Whether nodes learn from streams, and are measured by their regret.</summary>
     public bool IsOnline { get; private init; }
 
@@ -74,6 +77,7 @@ internal sealed record MethodProfile
             ServerOptions server => new()
             {
                 HasServer = true,
+                HasAsynchronousRounds = server.Trigger is not CohortTrigger,
                 Local = server.Local,
                 Aggregator = server.Aggregator,
                 Scheduled = server.Local,

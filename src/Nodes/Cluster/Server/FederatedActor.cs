@@ -45,7 +45,7 @@ internal sealed class FederatedActor : UntypedActor
                 break;
             case CheckTimeouts check:
                 _lag += (check.Take() - _lag) / 16;
-                (_process.Unit, _process.Pace) = (_host.Learn(Need(), _lag), _host.Pace);
+                (_process.Unit, _process.Pace) = (_host.Learn(_process.Need(_seconds), _lag), _host.Pace);
                 if (!_host.IsStill) BeginHeld();
                 _process.Beat(time, now);
                 if (_process.Term > 0) _host.HasServer();
@@ -76,23 +76,6 @@ internal sealed class FederatedActor : UntypedActor
     {
         foreach (RoundTask task in _held) Begin(task);
         _held.Clear();
-    }
-
-    /// <summary>
-    /// How long a unit of time has to be for the clients, in seconds: a local round and all that is to be sent for it must fit into
-    /// the time that it is to take.
-    /// </summary>
-    private double Need()
-    {
-        const double Room = 1.5;
-        double longest = 0;
-        double interval = _federation.Method.Trigger is Methods.Federated.TimerTrigger timer ? timer.Interval : double.PositiveInfinity;
-        foreach (LiveClient client in _process.Clients)
-        {
-            double time = _host.All.IsMeasured ? 1 : Math.Min(interval, _federation.Times.Nominal[client.Id]);
-            longest = Math.Max(longest, (_seconds.GetValueOrDefault(client.Id) + (_host.All.Secure is null ? client.SettleSeconds : _process.Server.Held?.SecureSeconds ?? 0)) / time);
-        }
-        return _host.All.IsMeasured ? longest : Room * longest;
     }
 
     private FederatedLook Look(double time, double now, Detail detail)

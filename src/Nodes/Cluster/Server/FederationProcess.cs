@@ -10,6 +10,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// </summary>
 internal sealed class FederationProcess : IDisposable
 {
+    private readonly LiveFederation _all;
     private readonly ServerMessageWriter _mail;
     private readonly CodedPost? _coded;
     private readonly Dictionary<int, LiveClient> _clients;
@@ -24,7 +25,7 @@ internal sealed class FederationProcess : IDisposable
     /// <param name="settled">Told every update of its clients that the server has settled.</param>
     public FederationProcess(LiveFederation all, IReadOnlyList<int> clients, uint incarnation, IMessageSender post, Action<int, long, double[]> compute, LeaderCallbacks calls, Action<int, long>? settled = null)
     {
-        Seat = clients.Min();
+        (_all, Seat) = (all, clients.Min());
         _coded = all.Federation.Compression is { } compression ? new(compression, all.Federation, post) : null;
         _mail = new(Seat, _coded ?? post);
         Kept = new(ReplicatedServerState.Size(all.Federation), _mail) { Incarnation = incarnation };
@@ -59,6 +60,25 @@ internal sealed class FederationProcess : IDisposable
     {
         get => _mail.Unit;
         set => _mail.Unit = value;
+    }
+
+    /// <summary>
+    /// How long a unit of time has to be for the clients, in seconds: a local round and all that is to be sent for it must fit into
+    /// the time that it is to take. Where times are measured, the slowest round takes a unit.
+    /// </summary>
+    /// <param name="seconds">How long each client computes for a local round, as far as that is known.</param>
+    public double Need(IReadOnlyDictionary<int, double> seconds)
+    {
+        const double Room = 1.5;
+        double longest = 0;
+        double interval = _all.Federation.Method.Trigger is Methods.Federated.TimerTrigger timer ? timer.Interval : double.PositiveInfinity;
+        foreach (LiveClient client in _clients.Values)
+        {
+            double time = _all.IsMeasured ? 1 : Math.Min(interval, _all.Federation.Times.Nominal[client.Id]);
+            double sending = _all.Secure is null ? client.SettleSeconds : Server.Held?.SecureSeconds ?? 0;
+            longest = Math.Max(longest, (seconds.GetValueOrDefault(client.Id) + sending) / time);
+        }
+        return _all.IsMeasured ? longest : Room * longest;
     }
 
     /// <summary>The process is no member any more, and is to come back as another incarnation with what its clients have in hand.</summary>

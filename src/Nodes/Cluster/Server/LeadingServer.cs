@@ -33,6 +33,7 @@ internal sealed class LeadingServer : IDisposable
     private readonly bool[] _isPresent, _isGathered;
     private readonly double[] _freeAt, _due, _difference, _modelWithControl;
     private readonly Dictionary<int, (EdgeHeader Header, double[] Vector)> _early = [];
+    private readonly HashSet<int> _shutOut = [];
     private IReadOnlyList<int> _excluded = [];
     private double[] _sent, _settled;
     private List<int> _changed = [], _telling = [];
@@ -45,7 +46,7 @@ internal sealed class LeadingServer : IDisposable
     public LeadingServer(LiveFederation all, LeaderElection from, Replica own, ServerMessageWriter mail, LeaderCallbacks calls)
     {
         (_all, _term, _own, _mail, _calls) = (all, from.Term, own, mail, calls);
-        _book = new(all);
+        _book = new(all, () => mail.Time);
         _replication = new(_term, mail);
         _secure = all.Secure is null ? null : new(all.Federation, _term, mail);
         int clients = all.Federation.Clients, numbers = ReplicatedServerState.Size(all.Federation);
@@ -114,6 +115,11 @@ internal sealed class LeadingServer : IDisposable
         foreach (MemberEntry member in roll.Members)
             if (!member.IsLeaving)
                 foreach (int client in member.Clients.Except(_excluded)) _isPresent[client] = true;
+        if (Server.Credits is { } credits)
+        {
+            _isPresent.CopyTo(credits.IsPresent, 0);
+            foreach (int client in roll.Members.Where(member => !member.IsReachable).SelectMany(member => member.Clients)) credits.IsPresent[client] = false;
+        }
         for (int i = 0; i < Lines.Length; i++)
         {
             if (_isPresent[i] || Lines[i].Phase != ClientPhase.Out) continue;
@@ -201,7 +207,12 @@ internal sealed class LeadingServer : IDisposable
         vector.CopyTo(_difference);
         if (_calls.Screen is { } screen && LengthOf(i, control) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
         else _book.Control?.Receive(i, header.Sequence, control);
-        if (Server.Receive(i, _difference, StrideOf(i), baseRound: (long)header.Era) is not { } weight) return;
+        if (Server.Receive(i, _difference, StrideOf(i), baseRound: (long)header.Era) is not { } weight)
+        {
+            if (Server.Credits?.IsShutOut(i) == true && _shutOut.Add(i))
+                _calls.Notice($"method.max-staleness drops update after update of client {i}, so its data weigh less or nothing; raise the limit");
+            return;
+        }
         _isGathered[i] = true;
         _calls.Counted?.Invoke(new(_term, Version + 1, header.Sequence, new(at, i, State.Rounds, (long)header.Era, weight)), vector);
         if (Server.IsFull) Close(at);
@@ -359,7 +370,7 @@ internal sealed class LeadingServer : IDisposable
         _replication.End(now);
         (_sent, _settled) = (_settled, _sent);
         (_settledRounds, SettledVersion, _isSettled) = (_sentRounds, Version, true);
-        foreach (int i in _telling) Tell(i, _book.LineIn(_settled, i));
+        foreach (int i in _telling.Distinct()) Tell(i, _book.LineIn(_settled, i));
         _telling.Clear();
     }
 

@@ -21,7 +21,7 @@ internal sealed class LiveClient
     private ulong _term;
     private int _server = -1;
     private long _round = -1, _base;
-    private double _due, _sentAt = double.NegativeInfinity, _silence = 0.25;
+    private double _due, _deliveredAt, _sentAt = double.NegativeInfinity, _silence = 0.25;
     private RoundTrip _trip = new(0.1, 0.05);
     private bool _isRepeated;
 
@@ -117,7 +117,7 @@ internal sealed class LiveClient
     /// <summary>To be called often.</summary>
     public void Beat(double now)
     {
-        if (_stage == Stage.Resting && now >= _due) Deliver();
+        if (_stage == Stage.Resting && now >= _due) Deliver(now);
         if (_server < 0) return;
         switch (_stage)
         {
@@ -153,23 +153,20 @@ internal sealed class LiveClient
         _compute(Id, _round, _slot);
     }
 
-    private void Deliver()
+    private void Deliver(double now)
     {
-        _stage = Stage.Delivering;
+        (_stage, _deliveredAt) = (Stage.Delivering, now);
         (_sentAt, _isRepeated) = (double.NegativeInfinity, false);
-        _trip.Answered();
     }
 
     private void Answered(double now)
     {
         if (_stage == Stage.Delivering)
         {
-            if (!_isRepeated && double.IsFinite(_sentAt))
-            {
-                _trip.Learn(now - _sentAt);
-                SettleSeconds = _trip.Mean;
-            }
-            _trip.Answered();
+            // after a resend, the longer deadline stays: else a link that has slowed would never be timed again (Karn's rule)
+            if (!_isRepeated && double.IsFinite(_sentAt)) _trip.Learn(now - _sentAt);
+            // a measured round includes its resends
+            SettleSeconds = _all.IsMeasured ? SettleSeconds + (now - _deliveredAt - SettleSeconds) / 8 : _trip.Measured;
             Settled?.Invoke(Id, _round);
         }
         (_sentAt, _silence) = (now, 0.25);

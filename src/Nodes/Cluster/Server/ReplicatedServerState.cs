@@ -15,12 +15,14 @@ internal sealed class ReplicatedServerState : IDisposable
     private const int NumbersEach = 3;
     private readonly byte[] _bytes;
 
-    /// <summary>The book before the first round.</summary>
-    public ReplicatedServerState(LiveFederation all)
+    /// <summary>The book before the first round; <paramref name="time"/> gives the time of the run.</summary>
+    public ReplicatedServerState(LiveFederation all, Func<double> time)
     {
         Federation f = all.Federation;
         State = new(f.Clients, f.Dimension, all.Start);
-        Server = new(f.Method, f.Importance, f.Weights[0], f.Seed, f.IsAveraged, State);
+        Func<long, bool> isAveraged = all.IsMeasured && f.Averaged is { } share ? _ => time() >= share.From : f.IsAveraged;
+        bool hasCredits = all.IsMeasured && f.Method is { Weights: EstimatedWeights, Trigger: not CohortTrigger };
+        Server = new(f.Method, f.Importance, f.Weights[0], f.Seed, isAveraged, State) { Credits = hasCredits ? new(f.Method.Trigger, State.Gap) : null };
         Lines = new ClientEntry[f.Clients];
         Array.Fill(Lines, new(-1, ClientPhase.Idle, double.NaN));
         _bytes = new byte[sizeof(double) * (Size(f) - NumbersEach * f.Clients - ServerControl.Size(f) - Tally.Length)];

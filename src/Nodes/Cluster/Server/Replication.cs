@@ -4,14 +4,21 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>
-/// Brings versions of the server's state, one at a time, to the two oldest other members. What a version says is told to
-/// nobody before both keep it.
+/// Brings versions of the server's state, one at a time, to two other members, the keepers. What a version says is told to
+/// nobody before two keep it. The keepers are the oldest members at first. Now and then, and when a keeper is late, a version also
+/// goes to a spare member. The first two that answer are the keepers from then on, so one slow link does not slow all clients.
 /// </summary>
 internal sealed class Replication(ulong term, ServerMessageWriter mail)
 {
     private const int Copies = 2;
+
+    /// <summary>One of so many versions goes to a spare member, although no keeper is late.</summary>
+    private const int TrialEvery = 32;
     private readonly Dictionary<(int Seat, uint Incarnation), long> _kept = [];
-    private MemberEntry[] _keepers = [];
+
+    /// <summary>The other members that can be reached: the keepers, then the spare ones.</summary>
+    private MemberEntry[] _members = [];
+    private int _trials;
     private RoundTrip _trip = new(0.1, 0.05);
     private long _version;
     private double _sentAt;
@@ -20,8 +27,8 @@ internal sealed class Replication(ulong term, ServerMessageWriter mail)
     /// <summary>Whether a version is on its way.</summary>
     public bool IsUnderWay { get; private set; }
 
-    /// <summary>Whether all that are to keep the version on its way do.</summary>
-    public bool IsDone => IsUnderWay && _keepers.All(IsKept);
+    /// <summary>Whether enough members keep the version on its way.</summary>
+    public bool IsDone => IsUnderWay && _members.Count(IsKept) >= Keepers.Length;
 
     /// <summary>How long it takes, in seconds.</summary>
     public double Seconds => _trip.Mean;
@@ -29,12 +36,14 @@ internal sealed class Replication(ulong term, ServerMessageWriter mail)
     /// <summary>States sent again.</summary>
     public long Resends { get; private set; }
 
+    private ReadOnlySpan<MemberEntry> Keepers => _members.AsSpan(0, Math.Min(Copies, _members.Length));
+
     /// <summary>The members have changed; true where a state has to be brought to somebody new.</summary>
     public bool See(MemberList roll, ReadOnlySpan<double> underWay)
     {
-        MemberEntry[] keepers = [.. roll.Members.Where(m => m.Seat != mail.Seat && m is { IsReachable: true, IsLeaving: false }).Take(Copies)];
-        bool isNew = keepers.Any(k => !_keepers.Any(old => old.Seat == k.Seat && old.Incarnation == k.Incarnation));
-        _keepers = keepers;
+        HashSet<(int, uint)> before = [.. _members.Take(Copies).Select(KeyOf)];
+        _members = [.. roll.Members.Where(m => m.Seat != mail.Seat && m is { IsReachable: true, IsLeaving: false }).OrderBy(m => !before.Contains(KeyOf(m)))];
+        bool isNew = !before.IsSupersetOf(_members.Take(Copies).Select(KeyOf));
         if (isNew && IsUnderWay) Send(underWay);
         return isNew && !IsUnderWay;
     }
@@ -44,14 +53,16 @@ internal sealed class Replication(ulong term, ServerMessageWriter mail)
     {
         (IsUnderWay, _version, _sentAt, _isRepeated) = (true, version, now, false);
         Send(state);
+        if (version % TrialEvery == 0) SendToSpare(state);
     }
 
     /// <summary>The version is where it ought to be.</summary>
     public void End(double now)
     {
         IsUnderWay = false;
-        if (_keepers.Length > 0 && !_isRepeated) _trip.Learn(now - _sentAt);
-        _trip.Answered();
+        // after a resend, the longer deadline stays: else a link that has slowed would never be timed again (Karn's rule)
+        if (_members.Length > 0 && !_isRepeated) _trip.Learn(now - _sentAt);
+        if (!_members.Take(Copies).All(IsKept)) _members = [.. _members.OrderBy(member => !IsKept(member))];
     }
 
     /// <summary>A member keeps a version.</summary>
@@ -69,13 +80,24 @@ internal sealed class Replication(ulong term, ServerMessageWriter mail)
         (_sentAt, _isRepeated) = (now, true);
         Resends++;
         Send(underWay);
+        SendToSpare(underWay);
     }
 
-    private bool IsKept(MemberEntry keeper) => _kept.GetValueOrDefault((keeper.Seat, keeper.Incarnation), -1) >= _version;
+    private static (int, uint) KeyOf(MemberEntry member) => (member.Seat, member.Incarnation);
+
+    private bool IsKept(MemberEntry keeper) => _kept.GetValueOrDefault(KeyOf(keeper), -1) >= _version;
+
+    /// <summary>The spare members take turns.</summary>
+    private void SendToSpare(ReadOnlySpan<double> state)
+    {
+        if (_members.Length <= Copies) return;
+        _trials = (_trials + 1) % (_members.Length - Copies);
+        mail.Send(EdgeMessageKind.State, _members[Copies + _trials].Seat, term, 0, _version, state);
+    }
 
     private void Send(ReadOnlySpan<double> state)
     {
-        foreach (MemberEntry keeper in _keepers)
+        foreach (MemberEntry keeper in Keepers)
             if (!IsKept(keeper)) mail.Send(EdgeMessageKind.State, keeper.Seat, term, 0, _version, state);
     }
 }

@@ -37,6 +37,10 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
 
     private bool HasBegun => _hasTrained || _replicator.Log.Confirmed > 0;
 
+    /// <summary>Seconds until this member would go on without the missing ones. Before and after the training, it always waits for them.</summary>
+    private double PatienceLeft =>
+        plan.TrainsWithoutAbsent && _hasTrained && _replicator.Log.On(Decision.Result) is null ? 0 : _patience.Left(site.Now);
+
     /// <summary>The decision on a topic, when there is one.</summary>
     /// <exception cref="InputException">This member's share does not fit the others.</exception>
     public Task<Decision> Ask(Question question)
@@ -92,7 +96,7 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
     {
         bool ends = all.Any(member => member.WantsResult);
         bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.IsImpatient));
-        site.Stand(quorum, _patience.Left(site.Now), ends);
+        site.Stand(quorum, PatienceLeft, ends);
         if (HearTrouble(round, all))
             return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
@@ -166,7 +170,7 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
             Topic = _asked?.Question.Awaited,
             SettingsHash = site.SettingsHash,
             WantsResult = plan.WantsResult,
-            IsImpatient = _patience.Left(site.Now) <= 0,
+            IsImpatient = PatienceLeft <= 0,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
         };

@@ -16,6 +16,9 @@ internal sealed record StudyPlan(int Nodes, Graph? Graph)
     /// <summary>Seconds to wait for members that have gone: long enough for a reboot.</summary>
     public double WaitForReturn { get; init; } = 600;
 
+    /// <summary>Whether a majority that has begun to train goes on at once without members that have gone.</summary>
+    public bool TrainsWithoutAbsent { get; init; }
+
     /// <summary>The names of the graph's nodes; empty where they have none.</summary>
     public IReadOnlyList<string> NodeNames => Graph?.Names ?? [];
 }

@@ -21,6 +21,9 @@ public sealed class AveragedShare(double left, double horizon, FederatedMethod m
     private double _time;
     private long _first;
 
+    /// <summary>The time from which models count, for runs whose rounds no schedule foretells.</summary>
+    internal double From => left * horizon;
+
     /// <summary>Whether the model after so many rounds counts.</summary>
     public bool Has(long model)
     {

@@ -35,6 +35,12 @@ public sealed record Federation
     /// <summary>The mean factor by which staleness lowers each client's weight; null where it does not.</summary>
     internal double[]? Discounts { get; private init; }
 
+    /// <summary>The share of each client's updates that are not dropped as stale; null without a limit on staleness.</summary>
+    internal double[]? AppliedShares { get; init; }
+
+    /// <summary>The clients that lose so many updates as stale that their weights cannot make up for it.</summary>
+    internal IEnumerable<int> ShutOut => Enumerable.Range(0, Clients).Where(client => AppliedShares?[client] * Weighting.MostCompensation < 1);
+
     /// <summary>The root seed of times and cohorts.</summary>
     public required ulong Seed { get; init; }
 
@@ -95,9 +101,9 @@ public sealed record Federation
         if (method.Trigger is BufferTrigger { Size: var c } && (c < 1 || c > clients)) throw new ArgumentException($"a buffer of {c} for {clients} clients");
         if (method.Trigger is BufferTrigger { Concurrency: < 1 } or BufferTrigger { MaxStaleness: < 0 }) throw new ArgumentException("a concurrency below 1, or a staleness below 0, admits no update");
         ClientRouting around = ClientRouting.Of(graph, clients);
-        double[][] updates = Participation.Expected(method.Trigger, times, Weighting.Expected(method.Weights, importance)) is { } closed
-            ? [.. around.Clients.Select(heard => heard.Select(i => closed[i]).ToArray())]
-            : FederationSchedule.Of(method, times, importance, seed, horizon, graph, played).UpdatesPerRound();
+        double[]? closed = Participation.Expected(method.Trigger, times, Weighting.Expected(method.Weights, importance));
+        FederationSchedule? counted = closed is null ? FederationSchedule.Of(method, times, importance, seed, horizon, graph, played) : null;
+        double[][] updates = counted?.UpdatesPerRound() ?? [.. around.Clients.Select(heard => heard.Select(i => closed![i]).ToArray())];
         return new()
         {
             Method = method,
@@ -105,16 +111,21 @@ public sealed record Federation
             Importance = importance,
             Times = times,
             Graph = graph,
-            Weights = [.. updates.Select((φ, s) => Weighting.Of(method, graph is null ? importance : MixingWeights.Row(graph, s).Weights, φ))],
+            Weights = [.. updates.Select((φ, s) => Weighting.Of(method, graph is null ? importance : MixingWeights.Row(graph, s).Weights, Floored(φ, counted?.AppliedShares)))],
             UpdatesPerRound = updates,
+            AppliedShares = counted?.AppliedShares,
             Discounts = FederationSchedule.Discounts(method, times, importance, seed, horizon),
             Seed = seed,
         };
     }
 
+    /// <summary>The φᵢ that weights divide by. It is raised for clients that are <see cref="ShutOut"/>, which caps their weights.</summary>
+    private static double[] Floored(double[] φ, double[]? appliedShares) =>
+        appliedShares is null ? φ : [.. φ.Zip(appliedShares, (each, share) => each > 0 ? each / Math.Min(1, Weighting.MostCompensation * share) : 0)];
+
     /// <summary>The weights at a server in the long run: estimated ones begin at pᵢ and grow to pᵢ/φᵢ.</summary>
     private double[] ExpectedWeights(int server) =>
-        Method.Weights is EstimatedWeights ? [.. ImportanceAt(server).Zip(UpdatesPerRound[server], (p, φ) => φ > 0 ? p / φ : 0)] : Weights[server];
+        Method.Weights is EstimatedWeights ? [.. ImportanceAt(server).Zip(Floored(UpdatesPerRound[server], AppliedShares), (p, φ) => φ > 0 ? p / φ : 0)] : Weights[server];
 
     /// <summary>Mixing keeps the mean of the models, so what a client counts for it is what it counts at all servers together.</summary>
     private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts)

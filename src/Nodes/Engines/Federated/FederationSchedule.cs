@@ -10,6 +10,9 @@ namespace Gossip.Nodes.Federated;
 /// <param name="Counts">Updates of each client in these rounds, by server and by client among those that it hears, ascending.</param>
 public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyList<long[]> Counts)
 {
+    /// <summary>The share of each client's updates that were not dropped as stale; null without a limit on staleness.</summary>
+    internal double[]? AppliedShares { get; private init; }
+
     /// <summary>The schedule of a method up to and including a time; <paramref name="played"/> is told the end of every round.</summary>
     public static FederationSchedule Of(
         FederatedMethod method, ClientDurations times, IReadOnlyList<double> importance, ulong seed, double until, Graph? graph = null, Action<double>? played = null)
@@ -24,7 +27,9 @@ public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyLis
             played?.Invoke(time);
         });
         play.Run(until);
-        return new(play.Rounds, updates);
+        if (method.Trigger is not BufferTrigger { MaxStaleness: not null }) return new(play.Rounds, updates);
+        IEnumerable<(long Applied, long, long, long Dropped)> tallies = Enumerable.Range(0, times.Clients).Select(play.State.Server.Staleness!.Of);
+        return new(play.Rounds, updates) { AppliedShares = [.. tallies.Select(own => own.Dropped == 0 ? 1 : (double)own.Applied / (own.Applied + own.Dropped))] };
     }
 
     /// <summary>The mean of (1 + τ)^−a over each client's updates at one server, up to a time; null where staleness changes no weight.</summary>

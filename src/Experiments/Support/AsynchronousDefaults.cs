@@ -1,0 +1,52 @@
+using Gossip.Experiments.Settings;
+using Gossip.Experiments.Yaml;
+using Gossip.Methods.Federated;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>
+/// The defaults of an asynchronous server in real time: round times are measured, and weights are estimated. With the defaults of a
+/// simulation, all clients would take equally long, and so keep the pace of the slowest.
+/// </summary>
+internal static class AsynchronousDefaults
+{
+    private const string Times = "clients.round-times";
+    private const string Weights = "method.aggregation-weights";
+    private const string Estimated = "estimated";
+
+    /// <summary>The keys that the experiment's file leaves open; none where the file gives times, or needs them in advance.</summary>
+    public static IEnumerable<Change> Of(Experiment experiment)
+    {
+        if (experiment is not { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0 })
+            yield break;
+        Document file = experiment.Source;
+        bool hasWeights = file.Root.Child("method").Has("aggregation-weights");
+        bool measures = !file.Root.Child("clients").Has("round-times") && !NeedsKnownTimes(experiment, hasWeights);
+        if (measures)
+            yield return file.Default(Times, ClientSettings.Measured);
+        if (!hasWeights && (measures || experiment.Clients.IsMeasured))
+            yield return file.Default(Weights, Estimated);
+    }
+
+    /// <summary>The settings that releases without these defaults may have had for the same file. Their checkpoints carry hashes of them.</summary>
+    public static IEnumerable<KeyValuePair<string, string>[]> Earlier(IReadOnlyCollection<KeyValuePair<string, string>> settings)
+    {
+        if (!settings.Contains(new(Times, ClientSettings.Measured)))
+            yield break;
+        KeyValuePair<string, string>[] withEqualTimes = Replace(settings, Times, "F0");
+        yield return withEqualTimes;
+        if (settings.Contains(new(Weights, Estimated)))
+            yield return Replace(withEqualTimes, Weights, "unbiased");
+    }
+
+    /// <summary>Privacy plans its noise for a number of updates, and an aggregator has no weights that could make up for speed.</summary>
+    private static bool NeedsKnownTimes(Experiment experiment, bool hasWeights) =>
+        experiment.Clients is not { Law: null, LostUpdates: null, Reweighting: null }
+        || experiment.Nodes.Attack?.Slowness > 1
+        || experiment.Privacy is not null
+        || experiment.Profile.Aggregator is not null
+        || (hasWeights && experiment.Method is ServerOptions { Weights: UnbiasedWeights or GivenWeights });
+
+    private static KeyValuePair<string, string>[] Replace(IEnumerable<KeyValuePair<string, string>> settings, string key, string value) =>
+        [.. settings.Select(setting => setting.Key == key ? new(key, value) : setting)];
+}

@@ -1,0 +1,66 @@
+using System.Net;
+using System.Text.Json.Nodes;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Asynchronous FedAvg in real processes, with the defaults of real time.</summary>
+public sealed class Asynchronous_servers
+{
+    [FullFact]
+    public void Let_the_other_sites_train_while_one_is_away_and_take_it_back()
+    {
+        using ThreeSites sites = new(apart: false);
+        sites.Invite(
+            """
+            problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
+            clients: 3
+            method: async-fedavg
+            stop: { time: 1.0e+9 }
+            record: { every: 20 }
+            """
+        );
+        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
+        sites.WaitForTraining("oslo");
+
+        oslo.Signal(Running.Kill);
+        bern.Tells("going on without oslo");
+        WaitForMeasurements(sites, "graz", graz);
+        oslo = sites.Join("oslo");
+
+        WaitForMeasurements(sites, "oslo", oslo);
+    }
+
+    [FullFact]
+    public async Task End_with_code_1_when_they_diverge_without_an_output_folder()
+    {
+        using Lab lab = new();
+        lab.Write(
+            "fed.yaml",
+            """
+            problem: { loss: least-squares, data: shards, l2: 4, mu: 4, l: 10 }
+            clients: 8
+            method: { name: async-fedavg, local: { step-size: 1 } }
+            """
+        );
+        Dictionary<string, string> secret = new() { ["GOSSIP_SECRET"] = "together" };
+        Running first = lab.Start(secret, "node", "fed.yaml", "--nodes", "0-3", "--name", "a", "--http", "127.0.0.1:0");
+        string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
+        Running second = lab.Start(secret, "node", "fed.yaml", "--nodes", "4-7", "--name", "b", "--seeds", seed);
+
+        first.Tells("diverged: the model");
+        (HttpStatusCode code, string health) = await first.Get("health/live");
+
+        code.ShouldBe(HttpStatusCode.ServiceUnavailable);
+        health.ShouldContain("diverged");
+        (first.Code(), second.Code()).ShouldBe((1, 1), first.Said + second.Said);
+        second.Said.ShouldContain("diverged: the model");
+    }
+
+    private static void WaitForMeasurements(ThreeSites sites, string name, Running site)
+    {
+        int before = Rows();
+        Wait.Until(() => Rows() > before + 2, 60, () => site.Said);
+
+        int Rows() => File.ReadLines(sites[$"{name}/out/metrics.csv"]).Count();
+    }
+}
