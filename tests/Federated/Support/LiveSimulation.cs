@@ -24,6 +24,8 @@ internal sealed class LiveSimulation : IDisposable
     private readonly List<TermRecord> _terms = [];
     private readonly List<(UpdateRecord Record, double[] Difference)> _counted = [];
     private readonly HashSet<(int, long)> _settled = [];
+    private readonly Dictionary<int, double> _roundSeconds = [];
+    private double _unit = Unit, _unitSince, _timeThen;
     private Draws _draws;
     private long _order;
     private uint _incarnation;
@@ -45,6 +47,15 @@ internal sealed class LiveSimulation : IDisposable
     public int[] Lengths { get; } = new int[4];
 
     public double Now { get; private set; }
+
+    /// <summary>The time of the run, in units.</summary>
+    public double Time => _timeThen + (Now - _unitSince) / _unit;
+
+    /// <summary>How long a client computes for a local round, in seconds; null for a random time below 20 ms.</summary>
+    public Func<int, double>? RoundSeconds { get; set; }
+
+    /// <summary>The links of some processes to all others, by seat.</summary>
+    public Dictionary<int, Uplink> Uplinks { get; } = [];
 
     public int Processes => _lives.Count(l => l.IsAlive);
 
@@ -70,6 +81,22 @@ internal sealed class LiveSimulation : IDisposable
         Now = until;
     }
 
+    /// <summary>From now on, the unit of time follows what the processes need, as on a real cluster.</summary>
+    public void FollowNeeds() => At(Now + 0.1, () =>
+    {
+        Life[] living = [.. _lives.Where(l => l.IsAlive)];
+        double need = Nodes.Engines.Machines.UnitRule.TypicalGradients * living.Max(l => l.Process.Need(_roundSeconds));
+        (_timeThen, _unitSince) = (Time, Now);
+        _unit = Math.Clamp(need, _unit / 2, 4 * _unit);
+        foreach (Life life in living) life.Process.Pace = _unit;
+        FollowNeeds();
+    });
+
+    /// <summary>Does something after so many seconds.</summary>
+    public void After(double seconds, Action action) => At(Now + seconds, action);
+
+    public void Kill(int seat) => Kill(Living(seat));
+
     public void KillHolder() => Kill(Holder ?? _lives.First(l => l.IsAlive));
 
     public void KillAny() => Kill(_lives.Where(l => l.IsAlive).ElementAt(_draws.Below(Processes)));
@@ -86,12 +113,9 @@ internal sealed class LiveSimulation : IDisposable
     }
 
     /// <summary>A process stands still for a while, and then takes all that has come for it.</summary>
-    public void Freeze()
-    {
-        Life life = _lives.Where(l => l.IsAlive).ElementAt(_draws.Below(Processes));
-        life.FrozenUntil = Now + 6 * _draws.Uniform();
-        At(life.FrozenUntil, () => Look(life));
-    }
+    public void Freeze() => Freeze(_lives.Where(l => l.IsAlive).ElementAt(_draws.Below(Processes)), 6 * _draws.Uniform());
+
+    public void Freeze(int seat, double seconds) => Freeze(Living(seat), seconds);
 
     /// <summary>The network falls into two parts for a while, and each gives the other up.</summary>
     public void Split()
@@ -154,6 +178,14 @@ internal sealed class LiveSimulation : IDisposable
         foreach (Life life in _lives) life.Process.Dispose();
     }
 
+    private Life Living(int seat) => _lives.Single(l => l.IsAlive && l.Process.Seat == seat);
+
+    private void Freeze(Life life, double seconds)
+    {
+        life.FrozenUntil = Now + seconds;
+        At(life.FrozenUntil, () => Look(life));
+    }
+
     private void Kill(Life life)
     {
         life.IsAlive = false;
@@ -185,8 +217,10 @@ internal sealed class LiveSimulation : IDisposable
         Life life = null!;
         void Compute(int client, long round, double[] slot)
         {
-            At(Now + 0.02 * _draws.Uniform(), life, () =>
+            double seconds = RoundSeconds?.Invoke(client) ?? 0.02 * _draws.Uniform();
+            At(Now + seconds, life, () =>
             {
+                _roundSeconds[client] = seconds;
                 using LocalRound work = new(Federation);
                 int length = Padding.Of(Federation.Dimension);
                 work.Run(client, round, 0, slot.AsSpan(0, length), slot.AsSpan(length));
@@ -210,8 +244,6 @@ internal sealed class LiveSimulation : IDisposable
         });
     }
 
-    private double Time => Now / Unit;
-
     private void Every(Life life) => At(Now + 0.01, life, () =>
     {
         life.Process.Beat(Time, Now);
@@ -230,12 +262,19 @@ internal sealed class LiveSimulation : IDisposable
         if (header.Kind is EdgeMessageKind.Model or EdgeMessageKind.Update) Lengths[Math.Min(vector.Length, Lengths.Length - 1)]++;
         if (header.Kind == EdgeMessageKind.Update && _all.Secure is not null) vector.ShouldBeEmpty();
         if (_draws.Uniform() < _trouble) return;
+        double leaves = Now;
+        foreach (int seat in from.Clients.Contains(header.To) ? [] : (int[])[from.Process.Seat, header.To])
+        {
+            if (!Uplinks.TryGetValue(seat, out Uplink? link)) continue;
+            if (_draws.Uniform() < link.Loss) return;
+            leaves = link.Pass(leaves, isOutgoing: seat == from.Process.Seat);
+        }
         int copies = _draws.Uniform() < _trouble ? 2 : 1;
         for (int k = 0; k < copies; k++)
         {
             double delay = Math.Min(MostDelay, -MeanDelay * Math.Log(_draws.Uniform()));
             if (_draws.Uniform() < _trouble) delay = MostDelay * _draws.Uniform();
-            At(Now + delay, () =>
+            At(leaves + delay, () =>
             {
                 foreach (Life life in _lives.Where(l => l.IsAlive && l.Side == from.Side && l.Clients.Contains(header.To)).ToArray())
                     At(Now, life, () => life.Process.Receive(header, vector, Time, Now));
@@ -252,6 +291,29 @@ internal sealed class LiveSimulation : IDisposable
         if (Now < life.FrozenUntil) At(life.FrozenUntil, life, action);
         else action();
     });
+
+    /// <summary>A process's link to all others.</summary>
+    internal sealed class Uplink
+    {
+        private readonly double[] _freeAt = new double[2];
+
+        /// <summary>Seconds that a message travels.</summary>
+        public double Delay { get; set; }
+
+        /// <summary>Seconds for which a message fills its direction of the link, while later ones queue.</summary>
+        public double Occupation { get; set; }
+
+        /// <summary>The share of messages that are lost.</summary>
+        public double Loss { get; set; }
+
+        /// <summary>When a message arrives that enters the link at a time.</summary>
+        public double Pass(double time, bool isOutgoing)
+        {
+            ref double freeAt = ref _freeAt[isOutgoing ? 0 : 1];
+            freeAt = Math.Max(freeAt, time) + Occupation;
+            return freeAt + Delay;
+        }
+    }
 
     private sealed class Life(ImmutableArray<int> clients, uint incarnation, FederationProcess process)
     {
