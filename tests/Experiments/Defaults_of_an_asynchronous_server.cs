@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Federated;
+using Gossip.Nodes.Federated.Live;
 
 namespace Gossip.Experiments.Tests;
 
@@ -62,8 +63,16 @@ public sealed class Defaults_of_an_asynchronous_server : IDisposable
         using FederatedSetup earlier = FederatedSetup.Of(then);
         using FederatedSetup other = FederatedSetup.Of(_bench.Read(change, "clients.round-times=F80"));
 
-        EarlierDigests.Match(earlier.Digest.ToArray(), present.Digest.Span).ShouldBeTrue();
-        EarlierDigests.Match(other.Digest.ToArray(), present.Digest.Span).ShouldBeFalse();
+        TakesCheckpoint(present, of: earlier).ShouldBeTrue();
+        Should.Throw<InputException>(() => TakesCheckpoint(present, of: other));
         StudyDigest.Earlier(now).ShouldContain(digest => digest.SequenceEqual(StudyDigest.Of(then)));
+    }
+
+    private bool TakesCheckpoint(FederatedSetup setup, FederatedSetup of)
+    {
+        Replica replica = new(numbers: 1, mail: null!);
+        replica.Keep(term: 1, version: 1, [0]);
+        ServerCheckpoint.Write(_bench["kept"], seat: 0, of.Digest, replica);
+        return ServerCheckpoint.Find(_bench["kept"], seat: 0, setup.Digest.Span, replica, tallySize: 0);
     }
 }

@@ -163,8 +163,9 @@ internal sealed class LiveClient
     {
         if (_stage == Stage.Delivering)
         {
-            // after a resend, the longer deadline stays: else a link that has slowed would never be timed again (Karn's rule)
-            if (!_isRepeated && double.IsFinite(_sentAt)) _trip.Learn(now - _sentAt);
+            if (double.IsFinite(_sentAt)) _trip.Take(now - _sentAt, _isRepeated);
+            // a secure sum answers late on any link
+            if (Secure is not null) _trip.Answered();
             // a measured round includes its resends
             SettleSeconds = _all.IsMeasured ? SettleSeconds + (now - _deliveredAt - SettleSeconds) / 8 : _trip.Measured;
             Settled?.Invoke(Id, _round);

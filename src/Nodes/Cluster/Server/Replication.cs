@@ -60,8 +60,7 @@ internal sealed class Replication(ulong term, ServerMessageWriter mail)
     public void End(double now)
     {
         IsUnderWay = false;
-        // after a resend, the longer deadline stays: else a link that has slowed would never be timed again (Karn's rule)
-        if (_members.Length > 0 && !_isRepeated) _trip.Learn(now - _sentAt);
+        if (_members.Length > 0) _trip.Take(now - _sentAt, _isRepeated);
         if (!_members.Take(Copies).All(IsKept)) _members = [.. _members.OrderBy(member => !IsKept(member))];
     }
 

@@ -9,6 +9,7 @@ internal struct RoundTrip(double first, double least)
     private const double MostPatience = 64;
     private double _deviation = first / 2;
     private bool _isLearned;
+    private int _repeatsInRow;
     private double _patience = 1;
 
     /// <summary>The smoothed round trip.</summary>
@@ -19,6 +20,18 @@ internal struct RoundTrip(double first, double least)
 
     /// <summary>How long to wait for an answer now.</summary>
     public readonly double Deadline => _patience * Math.Max(least, Mean + 4 * _deviation);
+
+    /// <summary>
+    /// An answer came so long after the last sending of a message. A few repeated messages in a row are taken for losses. After more, the longer
+    /// deadline stays: else a link that has slowed would never be timed again (Karn's rule).
+    /// </summary>
+    public void Take(double seconds, bool isRepeated)
+    {
+        const int LikelyLosses = 4;
+        _repeatsInRow = isRepeated ? _repeatsInRow + 1 : 0;
+        if (!isRepeated) Learn(seconds);
+        else if (_repeatsInRow <= LikelyLosses) _patience = 1;
+    }
 
     /// <summary>An answer came after <paramref name="seconds"/>, to an offer that was sent only once.</summary>
     public void Learn(double seconds)
