@@ -80,8 +80,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all
   # for a method with a server:
-  aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far) | identical
-                            #   | a list of the clients' shares in the result, summing to 1
+  aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default
+                            #   with measured round times) | identical | a list of the clients' shares in the result, summing to 1
   server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03;
                             #   for adam less with stale models
   server:                   # how the server applies the aggregated update
@@ -406,8 +406,8 @@ edge-rates:                 # the exchange rates of the edges
 clients:                    # the clients of a server; weights also applies to the nodes of a graph
   count: null               # the number of clients that share one data file (problem.split)
   round-times: null         # the duration of local rounds: F0 to F99 (evenly from 1 down to that many percent less; client 0 is the slowest), a list,
-                            #   or a file of measured times, lines `client,time` | on a cluster also measured: the actual duration, with
-                            #   aggregation-weights: estimated; default F0
+                            #   or a file of measured times, lines `client,time` | on a cluster also measured: the actual duration, which is the
+                            #   default there for async-fedavg, fedbuff and fedfix with one server
   distribution: null        # the distribution around those means; default fixed: exponential | fixed | log-normal
   sigma: null               # log-normal: the standard deviation of ln(time); default 0.5
   lost-updates: null        # the probability that an update is lost and its client starts again; default 0
@@ -473,7 +473,8 @@ cluster:                    # options of a cluster in real time
     exclude: null           # exclude whoever is reported, without waiting for an operator; default false
   stable-after: null        # seconds for which a process must stay unreachable before the others expel it; default: 10 log10(processes), at least 5
   wait-to-start: null       # seconds that sites wait for one that has not arrived, before more than half of them start without it; default 3600
-  wait-for-return: null     # seconds that sites wait for one that has gone, before more than half of them finish without it; default 600
+  wait-for-return: null     # seconds that sites wait for one that has gone, before more than half of them finish without it; default 600. With
+                            #   async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default
 
 nodes:                      # simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)
   speed: null               # slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed

@@ -33,7 +33,7 @@ public sealed class Defaults_of_an_asynchronous_server : IDisposable
     [InlineData("clients.round-times=F80", "F80", "unbiased")]
     [InlineData("clients.distribution=exponential", "F0", "unbiased")]
     [InlineData("clients.lost-updates=0.1", "F0", "unbiased")]
-    [InlineData("method={ name: fedbuff, buffer: 3, aggregator: median }", "F0", "unbiased")]
+    [InlineData("method={ name: fedbuff, buffer: 3, aggregator: { kind: median, liars: 1 } }", "F0", "unbiased")]
     [InlineData("method={ name: fedfix, interval: 0.5 };graph=ring:4", "F0", "unbiased")]
     [InlineData("method=fedavg", "F0", "unbiased")]
     [InlineData("runtime=sequential", "F0", "unbiased")]

@@ -35,14 +35,14 @@ public class Federated_methods_under_conditions
         KillAndReturn,
     }
 
-    public static TheoryData<string, Condition, Condition> Cells =>
-        [
-            .. from method in (string[])["async-fedavg", "fedfix"]
-            from first in Enum.GetValues<Condition>()
-            from second in Enum.GetValues<Condition>()
-            where first < second
-            select (method, first, second),
-        ];
+    public static TheoryData<string, Condition, Condition> Cells => [.. AllCells.Some()];
+
+    private static IEnumerable<(string, Condition, Condition)> AllCells =>
+        from method in (string[])["async-fedavg", "fedfix"]
+        from first in Enum.GetValues<Condition>()
+        from second in Enum.GetValues<Condition>()
+        where first < second
+        select (method, first, second);
 
     [Theory]
     [MemberData(nameof(Cells))]

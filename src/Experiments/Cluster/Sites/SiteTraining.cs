@@ -154,7 +154,7 @@ internal sealed class SiteTraining : ISiteRun
         if (row.Time == 0)
             _startLoss = row["loss"];
         StopReason? verdict = ends ? Judge(row, measured.Model, reason) : null;
-        if (!ends && Experiment.Profile.HasServer)
+        if (!ends && Experiment.Profile.Local is not null)
             StopIfDiverged(row, measured.Model);
         if (reason is null && verdict is not null)
         {

@@ -66,17 +66,11 @@ public sealed record Machines
     /// <summary>Whether some nodes are slow or away.</summary>
     internal bool IsUneven => AwayShare > 0 || Speeds.Any(s => s != 1);
 
-    /// <summary>Sets the rates of a run's clocks, which are those of equal machines before.</summary>
-    internal Clocks.ClockTable Paced(Clocks.ClockTable clocks)
+    /// <summary>The ticks of each node's gradient clock in a unit of time.</summary>
+    internal double[] GradientRates()
     {
-        (double stretch, double presence) = (Stretch, Presence);
-        for (int c = 0; c < clocks.Count; c++)
-        {
-            if (c >= clocks.Nodes) clocks.Rate[c] /= presence * presence;
-            else if (TimesGradients) clocks.Rate[c] /= presence;
-            else clocks.Rate[c] *= (stretch > 1 ? Math.Min(1, stretch * Speeds[c]) : Speeds[c]) / presence;
-        }
-        return clocks;
+        double stretch = Stretch;
+        return [.. Speeds.Select(speed => (TimesGradients ? 1 : stretch > 1 ? Math.Min(1, stretch * speed) : speed) / Presence)];
     }
 
     /// <summary>The units of time that a gradient takes on each node, with <see cref="TimesGradients"/>.</summary>

@@ -40,7 +40,10 @@ public sealed record RunDefinition
     /// <summary>All its clocks.</summary>
     internal ClockTable Clocks()
     {
-        ClockTable clocks = new(Schedule, Seed, Method.TakesGradients);
-        return Machines?.Paced(clocks) ?? clocks;
+        ClockTable clocks = new(Schedule, Seed, Method.TakesGradients, Machines?.GradientRates());
+        // an exchange needs both of its nodes
+        double presence = Machines?.Presence ?? 1;
+        for (int edge = clocks.Nodes; edge < clocks.Count; edge++) clocks.Rate[edge] /= presence * presence;
+        return clocks;
     }
 }
