@@ -4,7 +4,7 @@ namespace Gossip.Methods;
 
 /// <summary>A method of nodes on a graph, without a server.</summary>
 [Choice("a method on a graph", "has no rounds; use stop.time")]
-public abstract record GossipOptions : MethodOptions
+public abstract record GossipOptions : MethodOptions, IRunsOnNodes
 {
     /// <summary>What sets it apart from others.</summary>
     public virtual Traits Traits => Traits.None;

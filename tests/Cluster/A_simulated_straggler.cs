@@ -97,14 +97,14 @@ public sealed class A_simulated_straggler : IDisposable
     }
 
     [FullFact]
-    public void Weighs_less_in_ad_psgd_as_the_result_says()
+    public void Counts_as_much_as_its_neighbour_in_ad_psgd()
     {
-        WriteModel(0.05);
-        _lab.Write("real.yaml", $"{Problem}method: {{ name: ad-psgd, step-size: 0.05 }}\nstop: {{ time: 200 }}");
+        WriteModel(0.02);
+        _lab.Write("real.yaml", $"{Problem}method: {{ name: ad-psgd, step-size: 0.1 }}\nstop: {{ time: 300 }}\nrecord: {{ state: true }}");
         Running run = _lab.Start("cluster", "real.yaml", "--processes", "2", "--out", "out");
         run.Code().ShouldBe(0, run.Said);
-        run.Tells("node 1 has time for only");
-        run.Tells("the data of node 1 weigh less in the model");
+        // The optima of the nodes are 0 and 1. By their gradients alone, they would agree on 0.2.
+        _lab.Estimates("out").Values.Average(x => x[0]).ShouldBe(0.5, 0.15);
     }
 
     /// <summary>The gradients per unit of time of both nodes, in virtual time.</summary>

@@ -118,7 +118,7 @@ public sealed class Gradients_that_take_time : IDisposable
         _bench.Run(changes);
 
         _bench.Estimates().Average(x => x[0]).ShouldBe(weighted, 0.05);
-        File.ReadAllText(_bench["out/report.html"]).ShouldContain("objectives of fast nodes count more");
+        File.ReadAllText(_bench["out/report.html"]).ShouldContain("their data do not count equally");
     }
 
     [Theory]

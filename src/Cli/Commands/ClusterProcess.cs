@@ -8,6 +8,7 @@ using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Outside;
@@ -203,6 +204,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             CheckpointEvery = experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
             LeastUnit = experiment.Cluster.MinTimeScale,
+            IsUnattended = Out is null && !WithParent,
+            DivergenceAdvice = GraphDescription.CureOfDivergence(experiment, problem: null),
             EndsAt = (WithParent ? experiment.Stop.Time : null) ?? double.PositiveInfinity,
         };
 

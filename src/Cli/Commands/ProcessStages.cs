@@ -280,6 +280,8 @@ internal sealed class ProcessStages(
             return signals.First is { IsCompletedSuccessfully: true, Result: PosixSignal.SIGINT } ? ExitCode.Interrupted : ExitCode.Done;
         if (end.Code != ExitCode.Interrupted)
             Console.Error.WriteLine($"error: {end.Line.ReplaceLineEndings(" ")}");
+        if (end.IsFault && process.WithParent)
+            Console.Out.WriteLine(NodeProcess.FaultWord + end.Line.ReplaceLineEndings(" "));
         return end.Code;
     }
 

@@ -25,6 +25,7 @@ internal static class SimulatedMachines
             // in rounds, gradients always take time
             TimesGradients = experiment is { Nodes.TimedGradients: true, Profile: { IsOnGraph: true, IsInRounds: false } },
             KeepsRatesUp = experiment is { Method: Dadao { IsTuned: true }, Runtime.IsReal: false },
+            WeighsSteps = experiment.CorrectsSpeed,
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,
             Seed = experiment.Seed,
@@ -39,6 +40,17 @@ internal static class SimulatedMachines
                     if (schedule.Union.IndexOf(edge.I, edge.J) is >= 0 and var e) times[e] = Math.Max(times[e], time);
             return [.. times];
         }
+    }
+
+    /// <summary>The machines of learners that play so many rounds; null where they are alike, and nothing is corrected.</summary>
+    public static Machines? OfLearners(Experiment experiment, Graph graph, long? rounds) => experiment is { Nodes.Speed: null, CorrectsSpeed: false } ? null
+        : new() { Speeds = Speeds(experiment, graph), Latency = [], Seed = experiment.Seed, PlannedRounds = experiment.CorrectsSpeed ? rounds : null };
+
+    /// <summary>The note on a run whose nodes differ in speed, if that biases it.</summary>
+    public static IEnumerable<string> BiasNotes(Experiment experiment, Graph graph)
+    {
+        if (experiment is not { Profile.CountsGradients: true, CorrectsSpeed: false } || Speeds(experiment, graph).Distinct().Count() == 1) yield break;
+        yield return "nodes differ in speed: their data do not count equally, so the result has a bias; nodes.speed-correction: true avoids this";
     }
 
     /// <summary>The speed of each node, 1 where nothing is said. Refuses nodes that the graph does not have.</summary>

@@ -174,6 +174,9 @@ public sealed record Experiment
     /// <summary>Whether anything is said of machines that only virtual time has.</summary>
     internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
 
+    /// <summary>Whether the method counts a node by its gradients, and the run corrects that for unequal speeds.</summary>
+    internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? Runtime.IsReal) && Profile.CountsGradients;
+
     /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
     public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Rates.Plan?.Objective != Sdp.RateObjective.Time);
 

@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>nodes</c>: machines that a run in virtual time is imagined on. Speeds and overlap also hold on a real cluster.</summary>
 public sealed record NodeSettings(
-    [Key("slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed", Above = 0, Most = 1, For = typeof(GossipOptions))] IReadOnlyList<KeyValuePair<string?, double>>? Speed = null,
+    [Key("slow some nodes down, as { 3: 0.5 }, { London: 0.5 } or a list from node 0 on; 1 is the machine's own speed", Above = 0, Most = 1, For = typeof(IRunsOnNodes))] IReadOnlyList<KeyValuePair<string?, double>>? Speed = null,
     [Key("the duration of gradients, for methods in rounds; default fixed", Also = "times", IsFlat = true, For = typeof(RoundOptions))] DurationDistribution? GradientTimes = null,
     [Key("absences, during which a node does nothing", Also = "away")] DowntimeSettings? Downtime = null)
 {
@@ -23,6 +23,10 @@ public sealed record NodeSettings(
     /// <summary>Whether gradients take time in virtual time, as they do on a real cluster; null for not.</summary>
     [Key("true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule (docs/how-to/compare-methods.md); default false", For = typeof(GossipOptions))]
     public bool? TimedGradients { get; init; }
+
+    /// <summary>Whether slow nodes keep the weight of their data; null for true in real time, and false in virtual time.</summary>
+    [Key("true: the data of slow nodes count as much as those of fast ones, for learners, a2cid2 and plain ad-psgd (docs/how-to/cluster.md). Default: true in real time, false in virtual time", For = typeof(IRunsOnNodes))]
+    public bool? SpeedCorrection { get; init; }
 
     /// <summary>Whether anything is said that only virtual time has.</summary>
     public bool IsSimulated => GradientTimes is not null || Downtime is not null || TimedGradients == true;

@@ -19,7 +19,7 @@ namespace Gossip.Experiments.Processes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterDigest
 {
-    private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "privacy.", "stop.epsilon", "clients.", "start.kind", "nodes.overlap", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];
+    private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "privacy.", "stop.epsilon", "clients.", "start.kind", "nodes.overlap", "nodes.speed-correction", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];
     private static readonly string[] OfServers = ["stop.time", "stop.rounds", "record.average-from"];
     private static readonly string[] Own = ["problem.data", "problem.domain.equality", "problem.stream.file", "problem.mu", "problem.l", "problem.module", "problem.device", "problem.command", "problem.devices", "problem.stream.command", "problem.stream.devices"];
 

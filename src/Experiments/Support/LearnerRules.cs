@@ -35,6 +35,14 @@ internal static class LearnerRules
                         ? new("edge-rates", "a graph with method.schedule: asynchronous: synchronous learners exchange every round")
                         : null,
             },
+            new Rule<LearnerOptions>("speed-of-synchronous-learners", Reason.NoEffect)
+            {
+                Example = Example.Learner("graph=ring:4", "nodes.speed={ 1: 0.5 }"),
+                Check = (e, method) =>
+                    !IsOnClocks(e, method) && e.Nodes.Speed is not null
+                        ? new("nodes.speed", "a graph with method.schedule: asynchronous: synchronous learners wait for each other")
+                        : null,
+            },
             new Rule<LearnerOptions>("learner-start", Reason.NoEffect)
             {
                 Example = Example.Learner("start=gradient"),

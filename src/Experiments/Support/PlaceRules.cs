@@ -35,7 +35,7 @@ internal static class PlaceRules
                 Where = RunsOn.VirtualCluster,
                 Example = Example.Graph("links.latency=1"),
                 Check = (e, _) =>
-                    e.HasSimulatedMachines || e.Nodes.Speed is not null
+                    e.HasSimulatedMachines || e.Nodes.Speed is not null || e.CorrectsSpeed
                         ? new(KeyOfMachines(e), "none, or sequential or actors: processes have real times and links")
                         {
                             Found = "simulated machines",

@@ -103,22 +103,30 @@ public sealed unsafe class LinearKernel
 
     /// <summary><see cref="Gradient"/> at a time, as far as the method's schedule lets it go then.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public void Step(double* rows, double* f, double* v, double time)
+    public void Step(double* rows, double* f, double* v, double time) => Step(rows, f, v, time, 1);
+
+    /// <summary>The same for a step that is <paramref name="weight"/> times as long.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    internal void Step(double* rows, double* f, double* v, double time, double weight)
     {
-        if (Method.Schedule?.At(time) is { } s) ScaledGradient(rows, f, v, &s);
-        else Gradient(rows, f, v);
+        double s = weight * (Method.Schedule?.At(time) ?? 1);
+        if (Method.Schedule is null && weight == 1) Gradient(rows, f, v);
+        else ScaledGradient(rows, f, v, &s);
     }
 
     /// <summary>
-    /// After <see cref="Step"/>: x ← prox_γr(x) of the first row, and all other rows follow as if the gradient had led there.
+    /// After <see cref="Step(double*, double*, double*, double)"/>: x ← prox_γr(x) of the first row, and all other rows follow as if the gradient had led there.
     /// <paramref name="room"/> is a padded vector to work in.
     /// </summary>
-    public void Prox(double* rows, IProximal term, double* room, double time)
+    public void Prox(double* rows, IProximal term, double* room, double time) => Prox(rows, term, room, time, 1);
+
+    /// <summary>The same after a step that was <paramref name="weight"/> times as long.</summary>
+    internal void Prox(double* rows, IProximal term, double* room, double time, double weight)
     {
         Span<double> x = new(rows, Padding.Of(Dimension)), moved = new(room, x.Length);
         double γ = -Method.GradientGain[0];
         x.CopyTo(moved);
-        term.Prox(x, γ * (Method.Schedule?.At(time) ?? 1));
+        term.Prox(x, weight * γ * (Method.Schedule?.At(time) ?? 1));
         Vectors.SubtractFrom(x, moved);
         for (int r = 1; r < Method.Rows.Length; r++)
             if (Method.GradientGain[r] is not 0 and var g) Vectors.Add(-g / γ, moved, new(rows + r * Stride, x.Length));

@@ -66,6 +66,8 @@ public class A_slow_node_slows_only_itself
     [InlineData("pace NaN")]
     [InlineData("pace 1 0 -1")]
     [InlineData("pace 1 x 1")]
+    [InlineData("pace 1;1")]
+    [InlineData("pace 1;1 NaN")]
     public void A_line_without_sense_is_no_pace(string line) => Pace.Parse(line).ShouldBeNull();
 
     [Theory]
@@ -79,9 +81,9 @@ public class A_slow_node_slows_only_itself
     [InlineData(
         0.5,
         true,
-        "node 1 has time for only 25 % of its gradients, so its data weigh less in the model; with 'cluster.min-time-scale: 0.62"
+        "node 1 has time for only 25 % of its gradients; the others take shorter steps to keep its weight, so the run needs 4 times the units"
     )]
-    public void A_notice_names_it_once_if_it_slows_the_others_or_biases_the_model(double slowest, bool weighs, string? expected)
+    public void A_notice_names_it_once_if_it_slows_the_others(double slowest, bool shortens, string? expected)
     {
         List<string> notices = [];
         StragglerNotices stragglers = new(node => $"node {node}", notices.Add);
@@ -92,23 +94,11 @@ public class A_slow_node_slows_only_itself
             [2] = 0.1,
         };
         for (double now = 0; now < 20; now += 0.25)
-            stragglers.Look(gradients, UnitRule.OfGradients(gradients.Values), weighs, now);
+            stragglers.Look(gradients, UnitRule.OfGradients(gradients.Values), shortens, now);
         if (expected is null)
             notices.ShouldBeEmpty();
         else
             notices.ShouldHaveSingleItem().ShouldStartWith(expected);
-    }
-
-    [Fact]
-    public void Slow_nodes_that_take_turns_at_being_the_slowest_are_all_found()
-    {
-        StragglerNotices stragglers = new(node => $"node {node}", _ => { });
-        for (int beat = 0; beat < 20; beat++)
-        {
-            double[] seconds = [0.1, 0.1, 0.1, 0.4 + 0.01 * (beat % 2), 0.405];
-            stragglers.Look(seconds.Index().ToDictionary(), 0.125, weighsByGradients: true, beat / 4.0);
-        }
-        stragglers.Underweighted.Order().ShouldBe([3, 4]);
     }
 
     [Theory]

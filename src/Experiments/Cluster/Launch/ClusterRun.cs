@@ -20,7 +20,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
     private readonly HashSet<int> _excluded = [];
-    private readonly StopRule _rule = new(setup.Experiment, StopRule.RealTimePatience);
+    private readonly StopRule _rule = new(setup.Experiment);
     private readonly RunCounters _counters = new();
     private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
     private double _movedTo, _unseen;
@@ -86,6 +86,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"node {node}")];
         string[] notes = [.. shortfall.Notes(setup.Words.Node), .. RealTimeNotes.OfWeights(slow)];
         if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports, living) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
+        if (HasFailed()) reason = StopReason.LostQuorum;
         foreach (string note in notes) options.Notice?.Invoke(note);
         return new()
         {
@@ -129,7 +130,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             : Lasts(reached == StopReason.Error, reading) ? StopReason.Error
             : reading.IsWhole && _experiment.Stop.IsReached(point) ? StopReason.Goal
             : point.Time >= _experiment.Stop.Time ? StopReason.Time : null;
-        return _rule.Verdict(_points[0], point, () => reading.Largest, reason, Seconds);
+        return _rule.Verdict(_points[0], point, () => reading.Largest, reason);
     }
 
     /// <summary>Whether what ends the run holds. Whoever is on the way back is waited for, for a while.</summary>
@@ -192,6 +193,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     private StopReason? Look(ClusterPoller watch, ClusterFile states)
     {
+        if (HasFailed()) return StopReason.LostQuorum;
         IReadOnlyList<ProcessReport> reports = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
         _counters.Take(reports);
         bool isDue = _counters.Time >= _agenda.After(_points[^1].Time);
@@ -219,6 +221,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
         return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;
+    }
+
+    /// <summary>Whether an exception has ended a process for good. The others run the same code, so their result cannot be trusted.</summary>
+    private bool HasFailed()
+    {
+        if (supervisor.Fault is not { } fault) return false;
+        _why = $"failed ({fault})";
+        return true;
     }
 
     /// <summary>Whether the counts include those of an earlier run.</summary>

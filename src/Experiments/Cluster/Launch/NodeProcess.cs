@@ -12,6 +12,9 @@ internal sealed class NodeProcess : IDisposable
     /// </summary>
     private static readonly (string Key, string Value)[] Thrift = [("DOTNET_TieredPGO", "0"), ("DOTNET_TC_CallCountThreshold", "1000"), ("DOTNET_TC_CallCountingDelayMs", "3E8")];
 
+    /// <summary>Begins the line in which a process tells its parent of an exception in one of its actors.</summary>
+    public const string FaultWord = "fault: ";
+
     private readonly Process _process;
     private readonly TaskCompletionSource<NodeReady> _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -28,7 +31,9 @@ internal sealed class NodeProcess : IDisposable
         Began = Stopwatch.GetTimestamp();
         _process.OutputDataReceived += (_, line) =>
         {
-            if (line.Data is { } text && NodeReady.Parse(text) is { } ready) _ready.TrySetResult(ready);
+            if (line.Data is not { } text) return;
+            if (text.StartsWith(FaultWord, StringComparison.Ordinal)) Fault = text[FaultWord.Length..];
+            else if (NodeReady.Parse(text) is { } ready) _ready.TrySetResult(ready);
         };
         _process.ErrorDataReceived += (_, line) =>
         {
@@ -55,6 +60,9 @@ internal sealed class NodeProcess : IDisposable
 
     /// <summary>What it said last to people.</summary>
     public string LastLine { get; private set; } = "";
+
+    /// <summary>The exception that it ends with; null without one.</summary>
+    public string? Fault { get; private set; }
 
     public bool IsAlive => !Ended.IsCompleted;
 

@@ -25,6 +25,9 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <summary>Who ended first, how, and with which nodes; null while all live.</summary>
     public string? FirstEnd { get; private set; }
 
+    /// <summary>The exception that ends a process which will not come back, with the process's name; null without one.</summary>
+    public string? Fault => _supervised.Where(s => s.Process?.Fault is not null && !WillReturn(s)).Select(s => $"{s.Name}: {s.Process!.Fault}").FirstOrDefault();
+
     /// <summary>How much longer than usual a process may take to end, because its checkpoints are large.</summary>
     public TimeSpan SavingTime { get; init; }
 

@@ -5,13 +5,13 @@ internal static class RealTimeNotes
 {
     private const int MostNamed = 8;
 
-    /// <summary>The warning of a result in which slow nodes have weighed less; none without such nodes.</summary>
+    /// <summary>The warning of a result in which learners have come too late; none without such nodes.</summary>
     public static IEnumerable<string> OfWeights(IReadOnlyCollection<string> slow) =>
         slow.Count == 0
             ? []
             :
             [
-                $"the data of {string.Join(", ", slow.Take(MostNamed))}{(slow.Count > MostNamed ? " and others" : "")} weigh less in the model, for lack of speed; a longer cluster.min-time-scale gives equal weights",
+                $"the data of {string.Join(", ", slow.Take(MostNamed))}{(slow.Count > MostNamed ? " and others" : "")} weigh less in the model: the others had played nearly all their rounds before; run again with all nodes present",
             ];
 
     public static IEnumerable<string> Of(Experiment experiment)

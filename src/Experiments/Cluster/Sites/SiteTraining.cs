@@ -26,9 +26,8 @@ internal sealed class SiteTraining : ISiteRun
     private readonly SiteRecord _record;
     private readonly Ledger? _ledger;
     private readonly Timer _limiter;
-    private StopRule _rule;
+    private readonly StopRule _rule;
     private double _startLoss = double.NaN;
-    private double _agreedSeconds;
     private RunCounts _counts;
     private RunCounts _reported;
     private double _time;
@@ -68,7 +67,6 @@ internal sealed class SiteTraining : ISiteRun
         {
             ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, round);
             Pulse pulse = await TakePulse(round, report);
-            _agreedSeconds += before is null ? 0 : Math.Max(0, pulse.Clock - before.Clock) * pulse.Unit;
             _time = ends ? _time + (before is null ? 0 : Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time))) : pulse.Clock;
             _seconds += Stopwatch.GetElapsedTime(began).TotalSeconds;
             (before, began) = (pulse, Stopwatch.GetTimestamp());
@@ -114,7 +112,6 @@ internal sealed class SiteTraining : ISiteRun
         Tally total = await round.Sum(new() { Maxima = [.. own, .. _counts.ToArray()] });
         (_time, _seconds, _counts) = (total.Maxima[2], total.Maxima[3], RunCounts.Of(total.Maxima[5..]));
         _startLoss = double.IsNegativeInfinity(total.Maxima[4]) ? double.NaN : total.Maxima[4];
-        (_rule, _agreedSeconds) = (new(Experiment, StopRule.RealTimePatience), 0);
         return (total.Maxima[0], total.Maxima[1]);
     }
 
@@ -182,7 +179,7 @@ internal sealed class SiteTraining : ISiteRun
     {
         RequireEnd(row);
         Row start = _record.Columns.Row(("loss", _startLoss));
-        return _rule.Verdict(start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts, _agreedSeconds);
+        return _rule.Verdict(start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts);
     }
 
     /// <summary>Even a run without an end stops when it diverges. All members judge the same numbers, so all stop.</summary>
@@ -228,7 +225,8 @@ internal sealed class SiteTraining : ISiteRun
         if (end is not null)
             _limiter.Change(s_glance, s_glance);
         long began = Stopwatch.GetTimestamp();
-        do await Task.Delay(s_glance, round.Over);
+        // Where units are long, as at rest, frequent looks would be most of what the process does.
+        do await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Host.Clock.Unit / 4, s_glance.TotalSeconds, 0.25)), round.Over);
         while (Host.Clock.Now < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
     }
 

@@ -16,7 +16,7 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
 
     public override string Ending(Outcome run, Summary summary)
     {
-        string advice = BatchBound.Advice(setup.Problem, Method.StepSize ?? double.NaN, CureOfDivergence());
+        string advice = BatchBound.Advice(setup.Problem, Method.StepSize ?? double.NaN, CureOfDivergence(Experiment, setup.Problem));
         return Endings.Of(run, Experiment.Stop, advice) + Caveat(run.Last);
     }
 
@@ -34,14 +34,15 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
     public override IEnumerable<string> Doubts(Outcome run, Summary summary) =>
         setup.Forecast is { Rates.Regime: PredictionAccuracy.Unknown, Notes: var notes } ? notes : [];
 
-    private string CureOfDivergence() =>
-        Method switch
+    /// <summary>What may help a run that has diverged, in brackets; empty where nothing is known.</summary>
+    public static string CureOfDivergence(Experiment experiment, Objectives.Problem? problem) =>
+        experiment.Method switch
         {
-            { StepSize: null } when Divergence.OfGivenL(Experiment, setup.Problem) is { } advice => advice,
-            _ when Experiment.Messages is not null => " (finer messages, or exchange.bits instead, may help)",
+            GossipOptions { StepSize: null } when Divergence.OfGivenL(experiment, problem) is { } advice => advice,
+            _ when experiment.Messages is not null => " (finer messages, or exchange.bits instead, may help)",
             GossipSgd { Kappa: not null } => " (a smaller method.kappa may help)",
             GossipSgd { Outer: not null } => " (a smaller method.outer.step-size or method.step-size may help)",
-            { StepSize: not null } => " (a smaller method.step-size may help)",
+            GossipOptions { StepSize: not null } => " (a smaller method.step-size may help)",
             _ => "",
         };
 

@@ -74,8 +74,7 @@ internal static class Theories
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
         if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: paper has a proof";
-        if (experiment.Method is EventOptions method && method.Is(Traits.Biased) && SimulatedMachines.Speeds(experiment, graph).Distinct().Count() > 1)
-            yield return "nodes differ in speed: objectives of fast nodes count more, so the result has a bias; dadao and ad-psgd with memory: true avoid this";
+        foreach (string note in SimulatedMachines.BiasNotes(experiment, graph)) yield return note;
     }
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;

@@ -35,6 +35,6 @@ internal sealed record LearnerGraph(TimeVaryingGraph Schedule, NetworkMixing Mix
             Sharing.CombineThenAdapt => NetworkMixing.CombineThenAdapt,
             _ => NetworkMixing.AdaptThenCombine,
         };
-        return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], [.. files[0].Notes, .. optimal?.Notes ?? []]);
+        return new(schedule, mixing, isOnClocks, optimal?.Plans ?? [], [.. files[0].Notes, .. optimal?.Notes ?? [], .. SimulatedMachines.BiasNotes(experiment, files[0].Graph)]);
     }
 }

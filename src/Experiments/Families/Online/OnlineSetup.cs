@@ -218,7 +218,7 @@ internal sealed class OnlineSetup : Setup
         (JointStream streams, LearnerMethod method) = ((JointStream)Stream, (LearnerMethod)Method);
         if (!Graph!.IsOnClocks) return new OnlineNetwork(Graph.Schedule.Graphs[0].Graph, streams, method, Graph.Mixing, Comparators, Start, Experiment.Outbox) { SharesDeviation = Options.Deviation == Deviation.Shared, Given = Graph.Schedule.Rounds };
         RuntimeSettings runtime = Experiment.Runtime;
-        return new PoissonNetwork(Graph.Schedule, streams, method, Graph.Mixing, Comparators, Experiment.Seed, Start,
+        return new PoissonNetwork(SimulatedMachines.OfLearners(Experiment, Graph.Schedule.Graphs[0].Graph, streams.Length), Graph.Schedule, streams, method, Graph.Mixing, Comparators, Experiment.Seed, Start,
             runtime.Kind == RuntimeSettings.Actors ? new ActorOptions(runtime.Threads ?? 0, Experiment.Actors.NodesPerActor ?? 0) : null, run, Experiment.Outbox);
     }
 

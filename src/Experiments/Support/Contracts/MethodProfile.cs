@@ -42,6 +42,9 @@ internal sealed record MethodProfile
     /// <summary>Whether nodes take gradients between their exchanges.</summary>
     public bool TakesGradients { get; private init; } = true;
 
+    /// <summary>Whether a node that takes more gradients counts for more in the model, unless that is corrected.</summary>
+    public bool CountsGradients { get; private init; }
+
     /// <summary>The largest χ₁χ₂ of the edges' rates that the method converges with.</summary>
     public double LargestChiProduct { get; private init; } = double.PositiveInfinity;
 
@@ -70,6 +73,7 @@ internal sealed record MethodProfile
                 MixesInStep = graph is RoundOptions,
                 Traits = graph.Traits,
                 TakesGradients = graph.TakesGradients,
+                CountsGradients = graph is Methods.Linear.EventOptions && graph.Is(Traits.Biased),
                 LargestChiProduct = graph.LargestChiProduct,
                 StepSize = graph.StepSize,
                 Scheduled = graph as IScheduled,
@@ -86,6 +90,7 @@ internal sealed record MethodProfile
             {
                 IsOnline = true,
                 MixesInStep = learner.Pace != LearnerSchedule.Asynchronous,
+                CountsGradients = learner.Pace == LearnerSchedule.Asynchronous,
                 Scheduled = learner as IScheduled,
             },
             Methods.Fits.FitOptions => new() { IsFit = true, Traits = Traits.Proximal },

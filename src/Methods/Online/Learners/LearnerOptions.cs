@@ -4,7 +4,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>A learner that meets a stream of losses, one a round.</summary>
 [Choice("an online learner", "reads problem.stream until stop.rounds")]
-public abstract record LearnerOptions : MethodOptions, IChecked
+public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
 {
     private const double UsualAveraging = 0.9;
 

@@ -7,11 +7,11 @@ using Gossip.Core;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
-using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
 
@@ -24,6 +24,7 @@ public sealed class LiveHost : ProcessHost
     private readonly LiveRun _definition;
     private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
+    private readonly ClockWindow _window;
     private readonly SharedMean _mean = new();
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
@@ -34,12 +35,14 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
-        (Units.Overlap, Units.IsAccelerated, Units.WeighsByGradients) = (definition.Overlap, definition.IsAccelerated, definition.WeighsByGradients);
+        (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = UnitRule.LongestGradient };
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
+        Units.Window = _window = new(Clock, _nodes, Post);
+        Clocks.Looked = next => _window.Look(next, Units.Asked);
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -60,8 +63,8 @@ public sealed class LiveHost : ProcessHost
                 return;
             }
             Units.Hear(header.Unit);
-            Clock.Hear(header.Time);
-            Post.Deliver(header, vector);
+            _window.Hear(header);
+            if (header.Kind != EdgeMessageKind.Clock) Post.Deliver(header, vector);
         };
         Desk = new(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
     }
@@ -86,7 +89,7 @@ public sealed class LiveHost : ProcessHost
         {
             _expectedSeconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count),
         };
-        foreach (int node in host.OwnNodes) host.Units.Learn(node, host.ExpectedSeconds(node), 0, default, 0, isUnmeasured: true);
+        foreach (int node in host.OwnNodes) host.Units.Learn(node, new NodeFigures(host.ExpectedSeconds(node), LinkFigures.Unmeasured));
         host.Units.Announce();
         return Started(host);
     }
@@ -133,8 +136,10 @@ public sealed class LiveHost : ProcessHost
         _epoch = epoch;
         Interlocked.Increment(ref _epochs);
         Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.LaneOf(owner))]);
+        PeerAddress[] lanes = [.. owners.Select(owner => owner is null ? default : MemberRoles.LaneOf(owner))];
+        _window.Enter(epoch, lanes, lanes[OwnNodes[0]]);
         foreach (IActorRef actor in _actors) actor.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
-        Clocks.Set(PoissonClocks(epoch), _actors);
+        Clocks.Set(_nodes.Zip(_actors, (node, actor) => PoissonClock.Of(node.Id, actor, epoch, _definition.Seed)).SelectMany(clocks => clocks), _actors);
         int nodes = epoch.Incarnations.Count(i => i != 0);
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership {epoch.Id:x16}: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit"));
         Resume();
@@ -153,7 +158,11 @@ public sealed class LiveHost : ProcessHost
         for (int k = 0; k < _nodes.Length; k++)
         {
             (LiveNode node, Inbox inbox) = (_nodes[k], new Inbox(1024));
-            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Fail, Units, ExpectedSeconds(node.Id));
+            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Units, ExpectedSeconds(node.Id))
+            {
+                CorrectsSpeed = _definition.CorrectsSpeed,
+                Watch = Options.IsUnattended ? new(Options.Float32, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,
+            };
             actors.Add(system.ActorOf(Props.Create(() => new NodeActor(node, around)), string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}")));
             own = own.Add(node.Id, (actors[k], inbox));
         }
@@ -206,21 +215,6 @@ public sealed class LiveHost : ProcessHost
         uint[] incarnations = new uint[_definition.Graph.Nodes];
         foreach (int node in OwnNodes) incarnations[node] = Roles.Incarnation;
         return Planner.Of([.. incarnations]);
-    }
-
-    /// <summary>The clocks that live here: a gradient clock for each node, and one for each edge to a higher-numbered node.</summary>
-    private IEnumerable<PoissonClock> PoissonClocks(MembershipView epoch)
-    {
-        ulong seed = CounterStream.Mix(_definition.Seed + epoch.Id);
-        for (int k = 0; k < _nodes.Length; k++)
-        {
-            int node = _nodes[k].Id;
-            if (!epoch.Has(node)) continue;
-            yield return new(new CounterStream(seed, RandomStreamId.Clock, node), 0, 1, _actors[k], GradientTick.Now);
-            foreach (Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(node).ToArray())
-                if (neighbour.Node > node && epoch.Rated.Rates[neighbour.Edge] > 0)
-                    yield return new(new CounterStream(seed, RandomStreamId.Clock, (long)(node + 1) << 32 | (uint)neighbour.Node), 0, epoch.Rated.Rates[neighbour.Edge], _actors[k], new EdgeTick(neighbour.Node));
-        }
     }
 
     /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so is its sum at the start of an era.</summary>

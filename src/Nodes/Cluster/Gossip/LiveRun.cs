@@ -36,8 +36,8 @@ public sealed record LiveRun
     /// <summary>Whether the method has momentum across edges, and so needs longer units where nodes have many busy links.</summary>
     public bool IsAccelerated { get; init; } = true;
 
-    /// <summary>Whether a node that takes fewer gradients weighs less in the model.</summary>
-    internal bool WeighsByGradients { get; init; }
+    /// <summary>Whether steps are weighted so that slow nodes count as much as fast ones, and learners end together.</summary>
+    internal bool CorrectsSpeed { get; init; }
 
     /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
     internal bool NewcomersAdopt { get; init; }

@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Node;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;
@@ -10,8 +11,14 @@ namespace Gossip.Nodes.Live;
 /// <param name="Incarnation">The node's present incarnation.</param>
 /// <param name="Digest">SHA-256 of the experiment.</param>
 /// <param name="Checkpoints">Has checkpoints written, or null.</param>
-/// <param name="Fail">Ends the process with an exit code and a line.</param>
 /// <param name="Units">Learns how long things take.</param>
 /// <param name="ExpectedSeconds">How long a gradient is taken to last until one has been timed.</param>
 internal sealed record NodeEnvironment(IObjective Objective, MethodClock Clock, Inbox Arrivals, double Speed, uint Incarnation, ReadOnlyMemory<byte> Digest,
-    CheckpointWriter? Checkpoints, Action<int, string> Fail, TimeScaleController Units, double ExpectedSeconds);
+    CheckpointWriter? Checkpoints, TimeScaleController Units, double ExpectedSeconds)
+{
+    /// <inheritdoc cref="LiveRun.CorrectsSpeed"/>
+    public bool CorrectsSpeed { get; init; }
+
+    /// <summary>Watches the node's rows where nobody measures the run; else null.</summary>
+    public RowWatch? Watch { get; init; }
+}

@@ -111,6 +111,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>What is said of a process with another digest.</summary>
     private protected virtual string OtherDigest => "runs another experiment; start both from the same file, data and plug-ins";
 
+    /// <summary>Whether one of its actors has thrown an exception.</summary>
+    private protected bool HasFault { get; private set; }
+
     private protected CancellationToken Stopped => _stopped.Token;
 
     string ICandidate.Name => Name;
@@ -277,7 +280,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     }
 
     internal static ActorSystem StartSystem(HostOptions options, MemberRoles roles, Switchboard board) =>
-        ActorSystem.Create(ClusterConfig.SystemName, BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)).And(new SwitchboardTransport.Wiring(board)));
+        ActorSystem.Create(ClusterConfig.SystemName, BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)).And(new SwitchboardTransport.Wiring(board)).And(new Supervision()));
 
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static async Task<THost> Started<THost>(THost host) where THost : ClusterHost
@@ -324,14 +327,25 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : StartSystem(Options, Roles, Board);
         Akka.Cluster.Cluster cluster = Akka.Cluster.Cluster.Get(system);
         Address = PeerAddress.Of(cluster.SelfAddress);
-        Props member = Populate(system);
         _system = system;
-        _member = await Watch(system, member).ConfigureAwait(false);
+        Supervision.Of(system)!.ReportTo(cause => Fault(system, cause), line =>
+        {
+            if (_system == system) Notice(line);
+        });
+        _member = await Watch(system, Populate(system)).ConfigureAwait(false);
         // also called when the system is terminated on purpose, and then it is not ours any more
         cluster.RegisterOnMemberRemoved(() =>
         {
             if (_system == system) Rejoin("this process has lost touch with the others; rejoining");
         });
+    }
+
+    /// <summary>An actor has thrown. One of a system that has been given up may have lost what it worked with, and does not count.</summary>
+    private void Fault(ActorSystem system, ActorFailure failure)
+    {
+        if (_system != system) return;
+        HasFault = true;
+        _ended.TrySetResult(new(1, failure.Line) { IsFault = !failure.IsExpected });
     }
 
     /// <summary>Starts the actor that other processes address. After a handover, its name is free a moment later than the earlier actor has ended.</summary>

@@ -96,6 +96,12 @@ public sealed record HostOptions
     /// <summary>The time at which Poisson clocks stand still. Whoever ends the run from outside would come hundreds of short units too late.</summary>
     internal double EndsAt { get; init; } = double.PositiveInfinity;
 
+    /// <summary>Whether nobody measures or ends the run. Its nodes then watch themselves: they rest once they have converged, and stop if they diverge.</summary>
+    internal bool IsUnattended { get; init; }
+
+    /// <summary>What may help if the run diverges, as the end of a sentence.</summary>
+    internal string DivergenceAdvice { get; init; } = "";
+
     /// <summary>Told every gradient of this process's nodes, and every exchange that they accept; by several threads. Null records nothing.</summary>
     public Action<RecordedEvent>? Record { get; init; }
 

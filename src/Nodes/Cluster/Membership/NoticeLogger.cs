@@ -2,6 +2,7 @@ using System.ComponentModel;
 using Akka.Actor;
 using Akka.Dispatch;
 using Akka.Event;
+using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Live;
 
@@ -17,8 +18,8 @@ public sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMe
             case InitializeLogger:
                 Sender.Tell(new LoggerInitialized());
                 break;
-            case Error error when Context.System.Settings.Config.GetBoolean("gossip.log-errors", false):
-                Console.Error.WriteLine(error);
+            case Error error:
+                Supervision.Of(Context.System)?.Log(error);
                 break;
         }
     }

@@ -9,6 +9,8 @@ namespace Gossip.Nodes.Live;
 internal sealed unsafe class Link : IDisposable
 {
     private readonly AlignedBuffer _memory;
+    private readonly TrimmedMean _durations = new();
+    private double _last, _before;
 
     public Link(int node, int peer, int dimension, double firstRoundTrip, double leastDeadline, Compression? compression = null)
     {
@@ -42,6 +44,9 @@ internal sealed unsafe class Link : IDisposable
     /// <summary>Ticks of the clock that came while an exchange was under way and wait for their turn.</summary>
     public int Backlog { get; set; }
 
+    /// <summary>About the time of the oldest tick whose exchange has not ended; infinite where there is none.</summary>
+    public double OpenSince { get; set; } = double.PositiveInfinity;
+
     /// <summary>When the offer under way was first sent, and how often since, in seconds of the wall clock.</summary>
     public double SentAt { get; set; }
 
@@ -54,8 +59,11 @@ internal sealed unsafe class Link : IDisposable
 
     public RoundTrip RoundTrip;
 
-    /// <summary>At the initiator: the seconds of a typical exchange. Deadlines must allow for a hiccup, but the unit of time need not.</summary>
-    public TrimmedMean Typical { get; } = new();
+    /// <summary>
+    /// At the initiator: the seconds of a typical exchange, from its first offer to the answer; 0 before one is timed. Deadlines must allow
+    /// for a hiccup, but the unit of time need not. Two exchanges in a row suffice to show that the link has slowed or healed.
+    /// </summary>
+    public double Typical => _before == 0 ? _last : Math.Clamp(_durations.Value, Math.Min(_last, _before), 2 * Math.Max(_last, _before));
 
     /// <summary>At the initiator: when it tells its peer the round trip again, in seconds of the wall clock.</summary>
     public double ShareAt { get; set; }
@@ -77,17 +85,21 @@ internal sealed unsafe class Link : IDisposable
     /// <summary>At the peer of the initiator: the epoch in which w was applied.</summary>
     public ulong EpochOfW { get; set; }
 
-    /// <summary>An offer that was sent once has been answered after so many seconds.</summary>
+    /// <summary>The offer under way has been answered, so many seconds after it was first sent.</summary>
     public void Learn(double seconds)
     {
-        RoundTrip.Learn(seconds);
-        Typical.Add(seconds);
+        if (Resends == 0) RoundTrip.Learn(seconds);
+        else RoundTrip.Answered(seconds);
+        // a first offer that had to be repeated has waited for the connection
+        if (Resends > 0 && _last == 0) return;
+        _durations.Add(seconds);
+        (_before, _last) = (_last, seconds);
     }
 
     /// <summary>An era begins: no exchange has been made in it.</summary>
     public void Begin()
     {
-        (Sequence, IsInFlight, Backlog) = (0, false, 0);
+        (Sequence, IsInFlight, Backlog, OpenSince) = (0, false, 0, double.PositiveInfinity);
         if (Coded is not null) Array.Clear(Coded.Reference);
     }
 

@@ -35,7 +35,14 @@ namespace Gossip.Nodes.Live;
 internal sealed unsafe class LiveNode : IDisposable
 {
     private const int MostBacklog = 256;
+
+    /// <summary>
+    /// Offers that are under way together do not see each other, and each moves the node half of the way to a neighbour. More than
+    /// two would overshoot, whenever the ticks of many links come at once.
+    /// </summary>
+    private const int MostOffers = 2;
     private const double ShareEvery = 0.25, Microsecond = 1e-6;
+    private static readonly (double Time, int Peer) NoneOpen = (double.PositiveInfinity, 0);
     private readonly IMessageSender _post;
     private readonly LiveOptions _options;
     private readonly Dictionary<int, Link> _links = [];
@@ -122,6 +129,12 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Whether it waits for a neighbour's model. It is to take no gradients meanwhile.</summary>
     public bool IsNewcomer => _adoption is not null;
 
+    /// <summary>The time of the oldest tick whose exchange has not ended, and the peer of its link. Other threads may read it.</summary>
+    public (double Time, int Peer) OldestOpen { get; private set; } = NoneOpen;
+
+    /// <summary>Whether it takes part in exchanges now.</summary>
+    public bool WantsExchanges => !IsNewcomer && !_isStarting;
+
     /// <summary>Whether a gradient would be of use now.</summary>
     public bool WantsGradient => !IsNewcomer && (!_isStarting || _source == EstimateSource.None || _start!.NextPoint is not null);
 
@@ -180,6 +193,17 @@ internal sealed unsafe class LiveNode : IDisposable
         Time = time;
     }
 
+    /// <summary>The clock has jumped over the last <paramref name="units"/> before a time. They had no events, so the rows do not flow through them.</summary>
+    public void Skip(double time, double units)
+    {
+        Advance(time - units);
+        Reach(time);
+        Time = Math.Max(Time, time);
+        _flowsUntil += units;
+        foreach (Link link in _links.Values) link.OpenSince += units;
+        OldestOpen = (OldestOpen.Time + units, OldestOpen.Peer);
+    }
+
     /// <summary>The estimate x at a time, length d or longer; the rows stay as they are, unless a stage has ended.</summary>
     public void Estimate(double time, Span<double> x)
     {
@@ -206,8 +230,8 @@ internal sealed unsafe class LiveNode : IDisposable
         return null;
     }
 
-    /// <summary>Takes a gradient, length d, of this or an earlier time. It may be the sum of several plain steps, which count as so many events.</summary>
-    public void ApplyGradient(double time, ReadOnlySpan<double> gradient, int steps = 1, EraStart? asker = null)
+    /// <summary>Takes a gradient, length d, of this or an earlier time. It may be the sum of several plain steps, which count as so many events. Its step is <paramref name="weight"/> times as long.</summary>
+    public void ApplyGradient(double time, ReadOnlySpan<double> gradient, int steps = 1, EraStart? asker = null, double weight = 1)
     {
         if (asker is not null || (_isStarting && HasLearned))
         {
@@ -222,9 +246,9 @@ internal sealed unsafe class LiveNode : IDisposable
         Reach(time);
         EvaluateFlow(time);
         gradient[..Kernel.Dimension].CopyTo(new Span<double>(_message, Kernel.Dimension));
-        Kernel.Step(_rows, _entries.Pointer, _message, time);
+        Kernel.Step(_rows, _entries.Pointer, _message, time, weight);
         _flowsUntil = time + 2 * _options.LongestGradient;
-        if (Term is not null) Kernel.Prox(_rows, Epoch.Pooling.Scaled(Term), _message, time);
+        if (Term is not null) Kernel.Prox(_rows, Epoch.Pooling.Scaled(Term), _message, time, weight);
         Time = Math.Max(Time, time);
         Gradients += steps;
         Memory?.Settle();
@@ -234,13 +258,10 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>The clock of the edge to <paramref name="peer"/> has ticked: offers an exchange, or remembers to do so.</summary>
     public void Tick(int peer, double time, double now)
     {
-        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates || IsNewcomer || _isStarting) return;
-        if (link.IsInFlight)
-        {
-            link.Backlog = Math.Min(MostBacklog, link.Backlog + 1);
-            return;
-        }
-        Begin(link, time, now);
+        if (!_links.TryGetValue(peer, out Link? link) || !link.Initiates || !WantsExchanges) return;
+        link.Backlog = Math.Min(MostBacklog, link.Backlog + 1);
+        link.OpenSince = Math.Min(link.OpenSince, time);
+        OfferWaiting(time, now);
     }
 
     /// <summary>Sends unanswered offers again whose deadline has passed.</summary>
@@ -255,6 +276,7 @@ internal sealed unsafe class LiveNode : IDisposable
             link.Resends++;
             TotalResends++;
             Offer(link, time, now);
+            OfferWaiting(time, now);
         }
     }
 
@@ -282,7 +304,8 @@ internal sealed unsafe class LiveNode : IDisposable
                 Conclude(link, header, vector, time, now);
                 break;
             case EdgeMessageKind.Refuse when link.IsInFlight && header.Sequence == link.Sequence:
-                link.ResendAt = Math.Min(link.ResendAt, now + link.RoundTrip.Mean);
+                // the neighbour is not ready, which says nothing of the link's speed
+                (link.SentAt, link.ResendAt) = (now, Math.Min(link.ResendAt, now + link.RoundTrip.Mean));
                 break;
             case EdgeMessageKind.Ask:
                 GiveModel(link, time);
@@ -316,7 +339,8 @@ internal sealed unsafe class LiveNode : IDisposable
             link.Dispose();
         }
         (Epoch, _isMember) = (epoch, true);
-        foreach (Link link in _links.Values.Where(l => Rate(l) == 0)) link.Backlog = 0;
+        foreach (Link link in _links.Values.Where(l => Rate(l) == 0)) (link.Backlog, link.OpenSince) = (0, double.PositiveInfinity);
+        OldestOpen = NoneOpen;
         _entries.Dispose();
         _entries = Entries(epoch);
         Enter(epoch);
@@ -352,6 +376,7 @@ internal sealed unsafe class LiveNode : IDisposable
             Begin(x);
         }
         foreach (Link link in _links.Values) link.Begin();
+        OldestOpen = NoneOpen;
         _gains.Clear();
         KeepGains();
         (_start, _isStarting) = (null, Kernel.Method.Rest is not null && Epoch.Has(Id));
@@ -449,10 +474,21 @@ internal sealed unsafe class LiveNode : IDisposable
         }
     }
 
-    private void Begin(Link link, double time, double now)
+    /// <summary>Begins an exchange for a tick that waits, if there is room: on the link that has waited longest. An offer that had to be repeated takes no room.</summary>
+    private void OfferWaiting(double time, double now)
     {
-        (link.Sequence, link.IsInFlight, link.SentAt, link.Resends) = (link.Sequence + 1, true, now, 0);
-        Offer(link, time, now);
+        (Link? next, int offers, (double Time, int Peer) oldest) = (null, 0, NoneOpen);
+        foreach (Link link in _links.Values)
+        {
+            if (link.OpenSince < oldest.Time) oldest = (link.OpenSince, link.Peer);
+            if (link.IsInFlight) offers += link.Resends == 0 ? 1 : 0;
+            else if (link.Backlog > 0 && !(link.SentAt >= next?.SentAt)) next = link;
+        }
+        OldestOpen = oldest;
+        if (next is null || offers >= MostOffers) return;
+        (next.Backlog, next.Sequence, next.IsInFlight, next.SentAt, next.Resends) = (next.Backlog - 1, next.Sequence + 1, true, now, 0);
+        Offer(next, time, now);
+        OfferWaiting(time, now);
     }
 
     private void Offer(Link link, double time, double now)
@@ -471,7 +507,7 @@ internal sealed unsafe class LiveNode : IDisposable
             _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
             return;
         }
-        if (offer.Era != Era || offer.Epoch != Epoch.Id || IsNewcomer || _isStarting)
+        if (offer.Era != Era || offer.Epoch != Epoch.Id || !WantsExchanges)
         {
             _post.Send(Header(EdgeMessageKind.Refuse, link, Epoch.Id) with { Sequence = offer.Sequence }, []);
             return;
@@ -505,17 +541,15 @@ internal sealed unsafe class LiveNode : IDisposable
         Examine(link);
         Jump(link.W, +1, gains);
         link.IsInFlight = false;
+        link.OpenSince = link.Backlog > 0 ? Math.Min(time, link.OpenSince + 1 / Rate(link)) : double.PositiveInfinity;
         Applied?.Invoke(this, link);
-        if (link.Resends == 0) link.Learn(now - link.SentAt);
-        else link.RoundTrip.Answered(now - link.SentAt);
+        link.Learn(now - link.SentAt);
         if (_options.SharesRoundTrips && now >= link.ShareAt)
         {
             link.ShareAt = now + ShareEvery;
-            _post.Send(Header(EdgeMessageKind.RoundTrip, link, Epoch.Id) with { Sequence = (long)(link.Typical.Value / Microsecond) }, []);
+            _post.Send(Header(EdgeMessageKind.RoundTrip, link, Epoch.Id) with { Sequence = (long)(link.Typical / Microsecond) }, []);
         }
-        if (link.Backlog == 0) return;
-        link.Backlog--;
-        Begin(link, time, now);
+        OfferWaiting(time, now);
     }
 
     /// <summary>Leaves of a link's w what this node is willing to apply.</summary>

@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Gossip.Nodes.Cluster.Pacing;
 
 namespace Gossip.Nodes.Live;
 
@@ -6,25 +6,30 @@ namespace Gossip.Nodes.Live;
 /// The time of the method, in units of one expected gradient per node, as a process reads it from its wall clock. The
 /// unit can change and the clock can be stopped; it never runs backwards. For several threads.
 /// </summary>
-internal sealed class MethodClock(double unit)
+internal sealed class MethodClock(double unit, TimeProvider wall)
 {
     private const double Apart = 2, Fastest = 1.25;
-    private int _jumps;
     private double _behind;
     private readonly Lock _gate = new();
-    private Segment _segment = new(Stopwatch.GetTimestamp(), 0, unit, 1, IsRunning: false);
+    private Segment _segment = new(wall.Seconds(), 0, unit, 1, IsRunning: false);
+
+    /// <summary>The wall clock that it reads.</summary>
+    public TimeProvider Wall => wall;
 
     /// <summary>The time now.</summary>
-    public double Now => Volatile.Read(ref _segment).At(Stopwatch.GetTimestamp());
+    public double Now => Volatile.Read(ref _segment).At(wall.Seconds());
 
     /// <summary>Seconds per unit of time.</summary>
     public double Unit => Volatile.Read(ref _segment).Unit;
 
     /// <summary>The seconds for which time has gone on.</summary>
-    public double Seconds => Volatile.Read(ref _segment).SecondsAt(Stopwatch.GetTimestamp());
+    public double Seconds => Volatile.Read(ref _segment).SecondsAt(wall.Seconds());
 
     /// <summary>Whether time goes on.</summary>
     public bool IsRunning => Volatile.Read(ref _segment).IsRunning;
+
+    /// <summary>Whether it has come to the time of <see cref="WaitAt"/>.</summary>
+    public bool IsWaiting => IsRunning && Now >= Volatile.Read(ref _segment).WaitsAt;
 
     /// <summary>Changes the unit from now on.</summary>
     public void SetUnit(double unit) => Change(s => s with { Unit = unit });
@@ -45,14 +50,20 @@ internal sealed class MethodClock(double unit)
     public void Hear(double time)
     {
         if (!double.IsFinite(time) || !IsRunning) return;
-        double behind = time - Now;
-        if (behind <= Apart)
-        {
-            AtomicMax.To(ref _behind, behind);
-            return;
-        }
-        Change(s => s with { Time = Math.Max(s.Time, time) });
-        Interlocked.Increment(ref _jumps);
+        if (time - Now <= Apart) AtomicMax.To(ref _behind, time - Now);
+        else Follow(time, Apart);
+    }
+
+    /// <summary>Sets a running clock on to another process's time, if it is more than <paramref name="apart"/> behind.</summary>
+    public void Follow(double time, double apart)
+    {
+        if (IsRunning && time - Now > apart) Change(s => s with { Time = Math.Max(s.Time, time), Skipped = s.Skipped + Math.Max(0, time - s.Time) });
+    }
+
+    /// <summary>Lets the clock wait at a time for other processes, until it is given a later one.</summary>
+    public void WaitAt(double time)
+    {
+        if (time != Volatile.Read(ref _segment).WaitsAt) Change(s => s with { WaitsAt = time });
     }
 
     /// <summary>Sets the speed for the next <paramref name="seconds"/>: half of what others were found ahead is made good, a quarter faster at most.</summary>
@@ -62,29 +73,37 @@ internal sealed class MethodClock(double unit)
         Change(s => s with { Speed = Math.Min(Fastest, 1 + 0.5 * behind * s.Unit / seconds) });
     }
 
-    /// <summary>How often the clock was set on.</summary>
-    public int Jumps => Volatile.Read(ref _jumps);
+    /// <summary>The time now, and the units of it that the clock has jumped over to follow others.</summary>
+    public (double Time, double Skipped) Read()
+    {
+        Segment segment = Volatile.Read(ref _segment);
+        return (segment.At(wall.Seconds()), segment.Skipped);
+    }
 
-    /// <summary>Takes the last <paramref name="seconds"/> as not having happened, because the process was stopped.</summary>
-    public void Forget(double seconds) => Change(s => s with { Time = Math.Max(0, s.Time - seconds / s.Unit) });
+    /// <summary>Takes what has passed since an earlier <see cref="Read"/> as not having happened, because the process was stopped.</summary>
+    public void Forget((double Time, double Skipped) since) => Change(s => s.Skipped > since.Skipped ? s : s with { Time = Math.Min(s.Time, since.Time) });
 
     private void Change(Func<Segment, Segment> change)
     {
         lock (_gate)
         {
-            long now = Stopwatch.GetTimestamp();
-            Volatile.Write(ref _segment, change(_segment with { Ticks = now, Time = _segment.At(now), Seconds = _segment.SecondsAt(now) }));
+            double now = wall.Seconds();
+            Volatile.Write(ref _segment, change(_segment with { From = now, Time = _segment.At(now), Seconds = _segment.SecondsAt(now) }));
         }
     }
 
-    private sealed record Segment(long Ticks, double Time, double Unit, double Speed, bool IsRunning)
+    private sealed record Segment(double From, double Time, double Unit, double Speed, bool IsRunning)
     {
         public double Limit { get; init; } = double.PositiveInfinity;
 
+        public double WaitsAt { get; init; } = double.PositiveInfinity;
+
         public double Seconds { get; init; }
 
-        public double SecondsAt(long ticks) => IsRunning ? Seconds + Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds : Seconds;
+        public double Skipped { get; init; }
 
-        public double At(long ticks) => Math.Min(Limit, IsRunning ? Time + Speed * Stopwatch.GetElapsedTime(Ticks, ticks).TotalSeconds / Unit : Time);
+        public double SecondsAt(double now) => IsRunning ? Seconds + (now - From) : Seconds;
+
+        public double At(double now) => Math.Min(Limit, IsRunning ? Math.Clamp(WaitsAt, Time, Time + Speed * Math.Max(0, now - From) / Unit) : Time);
     }
 }

@@ -16,16 +16,23 @@ internal sealed record Pace(double Need, ImmutableSortedDictionary<int, double> 
 
     public static Pace None { get; } = new(0, ImmutableSortedDictionary<int, double>.Empty);
 
+    /// <summary>What the correction for unequal speeds needs to know; null where there is none.</summary>
+    public Slowest? Slowest { get; init; }
+
     public bool IsNear(Pace other) =>
         IsNear(Need, other.Need)
+        && IsNear(Slowest?.Rate ?? 0, other.Slowest?.Rate ?? 0)
+        && Math.Abs((Slowest?.End ?? 0) - (other.Slowest?.End ?? 0)) <= 1
         && Gradients.Count == other.Gradients.Count
         && Gradients.All(node => IsNear(node.Value, other.Gradients.GetValueOrDefault(node.Key)));
 
-    /// <summary>The word, the need, and each node with its seconds.</summary>
+    /// <summary>The word, the need, and each node with its seconds. The two numbers of <see cref="Slowest"/> follow after a semicolon.</summary>
     public string ToLine()
     {
         double[] numbers = [Need, .. Gradients.SelectMany(node => (double[])[node.Key, node.Value])];
-        return $"{Word} {string.Join(' ', numbers.Select(number => number.ToString("G7", CultureInfo.InvariantCulture)))}";
+        return $"{Word} {Text(numbers)}{(Slowest is (var rate, var end) ? $";{Text([rate, end])}" : "")}";
+
+        static string Text(double[] some) => string.Join(' ', some.Select(number => number.ToString("G9", CultureInfo.InvariantCulture)));
     }
 
     /// <summary>Null for any other line.</summary>
@@ -33,11 +40,14 @@ internal sealed record Pace(double Need, ImmutableSortedDictionary<int, double> 
     {
         if (!line.StartsWith($"{Word} ", StringComparison.Ordinal))
             return null;
-        double[] numbers = [.. line.Split(' ')[1..].Select(NumberOf)];
+        double[][] parts = [.. line[(Word.Length + 1)..].Split(';').Select(part => part.Split(' ').Select(NumberOf).ToArray())];
+        double[] numbers = parts[0];
         if (numbers.Length % 2 == 0 || !numbers.All(number => number is >= 0 and <= int.MaxValue))
             return null;
+        if (parts is not ([_] or [_, [>= 0 and <= double.MaxValue, >= 0 and <= double.MaxValue]]))
+            return null;
         IEnumerable<KeyValuePair<int, double>> nodes = numbers[1..].Chunk(2).Select(pair => KeyValuePair.Create((int)pair[0], pair[1]));
-        return new(numbers[0], None.Gradients.SetItems(nodes));
+        return new(numbers[0], None.Gradients.SetItems(nodes)) { Slowest = parts is [_, var last] ? new(last[0], last[1]) : null };
 
         static double NumberOf(string word) => double.TryParse(word, CultureInfo.InvariantCulture, out double number) ? number : double.NaN;
     }
@@ -125,5 +135,8 @@ internal sealed class PaceTable
     private void Combine() =>
         All = _others.Values.Aggregate(_own with { Need = 0 }, (all, other) =>
             new(Math.Max(all.Need, other.Pace.Need), all.Gradients.SetItems(other.Pace.Gradients))
+            {
+                Slowest = Slowest.Of(all.Slowest, other.Pace.Slowest),
+            }
         );
 }

@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using System.Diagnostics;
 using System.Globalization;
 using Akka.Actor;
 using Gossip.Nodes.Cluster.Pacing;
@@ -9,35 +8,35 @@ using Gossip.Nodes.Engines.Machines;
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// Sets the unit of time. Gradients ask for the unit of the <see cref="UnitRule"/>, over all nodes. Each process also needs ten one-way
-/// delays of an exchange, and a unit that is long against the lateness of its clocks and mailboxes. Every message carries its sender's
+/// Sets the unit of time. Gradients ask for the unit of the <see cref="UnitRule"/>, over all nodes. Each process also needs a unit in which its
+/// links deliver (<see cref="LinkWatch"/>), and one that is long against the lateness of its clocks and mailboxes. Every message carries its sender's
 /// need, so neighbours follow at once; a need that lasts reaches all through the <see cref="PaceTable"/>.
 /// Without <see cref="Overlap"/>, a process needs a gradient and the exchanges of its busiest node, one after another.
 /// </summary>
 internal sealed class TimeScaleController : IDisposable
 {
-    /// <summary>Seconds of a round trip that are the waking of threads, and no delay of a link.</summary>
-    private const double Waking = 0.0005;
+    /// <summary>The seconds of a unit while a node is at rest.</summary>
+    private const double AtRest = 1;
 
     /// <summary>The unit adapts once in a unit, but within these seconds.</summary>
     private const double ShortestPeriod = 0.01, LongestPeriod = 0.25;
     private const double PerLateness = 3, Longest = 3600;
     private readonly MethodClock _clock;
-    private readonly ClockThread _clocks;
+    private readonly Ticker _clocks;
     private readonly HostOptions _options;
     private readonly Action<string> _notice;
     private readonly StragglerNotices _stragglers;
     private readonly ConcurrentDictionary<int, Work> _work = [];
     private readonly TrimmedMean _waiting = new();
-    private readonly Timer _timer;
+    private readonly ITimer _timer;
     private double _heard, _period = LongestPeriod;
     private bool _hasExplained;
 
-    public TimeScaleController(MethodClock clock, ClockThread clocks, HostOptions options, Action<string> notice)
+    public TimeScaleController(MethodClock clock, Ticker clocks, HostOptions options, Action<string> notice)
     {
         (_clock, _clocks, _options, _notice) = (clock, clocks, options, notice);
         _stragglers = new(options.NameOf, notice);
-        _timer = new Timer(_ => Beat());
+        _timer = clock.Wall.CreateTimer(_ => Beat(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
         Plan();
     }
 
@@ -47,43 +46,39 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>Whether the method needs <see cref="NodeLoad.Stable"/>.</summary>
     public bool IsAccelerated { get; set; }
 
-    /// <summary>Whether a node that drops ticks weighs less in the model.</summary>
-    public bool WeighsByGradients { get; set; }
-
     /// <summary>The unit over the shortest that is safe here, smoothed over a second.</summary>
     public double Margin { get; private set; } = 1;
 
     /// <summary>The unit that this process needs, which its messages carry.</summary>
     public double Asked { get; private set; }
 
+    /// <summary>What keeps the clock near those of its neighbours; null where nothing does.</summary>
+    public ClockWindow? Window { get; set; }
+
     /// <summary>The paces of all processes.</summary>
     public PaceTable Paces { get; } = new();
 
-    /// <inheritdoc cref="StragglerNotices.Underweighted"/>
-    public IEnumerable<int> Underweighted => _stragglers.Underweighted;
+    /// <summary>The learners here that have played many rounds after the others had ended.</summary>
+    public IEnumerable<int> Underweighted => Nodes.Where(node => node.Figures.IsUnderweighted).Select(node => node.Id);
 
-    private static double Now => Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
+    /// <inheritdoc cref="StragglerNotices.Trouble"/>
+    public string? Trouble => _stragglers.Trouble;
 
-    /// <summary>The unit that a link needs. It has one exchange under way at a time, and should not be busy for more than half of the time.</summary>
-    /// <param name="roundTrip">The seconds of an exchange.</param>
-    /// <param name="rate">Its exchanges in a unit.</param>
-    public static double OfLink(double roundTrip, double rate) => Math.Max(UnitRule.RoundTrips * (roundTrip - Waking), 2 * roundTrip * Math.Max(1, rate));
+    private double Now => _clock.Wall.Seconds();
+
+    private IEnumerable<(int Id, NodeFigures Figures)> Nodes => _work.Where(work => work.Value.Node is not null).Select(work => (work.Key, work.Value.Node!));
 
     /// <summary>Of a server's clients here, in seconds: how long a local round may take, and how long messages wait in the mailbox.</summary>
     public void Learn(double round, double lag) => _work[0] = new(UnitRule.TypicalGradients * round, lag);
 
-    /// <summary>A node's figures, in seconds.</summary>
-    /// <param name="node">The node.</param>
-    /// <param name="gradient">How long its gradients take, from the tick to the result; 0 for a node that takes no part.</param>
-    /// <param name="links">The unit that its links need.</param>
-    /// <param name="load">Its exchanges in a unit.</param>
-    /// <param name="lag">How long messages wait in its mailbox.</param>
-    /// <param name="isUnmeasured">Whether it has exchanges that nobody has timed yet, or that have ceased. They keep the unit of the start.</param>
-    public void Learn(int node, double gradient, double links, NodeLoad load, double lag, bool isUnmeasured)
+    /// <summary>Takes a node's latest figures.</summary>
+    public void Learn(int node, NodeFigures figures)
     {
+        (double gradient, (double links, NodeLoad load, bool isUnmeasured)) = figures;
         double inTurn = gradient + load.Sum, stable = IsAccelerated ? load.Stable : 0;
         double own = Overlap ? Math.Max(links, gradient / UnitRule.LongestGradient) : Math.Max(inTurn, UnitRule.TypicalGradients * gradient);
-        _work[node] = new(Math.Max(Math.Max(own, stable), isUnmeasured ? _options.Unit : 0), lag, gradient, stable, inTurn);
+        double least = figures.IsAtRest ? AtRest : isUnmeasured ? _options.Unit : 0;
+        _work[node] = new(Math.Max(Math.Max(own, stable), least), figures.Lag, gradient, stable, inTurn) { Node = figures };
     }
 
     /// <summary>Puts what is known before the start into the table, so that other processes hear it when they come.</summary>
@@ -140,18 +135,25 @@ internal sealed class TimeScaleController : IDisposable
         // a hiccup lengthens the unit by steps; a server's clients do not say when their first figures are in, so their unit shrinks by steps
         double shortest = _clocks.HasClocks ? 0 : unit / 2;
         unit = Math.Max(agreed, Math.Clamp(Math.Min(Longest, Math.Max(Asked, _heard)), shortest, 4 * unit));
+        bool hasShrunk = unit < _clock.Unit / 2;
         _clock.SetUnit(unit);
-        _heard /= 2;
-        if (Overlap) _stragglers.Look(Paces.All.Gradients, unit, WeighsByGradients, Now);
+        if (hasShrunk) _clocks.Wake();
+        // neighbours on a graph repeat their need all the time; a server's messages may be rare
+        _heard = _clocks.HasClocks ? 0 : _heard / 2;
+        if (Overlap) _stragglers.Look(Paces.All.Gradients, unit, shortensSteps: Paces.All.Slowest is { End: 0 }, Now);
         else ExplainExchanges();
+        double withoutLinks = Math.Max(Math.Max(_options.Unit, UnitRule.OfGradients(Paces.All.Gradients.Values)), OfLateness());
+        _stragglers.Look(Nodes.ToDictionary(node => node.Id, node => node.Figures.Links), withoutLinks, Window?.Awaited, Now);
     }
 
     private double Need()
     {
-        (double work, double lag) = (0, _waiting.Value);
-        foreach ((_, Work one) in _work) (work, lag) = (Math.Max(work, one.Unit), Math.Max(lag, one.Lag));
-        return Math.Clamp(Math.Max(work, PerLateness * (_clocks.Lateness + lag)), Math.Min(Longest, _options.LeastUnit), Longest);
+        double work = _work.Aggregate(0.0, (most, one) => Math.Max(most, one.Value.Unit));
+        return Math.Clamp(Math.Max(work, OfLateness()), Math.Min(Longest, _options.LeastUnit), Longest);
     }
+
+    /// <summary>The unit that is long against the lateness of the clocks and the mailboxes.</summary>
+    private double OfLateness() => PerLateness * (_clocks.Lateness + _work.Aggregate(_waiting.Value, (most, one) => Math.Max(most, one.Value.Lag)));
 
     /// <summary>The unit that the table asks for.</summary>
     private double Agreed() => Math.Min(Longest, Math.Max(Paces.All.Need, UnitRule.OfGradients(Paces.All.Gradients.Values)));
@@ -159,7 +161,10 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>A need below the unit of the gradients changes nothing, and is not worth a message.</summary>
     private Pace OwnPace(double need) => new(
         need > UnitRule.OfGradients(Paces.All.Gradients.Values) ? need : 0,
-        _work.Where(node => node.Value.Gradient > 0).ToImmutableSortedDictionary(node => node.Key, node => node.Value.Gradient));
+        _work.Where(node => node.Value.Gradient > 0).ToImmutableSortedDictionary(node => node.Key, node => node.Value.Gradient))
+    {
+        Slowest = Nodes.Select(node => node.Figures.Pace).Aggregate((Slowest?)null, Slowest.Of),
+    };
 
     private void ExplainExchanges()
     {
@@ -171,5 +176,9 @@ internal sealed class TimeScaleController : IDisposable
     }
 
     /// <summary>The latest figures of a node, in seconds: the unit that its work needs, the wait in its mailbox, and the parts of that need.</summary>
-    private sealed record Work(double Unit, double Lag, double Gradient = 0, double Stable = 0, double InTurn = 0);
+    private sealed record Work(double Unit, double Lag, double Gradient = 0, double Stable = 0, double InTurn = 0)
+    {
+        /// <summary>What a node on a graph has told; null for the clients of a server.</summary>
+        public NodeFigures? Node { get; init; }
+    }
 }

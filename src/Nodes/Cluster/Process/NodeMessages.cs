@@ -14,7 +14,7 @@ internal sealed class GradientTick
 internal sealed record EdgeTick(int Peer);
 
 /// <summary>A gradient is ready in the buffer that the node has lent.</summary>
-internal sealed record GradientDone(double Seconds, Exception? Failure);
+internal sealed record GradientDone(double Seconds);
 
 /// <summary>Go over to an epoch.</summary>
 internal sealed record SwitchTo(MembershipView Epoch);

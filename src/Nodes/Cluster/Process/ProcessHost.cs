@@ -4,6 +4,7 @@ using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Programs;
@@ -17,6 +18,7 @@ public abstract class ProcessHost : ClusterHost
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2), ShowDivergenceFor = TimeSpan.FromSeconds(5);
     private readonly Lock _ordering = new();
     private readonly ConcurrentDictionary<int, string> _suspects = new();
+    private readonly ClockThread _clockThread;
     private volatile string? _heldBecause, _divergence;
 
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
@@ -24,8 +26,9 @@ public abstract class ProcessHost : ClusterHost
     {
         Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice) : null;
         Post = new(Wire, options.Float32);
-        Clock = new(options.Unit);
+        Clock = new(options.Unit, TimeProvider.System);
         Clocks = new(Clock, checkSeconds);
+        _clockThread = new(Clocks);
         Units = new(Clock, Clocks, options, Notice);
     }
 
@@ -53,7 +56,7 @@ public abstract class ProcessHost : ClusterHost
 
     internal MethodClock Clock { get; }
 
-    internal ClockThread Clocks { get; }
+    internal Ticker Clocks { get; }
 
     internal TimeScaleController Units { get; }
 
@@ -68,6 +71,9 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>How the run has diverged here, in one line; null where it has not.</summary>
     internal string? Divergence => _divergence;
+
+    /// <summary>Whether its nodes' states may be spoilt, so that the checkpoints on the disk are better than new ones.</summary>
+    private bool IsSpoilt => HasFault || _divergence is not null;
 
     /// <summary>Whether there is anything to let time go on for.</summary>
     private protected abstract bool IsReady { get; }
@@ -216,6 +222,7 @@ public abstract class ProcessHost : ClusterHost
     private protected override async Task Finish()
     {
         Clock.Pause();
+        if (IsSpoilt) return;
         await Waits.Explain(SaveAll(), () => Notice("leaving; waiting for the nodes' checkpoints")).ConfigureAwait(false);
         if (HandOver is not null && !Orders.IsStopping) await HandOver(Others()).ConfigureAwait(false);
     }
@@ -223,7 +230,7 @@ public abstract class ProcessHost : ClusterHost
     private protected override void DisposeClocks()
     {
         Units.Dispose();
-        Clocks.Dispose();
+        _clockThread.Dispose();
     }
 
     /// <summary>What processes of all kinds say of themselves.</summary>
@@ -251,6 +258,7 @@ public abstract class ProcessHost : ClusterHost
     private IEnumerable<string> Troubles()
     {
         if (_divergence is not null) yield return _divergence;
+        if (Units.Trouble is { } slow) yield return slow;
         foreach (int node in _suspects.Keys.Except(Orders.Excluded).Order().Take(10)) yield return _suspects[node];
         if (Checkpoints?.Trouble is { Length: > 0 } trouble) yield return trouble;
         if (Options.Certificate?.TimeLeft is { } left && left < CertificateWarning)
@@ -273,7 +281,7 @@ public abstract class ProcessHost : ClusterHost
         {
             while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))
             {
-                if (Checkpoints!.IsResting(savedAt)) continue;
+                if (IsSpoilt || Checkpoints!.IsResting(savedAt)) continue;
                 savedAt = Stopwatch.GetTimestamp();
                 SaveNodes();
             }

@@ -42,7 +42,7 @@ public sealed record ProcessReport(
     /// <summary>The seconds for which its clocks have run.</summary>
     public double Seconds { get; init; }
 
-    /// <summary>The nodes that it has found to weigh less in the model, because they were too slow for their ticks.</summary>
+    /// <summary>The nodes that it has found to weigh less in the model, because they played many rounds after the others had ended.</summary>
     public ImmutableArray<int> Underweighted { get; init; } = [];
 
     /// <summary>Epochs that it has entered.</summary>

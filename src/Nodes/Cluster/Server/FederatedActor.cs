@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Live;
 
@@ -33,6 +34,8 @@ internal sealed class FederatedActor : UntypedActor
         };
     }
 
+    protected override SupervisorStrategy SupervisorStrategy() => Supervision.Escalating;
+
     protected override void OnReceive(object message)
     {
         double time = _host.Time, now = Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency;
@@ -49,9 +52,6 @@ internal sealed class FederatedActor : UntypedActor
                 if (!_host.IsStill) BeginHeld();
                 _process.Beat(time, now);
                 if (_process.Term > 0) _host.HasServer();
-                break;
-            case RoundDone { Failure: { } failure } failed:
-                _host.Fail(1, failure is RunFailedException ? failure.Message : $"client {failed.Client}: its local round failed: {failure.Message}");
                 break;
             case RoundDone done:
                 _seconds[done.Client] = _seconds.TryGetValue(done.Client, out double before) ? before + (done.Seconds - before) / 8 : done.Seconds;

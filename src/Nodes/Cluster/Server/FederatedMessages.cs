@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Federated.Live;
 internal sealed record RoundTask(int Client, long Round, double Time, double[] Slot);
 
 /// <summary>It is made.</summary>
-internal sealed record RoundDone(int Client, double Seconds, Exception? Failure);
+internal sealed record RoundDone(int Client, double Seconds);
 
 /// <summary>Say where the process's clients are, and the server, if it is held here.</summary>
 internal sealed record LookAtAll(TaskCompletionSource<FederatedLook> Answer, Detail Detail);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Methods.Trust;
+using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Federated.Live;
 
@@ -11,7 +12,6 @@ internal sealed class LocalRoundActor(Federation federation, LocalRound local) :
     {
         RoundTask task = (RoundTask)message;
         long began = Stopwatch.GetTimestamp();
-        Exception? failure = null;
         try
         {
             Span<double> model = task.Slot.AsSpan(0, Core.Padding.Of(federation.Dimension));
@@ -20,12 +20,10 @@ internal sealed class LocalRoundActor(Federation federation, LocalRound local) :
             if (federation.Method.Distrust?.Attack is { } attack && attack.Has(task.Client))
                 attack.Tell(task.Slot.AsSpan(0, federation.Dimension), new HonestDifferences(federation.Dimension).Add(model), 0);
         }
-#pragma warning disable CA1031 // whatever an objective throws is the process's to tell
         catch (Exception cause)
-#pragma warning restore CA1031
         {
-            failure = cause;
+            throw new WorkFailedException($"client {task.Client}: its local round failed", cause);
         }
-        Sender.Tell(new RoundDone(task.Client, Stopwatch.GetElapsedTime(began).TotalSeconds, failure), Self);
+        Sender.Tell(new RoundDone(task.Client, Stopwatch.GetElapsedTime(began).TotalSeconds), Self);
     }
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
@@ -33,6 +34,8 @@ internal sealed class NeighbourhoodActor : UntypedActor
 
     private IEnumerable<NeighbourhoodServer> Members => _host.Servers.Values.Where(server => server.IsMember);
 
+    protected override SupervisorStrategy SupervisorStrategy() => Supervision.Escalating;
+
     protected override void OnReceive(object message)
     {
         switch (message)
@@ -42,12 +45,6 @@ internal sealed class NeighbourhoodActor : UntypedActor
                 arrival.Return();
                 _host.Inbox.Took();
                 Advance(_host.Servers[arrival.Header.To]);
-                break;
-            case RoundDone { Failure: { } failure } failed:
-                _host.Fail(
-                    1,
-                    failure is RunFailedException ? failure.Message : $"client {failed.Client}: its local round failed: {failure.Message}"
-                );
                 break;
             case RoundDone done:
                 double before = _seconds.GetValueOrDefault(done.Client, done.Seconds);

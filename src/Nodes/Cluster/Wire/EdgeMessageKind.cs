@@ -65,4 +65,7 @@ public enum EdgeMessageKind : byte
 
     /// <summary>The mean over all nodes, to a child; without a vector, the question for its subtotal.</summary>
     Total = 20,
+
+    /// <summary>The time that the sender's process has reached, and the unit that it needs; without a vector.</summary>
+    Clock = 21,
 }

@@ -392,8 +392,9 @@ internal sealed unsafe class Shard : IDisposable
     private void Step(int node, double* rows, double* entries, double time)
     {
         _objectives[node].Gradient(new(_x, _padded), Slot(node)->Gradients++, new(_v, _padded));
-        _kernel.Step(rows, entries, _v, time);
-        if (_objectives[node] is Composite composite) _kernel.Prox(rows, composite.Term, _v, time);
+        double weight = _state.Weights?[node] ?? 1;
+        _kernel.Step(rows, entries, _v, time, weight);
+        if (_objectives[node] is Composite composite) _kernel.Prox(rows, composite.Term, _v, time, weight);
         Gradients++;
     }
 
@@ -422,7 +423,7 @@ internal sealed unsafe class Shard : IDisposable
     {
         PendingSteps pending = _pending![_localOf[node]];
         if (pending.IsEmpty) Settled(node);
-        pending.Add(Slot(node)->Gradients++, DeviceSteps.RateOf(_kernel.Method, time));
+        pending.Add(Slot(node)->Gradients++, (_state.Weights?[node] ?? 1) * DeviceSteps.RateOf(_kernel.Method, time));
         Gradients++;
     }
 

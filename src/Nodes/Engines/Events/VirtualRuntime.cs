@@ -12,6 +12,7 @@ public abstract class VirtualRuntime : IRuntime
         Clocks = definition.Clocks();
         (Definition, OwnState) = (definition, state.On(Clocks));
         if (definition.Machines is { TimesGradients: true }) state.Started = new(state.Nodes, state.Dimension);
+        state.Weights = definition.Machines?.Weights(definition.Schedule);
     }
 
     /// <inheritdoc/>

@@ -60,8 +60,14 @@ public sealed record Machines
     /// <summary>The share of time that a node is there, where clocks tick faster to make up for the rest; else 1.</summary>
     internal double Presence => KeepsRatesUp && AwayShare > HarmlessAwayShare ? 1 - AwayShare : 1;
 
+    /// <summary>Whether plain steps are weighted by the <see cref="SpeedRule"/>.</summary>
+    internal bool WeighsSteps { get; init; }
+
+    /// <summary>The rounds of each learner, where learners follow the <see cref="SpeedRule"/>; else null.</summary>
+    internal long? PlannedRounds { get; init; }
+
     /// <summary>Whether it changes which events happen.</summary>
-    public bool ChangesEvents => IsUneven || TimesGradients;
+    public bool ChangesEvents => IsUneven || TimesGradients || PlannedRounds is not null;
 
     /// <summary>Whether some nodes are slow or away.</summary>
     internal bool IsUneven => AwayShare > 0 || Speeds.Any(s => s != 1);
@@ -78,6 +84,15 @@ public sealed record Machines
     {
         double unit = OverlappingUnit(schedule);
         return [.. Speeds.Select(speed => 1 / speed / unit)];
+    }
+
+    /// <summary>The factor of each node's steps; null where they have none.</summary>
+    internal double[]? Weights(TimeVaryingGraph schedule)
+    {
+        if (!WeighsSteps) return null;
+        double[] rates = [.. TimesGradients ? Durations(schedule).Select(SpeedRule.ShareOfTicks) : Speeds];
+        double slowest = rates.Min();
+        return [.. rates.Select(rate => SpeedRule.Weight(rate, slowest))];
     }
 
     /// <summary>The unit where nodes exchange while they compute.</summary>

@@ -31,6 +31,10 @@ internal sealed class LiveLearner(OnlineNode node, JointStream? whole, Domain do
 
     public int MemoryLength => _round.MemoryLength;
 
+    public long? RoundsLeft => node.Stream.Length - node.Rounds;
+
+    public bool TakesWeights => !isTracked;
+
     public double Value(ReadOnlySpan<double> x) => _round.Value(x);
 
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)

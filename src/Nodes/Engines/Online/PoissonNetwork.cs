@@ -32,7 +32,15 @@ public sealed partial class PoissonNetwork : LearnerNetwork
     /// <param name="outbox">What shared vectors go through before they leave; null where they travel as they are.</param>
     public PoissonNetwork(
         TimeVaryingGraph schedule, JointStream streams, LearnerMethod method, NetworkMixing mixing, Comparators comparators, ulong seed, ReadOnlySpan<double> start = default,
-        ActorOptions? actors = null, Func<RunDefinition, NodeStates, IRuntime>? runtime = null, Outbox? outbox = null) : base(streams, method, mixing, comparators, outbox)
+        ActorOptions? actors = null, Func<RunDefinition, NodeStates, IRuntime>? runtime = null, Outbox? outbox = null)
+        : this(null, schedule, streams, method, mixing, comparators, seed, start, actors, runtime, outbox)
+    {
+    }
+
+    /// <summary>The same on machines whose speeds differ; null where they are alike.</summary>
+    internal PoissonNetwork(
+        Simulated.Machines? machines, TimeVaryingGraph schedule, JointStream streams, LearnerMethod method, NetworkMixing mixing, Comparators comparators, ulong seed, ReadOnlySpan<double> start,
+        ActorOptions? actors, Func<RunDefinition, NodeStates, IRuntime>? runtime, Outbox? outbox) : base(streams, method, mixing, comparators, outbox)
     {
         if (streams.Parts.Count != schedule.Nodes) throw new ArgumentException($"{streams.Parts.Count} streams for {schedule.Nodes} nodes", nameof(streams));
         if (mixing == NetworkMixing.CombineThenAdapt) throw new ArgumentException("exchanges happen between rounds, without a fixed order", nameof(mixing));
@@ -40,10 +48,10 @@ public sealed partial class PoissonNetwork : LearnerNetwork
         (_nodes, _wholes) = (new OnlineNode[Nodes], new JointStream?[Nodes]);
         LearnerObjective[] objectives = new LearnerObjective[Nodes];
         for (int i = 0; i < Nodes; i++) (_nodes[i], _wholes[i], objectives[i]) = LearnerObjective.Of(i, streams, method, mixing == NetworkMixing.Tracked, start);
-        Definition = new() { Method = HiddenIterate.Of(method), Objectives = objectives, Schedule = schedule, Seed = seed, Outbox = outbox };
+        Definition = new() { Method = HiddenIterate.Of(method), Objectives = objectives, Schedule = schedule, Seed = seed, Outbox = outbox, Machines = machines };
         NodeStates state = NodeStates.Start(Definition.Method, Definition.Objectives, [.. objectives.Select(o => o.FirstRow())]);
         _runtime = runtime is not null ? runtime(Definition, state) : actors is { } options ? new ActorRuntime(Definition, state, options) : new SequentialRuntime(Definition, state);
-        End = EndOf(new(schedule, seed), rounds);
+        End = EndOf(Definition, rounds);
     }
 
     /// <inheritdoc/>
@@ -99,9 +107,10 @@ public sealed partial class PoissonNetwork : LearnerNetwork
     }
 
     /// <summary>When the last node's clock ticks for the last round, or rather just after.</summary>
-    private static double EndOf(ClockTable clocks, long rounds)
+    private static double EndOf(RunDefinition definition, long rounds)
     {
-        PoissonSource source = new(clocks, [.. Enumerable.Range(0, clocks.Nodes)]);
+        ClockTable clocks = definition.Clocks();
+        IEventSource source = EventSources.Drawn(clocks, [[.. Enumerable.Range(0, clocks.Nodes)]], definition.Machines)[0];
         long[] ticks = new long[clocks.Nodes];
         int left = clocks.Nodes;
         while (true)

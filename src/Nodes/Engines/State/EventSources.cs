@@ -31,9 +31,10 @@ internal static class EventSources
     }
 
     /// <summary>A source for each set of clocks: their ticks, and what the machines make of them.</summary>
-    private static IEventSource[] Drawn(ClockTable clocks, int[][] sets, Machines? machines)
+    public static IEventSource[] Drawn(ClockTable clocks, int[][] sets, Machines? machines)
     {
         IEnumerable<IEventSource> ticks = sets.Select(set => Attended(new PoissonSource(clocks, set), clocks, machines));
+        if (machines?.PlannedRounds is { } rounds) return [.. ticks.Select(source => new PlannedRounds(source, machines.Speeds, rounds))];
         if (machines is not { TimesGradients: true }) return [.. ticks];
         double[] durations = machines.Durations(clocks.Schedule);
         return [.. ticks.Select(source => new TimedGradients(source, durations))];

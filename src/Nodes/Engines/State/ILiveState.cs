@@ -5,6 +5,12 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 internal interface ILiveState : IStatefulObjective
 {
+    /// <summary>The rounds that a learner has yet to play; null where nothing limits them.</summary>
+    long? RoundsLeft { get; }
+
+    /// <summary>Whether its steps may be shortened. Tracked gradients must be added whole.</summary>
+    bool TakesWeights { get; }
+
     /// <summary>The last gradient has been applied to the node's rows.</summary>
     void Settle();
 

@@ -22,6 +22,9 @@ public sealed unsafe class NodeStates : StateVectors
     /// <summary>The gradients under way; null where gradients take no time.</summary>
     internal StartedGradients? Started { get; set; }
 
+    /// <summary>The factor of each node's steps; null where they have none.</summary>
+    internal double[]? Weights { get; set; }
+
     /// <summary>
     /// The start of a run at time 0: rows = s ⊗ x₀, or with <paramref name="warm"/> rows = s ⊗ x₀ + u ⊗ ∇f(x₀).
     /// </summary>
