@@ -16,8 +16,12 @@ internal sealed class SlowCable : IDisposable
         _listener = new(IPAddress.Parse(outside), 0);
         _listener.Start();
         Port = ((IPEndPoint)_listener.LocalEndpoint).Port;
-        _ = Accept(inside, delay, _ended.Token);
+        Delay = delay;
+        _ = Accept(inside, _ended.Token);
     }
+
+    /// <summary>How long bytes are held back from now on.</summary>
+    public TimeSpan Delay { get; set; }
 
     /// <summary>The same at both addresses.</summary>
     public int Port { get; }
@@ -29,26 +33,26 @@ internal sealed class SlowCable : IDisposable
         _listener.Dispose();
     }
 
-    private async Task Accept(string inside, TimeSpan delay, CancellationToken ended)
+    private async Task Accept(string inside, CancellationToken ended)
     {
-        while (true) _ = Join(await _listener.AcceptTcpClientAsync(ended), inside, delay, ended);
+        while (true) _ = Join(await _listener.AcceptTcpClientAsync(ended), inside, ended);
     }
 
-    private async Task Join(TcpClient caller, string inside, TimeSpan delay, CancellationToken ended)
+    private async Task Join(TcpClient caller, string inside, CancellationToken ended)
     {
         using TcpClient near = caller, far = new() { NoDelay = true };
         near.NoDelay = true;
         await far.ConnectAsync(IPAddress.Parse(inside), Port, ended);
-        await Task.WhenAny(Carry(near.GetStream(), far.GetStream(), delay, ended), Carry(far.GetStream(), near.GetStream(), delay, ended));
+        await Task.WhenAny(Carry(near.GetStream(), far.GetStream(), ended), Carry(far.GetStream(), near.GetStream(), ended));
     }
 
-    private static async Task Carry(Stream from, Stream to, TimeSpan delay, CancellationToken ended)
+    private async Task Carry(Stream from, Stream to, CancellationToken ended)
     {
         Channel<(long Came, byte[] Bytes)> held = Channel.CreateUnbounded<(long, byte[])>();
         _ = Read().ContinueWith(_ => held.Writer.Complete(), TaskScheduler.Default);
         await foreach ((long came, byte[] bytes) in held.Reader.ReadAllAsync(ended))
         {
-            if (delay - Stopwatch.GetElapsedTime(came) is { Ticks: > 0 } left) await Task.Delay(left, ended);
+            if (Delay - Stopwatch.GetElapsedTime(came) is { Ticks: > 0 } left) await Task.Delay(left, ended);
             await to.WriteAsync(bytes, ended);
         }
 

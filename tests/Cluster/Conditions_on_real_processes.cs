@@ -1,0 +1,103 @@
+using System.Net;
+using System.Text.Json.Nodes;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>A few cells of the suite of conditions, in real processes: an idle machine, a link that slows and heals, and code that throws.</summary>
+public sealed class Conditions_on_real_processes : IDisposable
+{
+    private const string Secret = "slow and steady";
+    private static readonly Dictionary<string, string> s_secret = new() { ["GOSSIP_SECRET"] = Secret };
+    private static readonly int[] s_all = [.. Enumerable.Range(0, Lab.Nodes)];
+
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    /// <summary>Load hides what this looks for, so it proves most on a quiet machine.</summary>
+    [FullTheory]
+    [InlineData("2")]
+    [InlineData("4")]
+    public void The_quickstart_converges_in_about_the_units_of_its_simulation(string processes)
+    {
+        string quickstart = Path.Combine(Repository.Root, "examples", "quickstart.yaml");
+        string[] paper = ["--set", "method=dadao", "--set", $"stop.error={Effort.Of("1e-3", "1e-8")}"];
+        _lab.Start(["run", quickstart, "--out", "simulated", .. paper]).Code().ShouldBe(0);
+        Running run = _lab.Start(["cluster", quickstart, "--processes", processes, "--out", "real", .. paper]);
+        run.Code().ShouldBe(0, run.Said);
+        ((string)_lab.Summary("real")["stop_reason"]!).ShouldBe("error", run.Said);
+        ((double)_lab.Summary("real")["time"]!).ShouldBeLessThan(1.3 * (double)_lab.Summary("simulated")["time"]!);
+    }
+
+    [FullFact]
+    public async Task A_link_that_slows_is_named_and_dadao_goes_on_to_the_optimum_when_it_heals()
+    {
+        if (!OperatingSystem.IsLinux())
+            Assert.Skip("it needs several addresses on the loopback device");
+        using SlowCable first = new("127.0.2.1", "127.0.1.1", TimeSpan.Zero);
+        using SlowCable second = new("127.0.2.2", "127.0.1.2", TimeSpan.Zero);
+        Running one = Node("0-3", 1, first);
+        string seed = (string)JsonNode.Parse(one.Prints("^{"))!["address"]!;
+        Node("4-7", 2, second, "--seeds", seed).Tells("8 of 8 nodes");
+        first.Delay = second.Delay = TimeSpan.FromMilliseconds(150);
+        one.Tells("^the link between node [0-3] and node [4-7] slows all");
+        first.Delay = second.Delay = TimeSpan.Zero;
+        await using Nodes.Live.ClusterClient client = Observer.Of(_lab, Secret);
+        await Observer.ShouldReachOptimum(client, seed, s_all);
+
+        Running Node(string nodes, int number, SlowCable cable, params string[] more)
+        {
+            string[] address = ["--host", $"127.0.1.{number}", "--public-host", $"127.0.2.{number}", "--port", $"{cable.Port}"];
+            return _lab.Start(s_secret, ["node", "lab.yaml", "--nodes", nodes, .. address, .. more]);
+        }
+    }
+
+    [Fact]
+    public async Task A_node_that_diverges_says_so_in_its_log_and_health_and_ends_with_code_1()
+    {
+        string[] tooSmall = ["--set", "problem.l=0.05", "--set", "problem.mu=0.01", "--set", "cluster.min-time-scale=0.002"];
+        Running node = _lab.Start(["node", "lab.yaml", "--nodes", "0-7", "--http", "127.0.0.1:0", .. tooSmall]);
+        node.Tells("^diverged: the numbers of node [0-7] .*problem.l");
+        (HttpStatusCode code, string body) = await node.Get("/health/ready");
+        code.ShouldBe(HttpStatusCode.ServiceUnavailable);
+        body.ShouldContain("diverged");
+        node.Code().ShouldBe(1, node.Said);
+        node.Tells("^error: diverged");
+    }
+
+    [FullFact]
+    public void An_exception_in_one_process_of_four_ends_the_run_with_code_1_and_its_cause()
+    {
+        _lab.Write(
+            "Faulty.cs",
+            """
+            using Gossip.Core;
+            using Gossip.Methods.Federated;
+
+            [Choice("faulty", "throws in its tenth step")]
+            public sealed record Faulty : ServerOptimizer
+            {
+                private static int s_steps;
+
+                protected override int Rows => 0;
+
+                protected override void Step(double rate, ReadOnlySpan<double> displacement, Span<double> model, Span<double> rows)
+                {
+                    if (++s_steps == 10) throw new InvalidOperationException("a mistake of the plug-in");
+                }
+            }
+            """
+        );
+        _lab.Write(
+            "faulty.yaml",
+            """
+            problem: { loss: least-squares, data: shards, l2: 4 }
+            method: { name: async-fedavg, server: faulty, local: { steps: 1, step-size: 0.01 } }
+            stop: { time: 100 }
+            """
+        );
+        Running run = _lab.Start("cluster", "faulty.yaml", "--plugin", "Faulty.cs", "--processes", "4", "--out", "out");
+        run.Code().ShouldBe(1, run.Said);
+        run.Tells("^error: .*InvalidOperationException: a mistake of the plug-in");
+    }
+}
