@@ -49,6 +49,16 @@ public static class InputFile
         return bytes.ToArray();
     }
 
+    /// <summary>The bytes of a file as they are stored, also of a compressed one; null if they are more than so many.</summary>
+    internal static byte[]? StoredBytes(string path, string expected, long most)
+    {
+        using FileStream file = Found(path, expected);
+        if (file.Length > most) return null;
+        byte[] bytes = new byte[file.Length];
+        file.ReadExactly(bytes);
+        return bytes;
+    }
+
     private static FileStream Found(string path, string expected)
     {
         if (Directory.Exists(path)) throw InputException.At(path, "a folder", expected);

@@ -1,3 +1,5 @@
+using System.IO.Compression;
+using System.Text;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
 using Gossip.Objectives.Programs;
@@ -28,6 +30,52 @@ public sealed class An_invitation : IDisposable
         File.ReadAllText(_shell["run.gossip"]).ShouldContain("graz oslo");
         if (!OperatingSystem.IsWindows())
             File.GetUnixFileMode(_shell["run.gossip"]).ShouldBe(UnixFileMode.UserRead | UnixFileMode.UserWrite);
+    }
+
+    [Fact]
+    public void Carries_a_compressed_graph_as_it_is()
+    {
+        using (GZipStream packed = new(File.Create(_shell["net.edges.gz"]), CompressionLevel.Optimal))
+            packed.Write(File.ReadAllBytes(_shell["net.edges"]));
+
+        Invite("graph=net.edges.gz");
+
+        Invitation.Read(_shell["run.gossip"]).Files["net.edges.gz"].ShouldBe(File.ReadAllBytes(_shell["net.edges.gz"]));
+        DryRun();
+    }
+
+    [Fact]
+    public void Gives_back_the_bytes_of_any_file()
+    {
+        string[] pieces =
+        [
+            .. "a # : - --- ... | > ' \" % & é 😀".Split(' '),
+            " ",
+            "  ",
+            "\n",
+            "\n",
+            "\t",
+            "\r\n",
+            "\0",
+            "\u00A0",
+            "\uFEFF",
+            "\uFFFE",
+        ];
+        Random random = new(65);
+        Invite();
+        Dictionary<string, byte[]> files = Enumerable
+            .Range(0, 3000)
+            .ToDictionary(
+                k => $"file-{k}",
+                k => k % 10 == 0 ? Bytes() : Encoding.UTF8.GetBytes(string.Concat(random.GetItems(pieces, k % 7)))
+            );
+
+        (Invitation.Read(_shell["run.gossip"]) with { Files = files }).Write(_shell["other.gossip"]);
+
+        IReadOnlyDictionary<string, byte[]> carried = Invitation.Read(_shell["other.gossip"]).Files;
+        files.Where(file => !carried[file.Key].SequenceEqual(file.Value)).Select(file => Convert.ToHexString(file.Value)).ShouldBeEmpty();
+
+        byte[] Bytes() => [.. Enumerable.Range(0, 20).Select(_ => (byte)random.Next(256))];
     }
 
     [Fact]

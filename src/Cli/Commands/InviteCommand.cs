@@ -21,7 +21,7 @@ internal static class InviteCommand
 
     private static readonly Option<string> s_out = new("--out")
     {
-        Description = "The invitation to write. Default: the run's name with .gossip.",
+        Description = "The invitation to write. One that is there is moved aside. Default: the run's name with .gossip.",
         HelpName = "FILE",
     };
 
@@ -71,13 +71,28 @@ internal static class InviteCommand
             invitation = invitation.For(InvitedMembers.Read(members, experiment));
         string path = parsed.GetValue(s_out) ?? $"{experiment.Name}.gossip";
         if (File.Exists(path) && !Invitation.IsAt(path))
-            throw InputException.At(s_out.Name, $"'{path}', which is another kind of file", "a new name, or an invitation to replace");
+            throw InputException.At(s_out.Name, $"'{path}', which is another kind of file", "a new name");
+        if (Unpacking.NameOf(path) != path)
+            throw InputException.At(s_out.Name, $"'{path}', the name of a compressed file", "a name such as study.gossip");
         Invitations.TryOut(invitation, file);
+        if (File.Exists(path))
+            Console.Error.WriteLine($"note: an earlier invitation was here, and is kept as {MoveAside(path)}");
         invitation.Write(path);
         foreach (string note in experiment.Choices)
             Console.Error.WriteLine($"note: {note}");
         Console.Out.WriteLine(Instructions(path, invitation, experiment));
         return ExitCode.Done;
+    }
+
+    /// <summary>Sites may still need an invitation, since their checkpoints belong to it. Returns its new name.</summary>
+    private static string MoveAside(string path)
+    {
+        string aside = Enumerable
+            .Range(1, int.MaxValue)
+            .Select(k => Path.ChangeExtension(path, $"earlier{(k == 1 ? "" : $"-{k}")}{Path.GetExtension(path)}"))
+            .First(name => !Path.Exists(name));
+        DiskFile.Move(path, aside, overwrite: false);
+        return aside;
     }
 
     private static string Instructions(string path, Invitation invitation, Experiment experiment)

@@ -39,7 +39,7 @@ internal static class KeyCommand
         string path = parsed.GetValue(s_out) is { Length: > 0 } given ? given : UsualFile(name);
         bool isNew = !File.Exists(path);
         if (isNew)
-            PrivateFile.Write(path, SiteKey.Make(), overwrite: false);
+            PrivateFile.Write(path, SiteKey.Make());
         using X509Certificate2 key = SiteKey.Read(path);
         Console.Error.WriteLine(
             $"{path}: {(isNew ? "a new key" : "the key that was there")}. It stays here; send only this line to whoever invites:"

@@ -48,6 +48,7 @@ internal static class NodeCommand
             throw InputException.At(NodeOptions.SecondSecret.Place(parsed), "a second secret in a private run with a server", "none: another secret could release a round twice");
         string? events = NodeOptions.Events.Of(parsed), folder = parsed.GetValue(Out);
         if (isVirtual && events is not null) throw InputException.At(NodeOptions.Events.Place(parsed), "a file", "none: in virtual time, the seed fixes all events");
+        if (events is not null) OutputFile.Of(parsed, NodeOptions.Events.Place(parsed), events, Experiments.Results.FileMark.Events);
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");
         bool hasPage = SiteSettings.Of(parsed) is not null;
         if (parsed.GetValue(Measure) && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");

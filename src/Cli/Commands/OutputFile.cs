@@ -12,17 +12,19 @@ internal sealed class OutputFile
     private OutputFile(string option, string path) => (_option, _path) = (option, path);
 
     /// <summary>The file that an option names, or null where it was not given. It may replace only a file with the <paramref name="mark"/>.</summary>
-    public static OutputFile? Of(ParseResult parsed, Option<string?> option, FileMark mark)
+    public static OutputFile? Of(ParseResult parsed, Option<string?> option, FileMark mark) => parsed.GetValue(option) is { } path ? Of(parsed, option.Name, path, mark) : null;
+
+    /// <summary>The same for a path that an option or a variable of this name has given.</summary>
+    public static OutputFile Of(ParseResult parsed, string option, string path, FileMark mark)
     {
-        if (parsed.GetValue(option) is not { } path) return null;
-        OutputFile file = new(option.Name, path);
-        if (path == "" || Directory.Exists(path) || Path.EndsInDirectorySeparator(path)) throw InputException.At(option.Name, $"'{path}', which is a folder", "a writable file");
+        OutputFile file = new(option, path);
+        if (path == "" || Directory.Exists(path) || Path.EndsInDirectorySeparator(path)) throw InputException.At(option, $"'{path}', which is a folder", "a writable file");
         string folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         while (!Directory.Exists(folder) && Path.GetDirectoryName(folder) is { } above) folder = above;
         string probe = Path.Combine(folder, $".{Path.GetFileName(path)}.{Environment.ProcessId}.probe");
         file.Try(() =>
         {
-            if (!mark.Admits(path) || IsInput(parsed, path)) throw InputException.At(option.Name, $"'{path}', which would be replaced, and is {(mark.Admits(path) ? "named twice" : $"no {mark.Kind} of Gossip's")}", "another name");
+            if (!mark.Admits(path) || IsInput(parsed, path)) throw InputException.At(option, $"'{path}', which would be replaced, and is {(mark.Admits(path) ? "named twice" : $"no {mark.Kind} of Gossip's")}", "another name");
             // a file where a folder should be comes to light here
             if (File.Exists(Path.GetDirectoryName(Path.GetFullPath(path)))) throw new IOException("the folder is a file");
             DiskFile.RequireClosed([path]);

@@ -34,6 +34,9 @@ internal sealed record FileMark(string Kind, string Pattern)
 
     public static FileMark Onnx { get; } = new("model", "\b.\u0012\u0006gossip");
 
+    /// <summary>What a process records of its gradients and exchanges, or of its terms as the server.</summary>
+    public static FileMark Events { get; } = new("record of events", @"time,event,i,j\r?\n|term,\d+,\d+,\d+,\.\n");
+
     /// <summary>A table whose first line begins in one of these ways.</summary>
     public static FileMark Table(params string[] headers) => new("table", string.Join('|', headers));
 

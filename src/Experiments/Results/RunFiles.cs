@@ -81,6 +81,23 @@ internal static partial class RunFiles
         return [.. ModelName().Matches(models).Select(name => name.Groups[1].Value).Intersect(inside)];
     }
 
+    /// <summary>Whether somebody has changed a result since the run wrote its summary, which comes after these files.</summary>
+    public static bool IsEdited(RunFolder folder)
+    {
+        string[] results =
+        [
+            RunFolder.Model,
+            RunFolder.Coefficients,
+            RunFolder.Descriptives,
+            RunFolder.Covariance,
+            RunFolder.Plot,
+            RunFolder.Report,
+        ];
+        // A copy of the folder gets its files in any order, but at almost the same time.
+        DateTime ended = File.GetLastWriteTimeUtc(folder[RunFolder.Summary]).AddSeconds(0.1);
+        return File.Exists(folder[RunFolder.Summary]) && results.Any(file => File.GetLastWriteTimeUtc(folder[file]) > ended);
+    }
+
     /// <summary>Whether a site has left its files here. Sites of the third release have no stamp, but their checkpoint.</summary>
     public static bool HasStudy(RunFolder folder) =>
         StudyOf(folder) is not null

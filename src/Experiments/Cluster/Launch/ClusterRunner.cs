@@ -32,6 +32,7 @@ internal static class ClusterRunner
         RunFolder folder = new(options.Folder);
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
+        if (File.Exists(checkpoints)) throw InputException.At(checkpoints, "a file", "a folder for checkpoints");
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];

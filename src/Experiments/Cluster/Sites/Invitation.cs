@@ -42,6 +42,9 @@ internal sealed record Invitation(IReadOnlyList<PeerAddress> Seeds, YamlMappingN
     /// <summary>A hash that tells this invitation from others.</summary>
     public string Id => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(ToText())), 0, 16);
 
+    public static InputException TooLarge(string place) =>
+        InputException.At(place, "files that are too large for an invitation", $"at most {MostBytes / 1_000_000} MB in all");
+
     /// <summary>Whether a file looks like an invitation.</summary>
     public static bool IsAt(string path) =>
         File.Exists(path) && InputFile.Lines(path, Expected).Take(5).Any(line => line.StartsWith($"{Mark}:", StringComparison.Ordinal));
@@ -87,7 +90,7 @@ internal sealed record Invitation(IReadOnlyList<PeerAddress> Seeds, YamlMappingN
         };
 
     /// <summary>Writes the invitation so that only its owner can read it.</summary>
-    public void Write(string path) => PrivateFile.Write(path, Encoding.UTF8.GetBytes(ToText()), overwrite: true);
+    public void Write(string path) => PrivateFile.Write(path, Encoding.UTF8.GetBytes(ToText()));
 
     public string ToText()
     {
@@ -146,9 +149,24 @@ internal sealed record Invitation(IReadOnlyList<PeerAddress> Seeds, YamlMappingN
         bool isText =
             System.Text.Unicode.Utf8.IsValid(content)
             && !text.Any(c => (char.IsControl(c) && c is not ('\n' or '\t')) || c is '\uFEFF' or '\u2028' or '\u2029');
-        return isText
-            ? new YamlScalarNode(text) { Style = ScalarStyle.Literal }
-            : new YamlMappingNode { { "base64", Convert.ToBase64String(content) } };
+        YamlScalarNode literal = new(text) { Style = ScalarStyle.Literal };
+        return isText && ComesBack(literal) ? literal : new YamlMappingNode { { "base64", Convert.ToBase64String(content) } };
+    }
+
+    /// <summary>YAML changes some texts, or cannot read them again, such as one whose first line has only spaces.</summary>
+    private static bool ComesBack(YamlScalarNode text)
+    {
+        using StringWriter written = new() { NewLine = "\n" };
+        YamlMappingNode files = new() { { "file", text }, { "next", "file" } };
+        new YamlStream(new YamlDocument(new YamlMappingNode { { "files", files } })).Save(written, assignAnchors: false);
+        try
+        {
+            return (Document.Load(written.ToString(), "an invitation")?["files"]["file"] as YamlScalarNode)?.Value == text.Value;
+        }
+        catch (InputException)
+        {
+            return false;
+        }
     }
 
     private static byte[] Content(YamlNode node, string path) =>

@@ -19,6 +19,7 @@ internal static class InvitationFiles
         && !name.Any(c => c is '/' or '\\' or ':' || char.IsControl(c));
 
     /// <summary>Takes the files that an experiment names out of a folder. In the tree, each is then called by its name alone.</summary>
+    /// <remarks>A compressed file stays compressed, and a plug-in brings the libraries beside it that it uses.</remarks>
     public static Dictionary<string, byte[]> Collect(YamlMappingNode tree, string folder)
     {
         Dictionary<string, byte[]> files = [];
@@ -28,11 +29,16 @@ internal static class InvitationFiles
             // A command's absolute paths are installed programs, such as the interpreter.
             if (!File.Exists(path) || (IsCommand(key) && Path.IsPathRooted(word.Value)))
                 continue;
-            byte[] content = InputFile.Bytes(path, "a file");
-            string name = Path.GetFileName(path);
-            if (!IsPlainName(name) || (files.TryGetValue(name, out byte[]? other) && !other.AsSpan().SequenceEqual(content)))
-                throw InputException.At(key, $"'{word.Value}'", "files with different, plain names");
-            (files[name], word.Value) = (content, name);
+            bool isLibrary = key == PluginKey.Name && Path.GetExtension(path) == ".dll";
+            foreach (string file in isLibrary ? PluginContext.Beside(path).Prepend(path) : [path])
+            {
+                byte[] content = InputFile.StoredBytes(file, "a file", Invitation.MostBytes) ?? throw Invitation.TooLarge(key);
+                string name = Path.GetFileName(file);
+                if (!IsPlainName(name) || (files.TryGetValue(name, out byte[]? other) && !other.AsSpan().SequenceEqual(content)))
+                    throw InputException.At(key, $"'{word.Value}'", "files with different, plain names");
+                files[name] = content;
+            }
+            word.Value = Path.GetFileName(path);
         }
         return files;
     }
@@ -130,7 +136,7 @@ internal static class InvitationFiles
     }
 
     private static bool HasContent(string path, byte[] content) =>
-        File.Exists(path) && InputFile.Bytes(path, "a file").AsSpan().SequenceEqual(content);
+        File.Exists(path) && InputFile.StoredBytes(path, "a file", content.Length)?.SequenceEqual(content) == true;
 
     private static bool IsCarried(string key) => InvitationKeys.RoleOf(key) is KeyRole.File or KeyRole.Code;
 

@@ -46,13 +46,7 @@ internal static class Invitations
             Secret = authority is null ? SecretKey.Make() : null,
             Authority = authority is null ? null : CertificateText(authority),
         };
-        return invitation.ToText().Length <= Invitation.MostBytes
-            ? (invitation, experiment)
-            : throw InputException.At(
-                path,
-                "files that are too large for an invitation",
-                $"at most {Invitation.MostBytes / 1_000_000} MB in all"
-            );
+        return invitation.ToText().Length <= Invitation.MostBytes ? (invitation, experiment) : throw Invitation.TooLarge(path);
     }
 
     /// <summary>Unpacks an invitation into a folder, and reads its experiment for a site. This loads its plug-ins.</summary>

@@ -2,11 +2,11 @@ using Gossip.Core;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>Writes invitations and keys: whole or not at all, and so that only the owner can read them.</summary>
+/// <summary>Writes invitations and keys: whole or not at all, never over another file, and so that only the owner can read them.</summary>
 internal static class PrivateFile
 {
     /// <exception cref="InputException">The place cannot be written to.</exception>
-    public static void Write(string path, byte[] content, bool overwrite)
+    public static void Write(string path, byte[] content)
     {
         string unfinished = $"{path}.{Environment.ProcessId}.tmp";
         try
@@ -16,7 +16,7 @@ internal static class PrivateFile
                 file.Write(content);
                 file.Flush(flushToDisk: true);
             }
-            DiskFile.Move(unfinished, path, overwrite);
+            DiskFile.Move(unfinished, path, overwrite: false);
         }
         catch (Exception error)
             when (error is DirectoryNotFoundException or PathTooLongException or UnauthorizedAccessException || Directory.Exists(path))

@@ -10,6 +10,8 @@ namespace Gossip.Experiments.Cluster.Sites;
 /// </summary>
 internal sealed class StudyCheckpoints
 {
+    private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}\s*\z");
+
     private readonly string _site;
     private readonly string? _data;
     private readonly Lazy<string?> _dataHash;
@@ -32,9 +34,15 @@ internal sealed class StudyCheckpoints
 
     private string? StoredHash => File.Exists(HashFile) ? DiskFile.ReadText(HashFile).Trim() : null;
 
-    /// <exception cref="InputException">The site has trained on another table in this study.</exception>
+    /// <exception cref="InputException">The site has trained on another table in this study, or a user's file is in the way.</exception>
     public void RequireSameData()
     {
+        if (_data is not null && !s_hash.Admits(HashFile))
+            throw InputException.At(
+                HashFile,
+                "a file that no run has written",
+                "another folder for checkpoints, or another name for that file"
+            );
         if (_dataHash.Value is { } now && !_isUnused && StoredHash is { } then && then != now)
             throw InputException.At(
                 _data!,

@@ -11,6 +11,9 @@ internal sealed class StudyStateFile(string folder, string site, string study)
 {
     private const string Mark = "gossip study 1";
 
+    /// <summary>The folder may be the user's own, so nobody is told to remove it.</summary>
+    private const string Anew = "another folder for --out and --checkpoint starts a new run";
+
     private readonly string _path = PathOf(folder, site);
 
     /// <summary>Whether a folder has the state of a site, of any study.</summary>
@@ -36,7 +39,7 @@ internal sealed class StudyStateFile(string folder, string site, string study)
     {
         if (ChecksummedFile.Newest(_path, $"{_path}.previous") is not { } whole)
             return File.Exists(_path)
-                ? throw InputException.At(_path, "a damaged checkpoint", $"an intact one; remove {folder} to start anew")
+                ? throw InputException.At(_path, "a damaged checkpoint, or another file of this name", $"an intact checkpoint; {Anew}")
                 : null;
         using BinaryReader from = ChecksummedFile.Open(whole);
         if (from.ReadString() != Mark)
@@ -53,7 +56,7 @@ internal sealed class StudyStateFile(string folder, string site, string study)
             : throw InputException.At(
                 folder,
                 "an unfinished run of another invitation or experiment",
-                "its own command to continue it; for a new run, remove this folder or choose another --out"
+                $"its own command to continue it; {Anew}"
             );
     }
 
