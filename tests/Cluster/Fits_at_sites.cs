@@ -60,7 +60,7 @@ public class Fits_at_sites
         // The crude model has two rows more at the site that guards its counts.
         sites.Invite(Regex.Replace(experiment, "crude: .*", "crude: null") + "exchange: { secure: true }\n");
 
-        Running[] all = [sites.Join("bern"), sites.Join("graz"), sites.Join("oslo", "--min-count", "30")];
+        Running[] all = [sites.Join("bern"), sites.Join("graz"), sites.Join("oslo", "--min-count", "5")];
 
         sites.ShouldAllEndWell(all);
         all[1].Said.ShouldContain("17 of 440 rows of all sites are not used");
@@ -72,15 +72,68 @@ public class Fits_at_sites
                 ((double)found!["estimate"]!).ShouldBe((double)expected["estimates"]![k]!, 1e-4 * (double)expected["errors"]![k]!);
         }
         all[0].Said.ShouldContain("the AUC is left out");
-        // One site has fewer than 30 men or women in a class, so no site tells the sexes by class.
         string[] table = File.ReadAllLines(sites["bern/out/adjusted/descriptives.csv"]);
         table.ShouldContain(line => line.StartsWith($"age,,1,{r["first_table"]!["rows"]![1]},", StringComparison.Ordinal));
-        table.Count(line => line.StartsWith("sex,", StringComparison.Ordinal)).ShouldBe(2);
+        table.ShouldContain(line => line.StartsWith($"sex,M,1,{r["first_table"]!["men"]![1]},", StringComparison.Ordinal));
 
         // A finished site writes the same files again, alone.
         File.Delete(sites["graz/out/adjusted/model.json"]);
         sites.ShouldAllEndWell(sites.Join("graz"));
         File.ReadAllText(sites["graz/out/adjusted/model.json"]).ShouldBe(File.ReadAllText(sites["bern/out/adjusted/model.json"]));
+    }
+
+    [Fact]
+    public void Stop_one_that_codes_the_outcome_otherwise_and_store_only_the_total_of_their_sums()
+    {
+        using ThreeSites sites = new(apart: false);
+        Dictionary<string, string[][]> tables = ThreeSites.Names.ToDictionary(
+            name => name,
+            name => File.ReadLines(Repository.PathOf($"examples/study/tables/{name}.csv")).Select(line => line.Split(',')).ToArray()
+        );
+        WriteTable("bern", "treated", cell => cell == "1" ? "TRUE" : "FALSE");
+        WriteTable("graz", "died", cell => cell == "1" ? "2" : "1");
+        WriteTable("oslo", "stage", cell => $"{cell}.0");
+        sites.Invite(
+            """
+            problem: { data: tables, loss: cox }
+            graph: complete:3
+            method: newton
+            models:
+              strata: { formula: "Surv(months, died) ~ treated + age + strata(sex)", positive: 1 }
+              cuts: { formula: "died ~ as.factor(stage) + cut(age, c(-Inf, 0, 60, 70, Inf)) * treated", loss: logistic }
+              trials: { formula: "cbind(treated * visits, visits - treated * visits) ~ sex + age", loss: logistic }
+            """
+        );
+        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
+
+        const string Classes = "0, 1 at bern, oslo; 1, 2 at graz";
+        graz.Code(60).ShouldBe(2, graz.Said);
+        graz.Said.ShouldContain(Classes);
+        oslo.Tells(Classes);
+        WriteTable("graz", "died", cell => cell);
+        sites.ShouldAllEndWell(bern, sites.Join("graz"), oslo);
+
+        JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
+        foreach ((string model, int fit) in ((string, int)[])[("strata", 24), ("cuts", 18), ("trials", 22)])
+        foreach ((int k, JsonNode? found) in sites.Json($"graz/out/{model}/summary.json")["fit"]!["coefficients"]!.AsArray().Index())
+            ((double)found!["estimate"]!).ShouldBe(
+                (double)r["fits"]![fit]!["estimates"]![k]!,
+                1e-4 * (double)r["fits"]![fit]!["errors"]![k]!
+            );
+        // No count of the stored ages is that of one site, or of one of its classes.
+        string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
+        int died = tables.Values.Sum(table => table.Count(row => row[6] == "1"));
+        IEnumerable<string> counts = Regex.Matches(stored, """age":\{"count":(\d+),"mean":[1-9]""").Select(count => count.Groups[1].Value);
+        int successes = tables.Values.Sum(table => table.Count(row => row[4] == "1" && row[7] != "0"));
+        counts.Distinct().ShouldBe(["440", $"{died}", $"{440 - died}", $"{successes}", $"{440 - successes}"], ignoreOrder: true);
+
+        void WriteTable(string site, string column, Func<string, string> change)
+        {
+            int k = Array.IndexOf(tables[site][0], column);
+            IEnumerable<string> lines = tables[site]
+                .Select((row, r) => string.Join(',', row.Select((cell, j) => r > 0 && j == k ? change(cell) : cell)));
+            File.WriteAllLines(sites[$"{site}/{sites.Data}"], lines);
+        }
     }
 
     [FullFact]

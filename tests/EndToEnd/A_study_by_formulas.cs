@@ -4,7 +4,7 @@ using System.Text.Json.Nodes;
 namespace Gossip.EndToEnd.Tests;
 
 /// <summary>Formulas, several models and the first table, on the three tables of examples/study. tests/data/study has R's values.</summary>
-public sealed class A_study_by_formulas : IDisposable
+public sealed partial class A_study_by_formulas : IDisposable
 {
     private static readonly JsonNode s_r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
 
@@ -79,7 +79,22 @@ public sealed class A_study_by_formulas : IDisposable
     [InlineData("died ~ (age + sex", "')' for the bracket at character 8")]
     [InlineData("died ~ system(age)", "character 8: found 'system(age)', expected log, sqrt, exp or I")]
     [InlineData("died ~ age^2", "I(age^2) for a power")]
-    [InlineData("died ~ age / sex", "character 12…arithmetic goes into I(")]
+    [InlineData("died ~ log10(age)", "I(log(x)/log(10))")]
+    [InlineData("died ~ relevel(sex, ref = \"M\")", "problem.reference")]
+    [InlineData("died ~ I(sex == \"M\")", "a column of texts stands alone")]
+    [InlineData("died ~ sex %in% stage", "a:b for b %in% a")]
+    [InlineData("died ~ poly(age, 2)", "poly(x, 2, raw = TRUE)")]
+    [InlineData("died ~ poly(age, 11, raw = TRUE)", "from 1 to 10")]
+    [InlineData("died ~ cut(age, 3)", "3 to 100 different breaks")]
+    [InlineData("died ~ cut(age, c(0, 60, 99), labels = FALSE)", "no other arguments")]
+    [InlineData("died ~ cut(age, c(0, 60, 99))", "a column that is not dropped", "problem.drop=age")]
+    [InlineData("died ~ age + strata(sex)", "factor(…) instead of strata")]
+    [InlineData("Surv(months, died) ~ age * strata(sex)", "a:factor(b) + strata(b)", "problem.loss=cox")]
+    [InlineData("Surv(age, months, died) ~ sex", "loss: poisson with offset(log(stop - start))", "problem.loss=cox")]
+    [InlineData("cbind(died, 1 - visits) ~ age", "bern.csv, line…a count of 0 or more")]
+    [InlineData("cbind(died, visits) ~ age", "problem.loss: logistic for cbind", "problem.loss=poisson")]
+    [InlineData("cbind(died, visits) ~ age", "no cbind, or method: newton", "method=dadao")]
+    [InlineData("died ~ age / sex", "character 12…a + a:b…arithmetic goes into I(")]
     [InlineData("died ~ ns(age, df = 3)", "Boundary.knots")]
     [InlineData("died ~ . - agee", "no column 'agee'…did you mean 'age'")]
     [InlineData("died ~ log(sex)", "character 12: found 'sex', expected a column of numbers")]
@@ -205,9 +220,9 @@ public sealed class A_study_by_formulas : IDisposable
         _shell.Write("out/crude/mine.txt", "kept");
 
         Well("run", "run.yaml", "--out", "out", "--set", "models.survival=null");
-        Directory.GetDirectories(_shell["out"]).Select(Path.GetFileName).ShouldBe(["adjusted", "crude"], ignoreOrder: true);
-        Run("died ~ age");
-
+        Directory.GetFiles(_shell["out/survival"]).ShouldBeEmpty();
+        _shell.Read("out/survival/earlier/coefficients.csv").ShouldContain("treated");
+        Run("died ~ age").Error.ShouldContain($"are kept in {Path.Combine("out", "crude", "earlier")}");
         Directory.GetDirectories(_shell["out"]).SelectMany(Directory.GetFiles).Select(Path.GetFileName).ShouldBe(["mine.txt"]);
     }
 
@@ -246,7 +261,7 @@ public sealed class A_study_by_formulas : IDisposable
         const string Cell = "only 2 rows that tell the models crude and adjusted apart";
         Well(join).Error.ShouldContain(Cell);
         _shell.ShouldRefuse(Cell, _shell.Inside, [.. join, "--min-count", "3"]);
-        Well([.. join, "--min-count", "2"]);
+        Well([.. join, "--min-count", "1"]);
     }
 
     [Fact]
@@ -288,16 +303,26 @@ public sealed class A_study_by_formulas : IDisposable
         all.ShouldContain("in class 1: F (");
         // Each sex has more than 45 rows at this site, but not in each class.
         Invite("died ~ age + sex");
-        Well(DryRun("--min-count", "45"))
-            .Out.ShouldSatisfyAllConditions(
-                said => said.ShouldNotContain("in class 1: F ("),
-                said => said.ShouldMatch(@"in class 1: \d+ values")
-            );
+        _shell.ShouldRefuse("rows with sex=F and died=1", _shell.Inside, DryRun("--min-count", "45"));
+        Invite("Surv(months, died) ~ cut(age, c(0, 65, Inf)) + strata(sex)", "cox");
+        _shell.ShouldRefuse("the study uses 'age', 'sex'", _shell.Inside, DryRun("--columns", "months,died"));
+        Well(DryRun("--columns", "months,died,age,sex")).Out.ShouldNotContain("F (");
+        Invite("cbind(died, visits) ~ sex");
+        _shell.ShouldRefuse("the study uses 'visits'", _shell.Inside, DryRun("--columns", "died,sex"));
+
         Invite("died ~ sex:I(age > 85)");
         _shell.ShouldRefuse("the same value of 'sex=M:I(age > 85)=TRUE' in all rows but", _shell.Gossip, DryRun("--min-count", "10"));
 
-        void Invite(string formula) =>
-            Well("invite", "one.yaml", "--set", $"problem.formula={formula}", "--seeds", "127.0.0.1:4053", "--out", "study.gossip");
+        void Invite(string formula, string loss = "logistic") =>
+            Well([
+                "invite",
+                "one.yaml",
+                "--seeds",
+                "127.0.0.1:4053",
+                "--out",
+                "study.gossip",
+                .. Arguments(formula, [$"problem.loss={loss}"])[4..],
+            ]);
 
         static string[] DryRun(params string[] guards) =>
             ["join", "study.gossip", "--data", "tables/bern.csv", "--name", "bern", "--dry-run", .. guards];
@@ -325,9 +350,10 @@ public sealed class A_study_by_formulas : IDisposable
         return finished;
     }
 
-    private void ShouldEqualR(string folder, string formula)
+    private void ShouldEqualR(string folder, string formula) => ShouldEqual(folder, OfR(formula));
+
+    private void ShouldEqual(string folder, JsonNode r)
     {
-        JsonNode r = OfR(formula);
         JsonNode fit = JsonNode.Parse(_shell.Read($"{folder}/summary.json"))!["fit"]!;
         JsonNode[] found = [.. fit["coefficients"]!.AsArray().OfType<JsonNode>().Where(each => each["state"] is null)];
         ((int)fit["rows"]!, found.Length).ShouldBe(((int)r["rows"]!, r["estimates"]!.AsArray().Count));

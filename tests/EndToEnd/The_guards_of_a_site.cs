@@ -101,11 +101,41 @@ public sealed class The_guards_of_a_site : IDisposable
     public void Refuse_small_cells(string ofTwo, string ofOthers, string refusal, params string[] changes)
     {
         Invite(changes);
-        WriteTable(40, row => row < 2 ? ofTwo : ofOthers);
+        WriteTable(40, row => row is 0 or 2 ? ofTwo : ofOthers);
 
         ShouldRefuse(refusal, "--min-count", "3");
 
         DryRun("--min-count", "2").Error.ShouldNotContain("warning");
+    }
+
+    /// <summary>The outcome y is 1 in the odd rows.</summary>
+    [Theory]
+    [InlineData("psychiatry", "surgery", "only 1 row with x=psychiatry and y=1")]
+    [InlineData("1", "0", "only 1 row with x=1 and y=1")]
+    [InlineData("1", "2", "only 1 row with x=1 and y=1", "problem.loss=poisson")]
+    [InlineData("true", "false", "only 1 row with x=1 and y=1", "method=dadao", "problem.l2=0.1")]
+    [InlineData("", "7", "only 1 row with x=? and y=1", "problem.missing=indicator")]
+    public void Take_an_indicator_by_class_for_a_cell(string ofEight, string ofOthers, string cell, params string[] changes)
+    {
+        Invite(changes);
+        WriteTable(60, row => row == 1 || (row < 14 && row % 2 == 0) ? ofEight : ofOthers);
+
+        DryRun().Error.ShouldContain($"warning: sums can reveal single rows: the table has {cell}");
+        ShouldRefuse("only 1 row with", "--min-count", "2");
+    }
+
+    /// <summary>The column x has the causes 0, 1 and 2 in turn, and the cause 3 in one row.</summary>
+    [Theory]
+    [InlineData("only 1 row that tells the models a and b apart", "I(x == 2) ~ age", "I(x >= 2) ~ age")]
+    [InlineData("only 1 row that remains", "I(x == 1) ~ age", "I(x == 2) ~ age", "I(x > 0) ~ age")]
+    [InlineData("only 1 row that tells the models a and b apart", "y ~ I(age > 60)", "y ~ I(age > 61)")]
+    public void Compare_the_groups_of_all_models(string refusal, params string[] formulas)
+    {
+        Invite($"models={{ {string.Join(", ", formulas.Zip("abc", (formula, name) => $"{name}: {{ formula: {formula} }}"))} }}");
+        WriteTable(60, row => row == 7 ? "3" : $"{row % 3}");
+
+        DryRun().Error.ShouldContain(refusal);
+        ShouldRefuse(refusal, "--min-count", "5");
     }
 
     [Fact]

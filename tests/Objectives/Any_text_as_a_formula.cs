@@ -11,6 +11,7 @@ public class Any_text_as_a_formula
             ' '
         ),
         .. (string[])[" ", "\0", "\n", "é", "\ud83d", "😀", "٣", "%in%", "\"", "a+b", "a*b", "(a+b+c)^2", "log(a)", "factor(c)"],
+        .. (string[])["cut(", "poly(", "strata(", "cbind(", "as.factor(", "TRUE", "Inf", "'", "poly(a, 2, raw = TRUE)", "'x'"],
     ];
 
     private static readonly Table s_rows = new("rows", ["a", "b", "c=x", "c=z"], [1, 2, 1, 0, 3, 5, 0, 1], [0, 1]);

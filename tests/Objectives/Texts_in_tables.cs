@@ -164,7 +164,7 @@ public sealed class Texts_in_tables : IDisposable
     {
         const string Text = "id,a,y\n1.1,1,1\n1.10,2,2\n9000000000000000001,3,3\n9000000000000000002,4,4\n1.1,5,5\n";
 
-        Read(Text, new() { Cluster = "id" }).Tables[0].Clusters!.CountBy(key => key).Select(each => each.Value).ShouldBe([2, 1, 1, 1]);
+        Read(Text, new() { Cluster = "id" }).Tables[0].Keys.Clusters!.CountBy(key => key).Select(each => each.Value).ShouldBe([2, 1, 1, 1]);
     }
 
     [Fact]

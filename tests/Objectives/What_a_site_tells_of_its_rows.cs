@@ -64,7 +64,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
             ["1700000000005,east,0", "1700000000011,east,1"],
         ];
         SiteRows[] own = [.. tables.Select(lines => Describe(Options(lines, new())))];
-        SiteRows[] open = [.. own.Select(rows => MaskedRows.OpenPart(rows, Path.Combine(_folder, "own.csv")))];
+        SiteRows[] open = [.. own.Select(MaskedRows.OpenPart)];
 
         SiteRows total = await MaskedRows.Total(own, open, Task.FromResult);
 
@@ -72,6 +72,29 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         open[1].Columns["ward"].Texts!.ShouldBe([new("east", 0)]);
         total.Columns["age"].ShouldBe(new(4, 1700000000005, 16 + 4 + 0 + 36, null));
         total.Columns["ward"].Texts!.ShouldBe([new("east", 3), new("west", 1)]);
+    }
+
+    /// <summary>The ages 10, 20 and 40 have the weights 1, 3 and 4: their mean is 28.75, and Σ w (age − mean)² is 1087.5.</summary>
+    [Theory, InlineData(false), InlineData(true)]
+    public async Task Is_stored_only_as_the_total_of_all_sites_with_their_weights(bool isMasked)
+    {
+        string[][] tables =
+        [
+            ["10,1,0", "20,3,1"],
+            ["40,4,1", "70,0,1"],
+        ];
+        SiteRows[] own = [.. tables.Select(lines => Describe(Options(lines, new() { IsOfFit = true, RowWeights = "ward" })))];
+
+        SiteRows[] stored = isMasked
+            ? [await MaskedRows.Total(own, [.. own.Select(MaskedRows.OpenPart)], Task.FromResult), .. own.Select(MaskedRows.OpenPart)]
+            : [.. SiteRows.Kept([new("bern", 0, own[0]), new("graz", 1, own[1])]).Select(share => share.Value)];
+
+        FirstTable total = new(JsonSerializer.Deserialize<SiteRows>(JsonSerializer.Serialize(stored[0]))!.Described!);
+        (total.Columns["age"].Count, total.Columns["age"].Size, total.Columns["y"].SizeOf("1")).ShouldBe((4, 8, 7));
+        total.Columns["age"].Mean.ShouldBe(28.75, 1e-12);
+        total.Columns["age"].Deviation.ShouldBe(Math.Sqrt(1087.5 / 7), 1e-12);
+        total.Of("age", "1")!.Mean.ShouldBe(220.0 / 7, 1e-12);
+        stored[1..].SelectMany(site => site.Columns.Values.Concat(site.Described?.Values ?? [])).ShouldAllBe(sums => sums.Mean == 0);
     }
 
     private static SiteRows Describe(ProblemOptions options) =>

@@ -15,7 +15,7 @@ internal static class GuardOptions
         new("--min-count")
         {
             Description =
-                "Refuse a category, 0/1 column or outcome with fewer rows, and a mean that one row dominates. Default: warn below 5.",
+                "Refuse a category, a cell by outcome or a difference between models with fewer rows, and a mean that one row dominates. Default: warn below 5.",
             HelpName = "N",
         };
 

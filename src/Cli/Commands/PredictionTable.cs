@@ -23,7 +23,7 @@ internal static class PredictionTable
             IEnumerable<string> cells = score.Predictions[r].Select(Cell);
             if (model.IsClassifier) cells = cells.Concat(score.Scores[r].Select(Number));
             // of two classes the first is −1
-            if (rows.IsLabelled) cells = cells.Concat(rows.Rows.Target(r).ToArray().Select(target => model.IsClassifier ? Cell(Math.Max(0, target)) : Number(target)));
+            if (rows.IsLabelled) cells = cells.Concat(rows.Rows.Target(r).ToArray().Select(target => double.IsNaN(target) ? "" : model.IsClassifier ? Cell(Math.Max(0, target)) : Number(target)));
             if (numbers is not null) cells = cells.Append(Number(numbers[r]));
             text.AppendJoin(',', cells).Append('\n');
         }

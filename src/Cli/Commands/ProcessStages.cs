@@ -165,7 +165,7 @@ internal sealed class ProcessStages(
 
     /// <summary>A study that goes on tells no names again, so one of an earlier release needs no <c>--allow-ids</c>.</summary>
     private SiteTable Describe(Site site, string? data, ReadOptions reading) =>
-        SiteTable.Describe(experiment, options.Name, data, process.Guards with { AllowsAllIds = site.HasToldRows }, reading);
+        SiteTable.Describe(experiment, options.Name, data, process.Guards with { HasToldRows = site.HasToldRows }, reading);
 
     /// <summary>Applies the site's guards. Their refusals name no <see cref="InputException.Column"/>, so no other site hears of them.</summary>
     private void Admit(SiteTable? table, Site? site)

@@ -17,6 +17,9 @@ internal sealed record ScoreFacts
     };
 
     public required int Rows { get; init; }
+    /// <summary>The rows with an outcome, where only some have one.</summary>
+    public int? MeasuredRows { get; init; }
+
     public required string LossName { get; init; }
 
     /// <summary>The mean over the rows, without the quadratic term of training.</summary>
@@ -35,6 +38,7 @@ internal sealed record ScoreFacts
     public static ScoreFacts Of(IPredictor model, ModelScore score) => new()
     {
         Rows = score.Rows,
+        MeasuredRows = score.MeasuredRows > 0 && score.MeasuredRows < score.Rows ? score.MeasuredRows : null,
         LossName = model.Loss.Name,
         Loss = Known(score.Loss),
         Accuracy = Known(score.Accuracy),
@@ -50,6 +54,7 @@ internal sealed record ScoreFacts
     public string ToText()
     {
         FactTable table = new FactTable().Line("rows", $"{Rows}");
+        if (MeasuredRows is { } measured) table.Line("measured", $"{measured}");
         if (Loss is { } loss) table.Line("loss", $"{NumberFormat.Number(loss)} ({LossName})");
         if (Accuracy is { } accuracy) table.Line("accuracy", NumberFormat.Number(accuracy));
         if (R2 is { } r2) table.Line("R²", NumberFormat.Number(r2));

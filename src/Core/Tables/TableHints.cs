@@ -18,6 +18,9 @@ internal sealed record TableHints
     /// <summary>The comments above the first line. The source of the lines fills the list while it is read.</summary>
     public IReadOnlyList<(int Number, string Text)> Comments { get; init; } = [];
 
+    /// <summary>Whether the reader can leave out a first column of <see cref="RowNames"/>.</summary>
+    public bool AdmitsRowNames { get; init; }
+
     /// <summary>Whether all lines below the first are rows: titles, units and remarks are not looked for.</summary>
     public bool IsBare { get; init; }
 }

@@ -30,6 +30,12 @@ internal sealed class TableText : IDisposable
         char? separator = TakeStatedSeparator() ?? hints.Dialect?.Separator;
         if (_ahead.Count == 0)
             throw InputException.At(path, "no rows", "one sample per line");
+        if (hints.AdmitsRowNames && RowNames.SeparatorOf(_ahead.Select(line => line.Text)) is { } between)
+        {
+            (separator, HasRowNames) = (between, true);
+            _ahead[0] = (First.Number, $"\"\"{between}{First.Text}");
+            _notes.Add("the header has one field less than the rows, so the first column is taken for R's row names, and is skipped");
+        }
         // One line alone has nothing above or below it.
         if (!hints.IsBare && _ahead.Count + hints.Comments.Count > 1)
         {
@@ -48,6 +54,9 @@ internal sealed class TableText : IDisposable
 
     /// <summary>Whether <see cref="First"/> is certainly the header.</summary>
     public bool HasHeader { get; private set; }
+
+    /// <summary>Whether the first column has <see cref="RowNames"/>. The header has got an empty name for it.</summary>
+    public bool HasRowNames { get; }
 
     /// <summary>Whether the header stood behind a #, as NumPy writes it.</summary>
     public bool IsHeaderInComment { get; private set; }

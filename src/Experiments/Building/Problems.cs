@@ -109,7 +109,7 @@ internal static class Problems
             Loss = settings.Loss,
             Data = settings.Data,
             Folder = experiment.Folder,
-            Table = experiment.TableOptions with { Formula = settings.ParsedFormula is { } formula ? formula with { Sites = SiteNames(data, sites?.OwnName) } : null },
+            Table = experiment.TableOptions with { Formula = settings.Table.Formula is { } formula ? formula with { Sites = SiteNames(data, sites?.OwnName) } : null },
             Weights = experiment.Profile.IsOnGraph ? experiment.Clients.Given : null,
             CountsRows = experiment.Profile.IsOnGraph && experiment.Clients.CountsRows,
             Classes = settings.Classes,

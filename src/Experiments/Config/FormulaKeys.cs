@@ -36,12 +36,18 @@ internal static class FormulaKeys
             ("missing", problem.Missing == MissingValues.Indicator, "drop, mean or median: problem.formula names all features"),
             ("formula", problem.Stream is { File: null }, "null: only the rows of a file have columns"),
             ("formula", formula.Time is not null && problem.OfRows is not CoxLoss, "problem.loss: cox for Surv(…)"),
+            ("formula", formula.Strata.Any() && problem.OfRows is not CoxLoss, "factor(…) instead of strata(…), or problem.loss: cox"),
+            ("formula", formula.HasTrials && problem.OfRows is not LogisticLoss, "problem.loss: logistic for cbind(…)"),
+            ("row-weights", formula.HasTrials && problem.RowWeights is not null, "null: multiply both counts of cbind(…) by the weight"),
+            ("positive", formula.HasTrials && problem.Positive is not null, "null: the first count of cbind(…) is the positive one"),
         ];
         foreach ((string key, _, string expected) in conflicts.Where(conflict => conflict.IsWrong))
             section.Refuse(key, expected);
-        if (formula.Response.Names().Find(name => name.Head != formula.Target && name.Head != problem.RowWeights) is { } second)
-            throw formula.Mistake(second, "one column in the outcome, or I(k/n) with problem.row-weights: n");
-        string[] carried = [.. ((string?[])[problem.Offset, problem.RowWeights, time]).OfType<string>().Distinct()];
+        Expression? second = formula.Response.Names().Find(name => name.Head != formula.Target && name.Head != problem.RowWeights);
+        if (second is not null && !formula.HasTrials)
+            throw formula.Mistake(second, "one column in the outcome; compute it in the table, or write a proportion as cbind(k, n - k)");
+        string? weights = formula.HasTrials ? ModelFormula.TrialsColumn : problem.RowWeights;
+        string[] carried = [.. ((string?[])[problem.Offset, weights, time]).OfType<string>().Distinct()];
         if (formula.Named.Variables.FirstOrDefault(variable => carried.Contains(variable.Text)) is { } twice)
             throw formula.Mistake(twice, $"I({twice}): another key of problem names this column");
         return problem with
@@ -50,11 +56,14 @@ internal static class FormulaKeys
             Bias = section.Fill<bool>("bias", hasBias)!.Value,
             Missing = section.Has("missing") ? problem.Missing : section.Fill<MissingValues>("missing", MissingValues.Drop)!.Value,
             Time = time,
+            RowWeights = weights,
             Offset = formula.Offset ?? problem.Offset,
             Reference = null,
             ParsedFormula = formula with
             {
                 Carried = carried,
+                Codes = problem.Codes ?? [],
+                HasBaseline = problem.OfRows is CoxLoss,
                 References = [.. (problem.Reference ?? []).Where(level => level != "first")],
             },
         };

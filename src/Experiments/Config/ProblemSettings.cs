@@ -141,7 +141,7 @@ public sealed record ProblemSettings(
         CodeNames = Codes ?? [],
         Edition = Edition ?? ReadingRules.Current,
         IsEditionOpen = Edition is null,
-        Formula = ParsedFormula,
+        Formula = ParsedFormula is { } formula ? formula with { FollowsR = (Edition ?? ReadingRules.Current) >= Objectives.Formulas.ModelFormula.EditionOfR } : null,
     };
 
     /// <summary>The share of the rows that no node learns from, or null.</summary>

@@ -35,6 +35,8 @@ internal static class CoefficientText
     {
         if (fit.Dispersion is { } dispersion)
             yield return new("Dispersion", Digits(dispersion, 5));
+        if (fit.StrataText is { } strata)
+            yield return new("Strata", strata, fit.Strata is [] ? "(one baseline hazard)" : "(each with its own baseline hazard)");
         if (fit is { IsPartial: true, Events: { } events })
             yield return new("Events", $"{events:F0}", $"in {fit.Rows} rows");
         if (fit is { IsPartial: true, DegreesOfFreedom: { } freedom } && fit.NullDeviance - fit.Deviance is { } gain)

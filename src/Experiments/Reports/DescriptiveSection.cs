@@ -13,6 +13,8 @@ internal static class DescriptiveSection
         string[] outcomes = [.. rows.Select(row => row.Outcome).OfType<string>().Distinct()];
         page.Add($"<section aria-labelledby=\"descriptives\"><h2 id=\"descriptives\">The first table</h2>");
         page.Add($"<p>The training rows: mean ± standard deviation, or count (share). Missing values are counted before rows are dropped.");
+        if (rows.Any(row => row.Rows is not null))
+            page.Add($" Counts, shares, means and deviations are weighted.");
         page.Add($" A dash stands where a site's guard keeps a small cell back.</p>");
         PageFrame.Table(
             page,
@@ -36,7 +38,9 @@ internal static class DescriptiveSection
         row switch
         {
             null or { Mean: null } => "–",
-            { Level: not null } => FormattableString.Invariant($"{Display.Count(row.Count)} ({100 * row.Mean:F1} %)"),
+            { Level: not null } => FormattableString.Invariant(
+                $"{(double.IsInteger(row.Count) ? Display.Count((long)row.Count) : CoefficientText.Digits(row.Count, 4))} ({100 * row.Mean:F1} %)"
+            ),
             { Mean: { } mean, Deviation: { } deviation } => $"{CoefficientText.Digits(mean, 4)} ± {CoefficientText.Digits(deviation, 3)}",
             { Mean: { } mean } => CoefficientText.Digits(mean, 4),
         };

@@ -63,6 +63,7 @@ internal static class ModelsPage
             ["model", .. models.Keys],
             Row("estimate", fit => fit.Ratio ?? "coefficient"),
             .. coefficients,
+            .. models.Values.Any(fit => fit.Strata is not null) ? [Row("strata", fit => fit.StrataText ?? "")] : (string[][])[],
             Row("rows", fit => Display.Count(fit.Rows)),
             Row("AIC", fit => fit.Aic is { } aic ? CoefficientText.Digits(aic, 5) : ""),
         ];

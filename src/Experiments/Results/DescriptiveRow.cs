@@ -8,9 +8,12 @@ namespace Gossip.Experiments.Results;
 /// <param name="Column">The column.</param>
 /// <param name="Level">The level; null for numbers.</param>
 /// <param name="Outcome">The class; null for all rows.</param>
-/// <param name="Count">The rows with a number, or with this level.</param>
-internal sealed record DescriptiveRow(string Column, string? Level, string? Outcome, long Count)
+/// <param name="Count">The rows with a number, or with this level; their weight where rows have weights.</param>
+internal sealed record DescriptiveRow(string Column, string? Level, string? Outcome, double Count)
 {
+    /// <summary>The number of rows behind a <see cref="Count"/> that is a weight; else null.</summary>
+    public long? Rows { get; private init; }
+
     /// <summary>The rows without a value, before they were dropped or filled; only over all rows.</summary>
     public long? Missing { get; private init; }
 
@@ -23,14 +26,14 @@ internal sealed record DescriptiveRow(string Column, string? Level, string? Outc
     public static List<DescriptiveRow> Of(FirstTable table, ModelFormula? formula)
     {
         List<DescriptiveRow> rows = [];
-        string[] classes = table.Classes is { Length: <= FirstTable.MostClasses } few ? [.. InOrder(few)] : [];
+        string[] classes = table.Classes is { Length: <= FirstTable.MostClasses } few ? [.. InOrder(few, "", null)] : [];
         foreach ((string column, ColumnSums all) in table.Columns)
         {
             string name =
                 column == formula?.Target ? formula.Response.Text
                 : column == ModelFormula.SiteColumn ? ModelFormula.Site
                 : column;
-            foreach (string? level in all.Texts is null ? (IEnumerable<string?>)[null] : InOrder(all.Texts.Keys))
+            foreach (string? level in all.Texts is null ? (IEnumerable<string?>)[null] : InOrder(all.Texts.Keys, column, formula))
             {
                 rows.Add(Of(name, level, null, all) with { Missing = table.GapsOf(column) });
                 foreach (string label in classes)
@@ -41,18 +44,21 @@ internal sealed record DescriptiveRow(string Column, string? Level, string? Outc
         return rows;
     }
 
-    private static IEnumerable<string> InOrder(IEnumerable<string> levels) => ModelMatrix.InOrder(levels.Order(StringComparer.Ordinal));
+    private static IEnumerable<string> InOrder(IEnumerable<string> levels, string column, ModelFormula? formula) =>
+        ModelMatrix.InOrder(levels.Order(StringComparer.Ordinal), column, formula);
 
     private static DescriptiveRow Of(string column, string? level, string? outcome, ColumnSums sums)
     {
-        long count = level is null ? sums.Count : sums.Texts?.GetValueOrDefault(level) ?? 0;
+        long rows = level is null ? sums.Count : sums.Texts?.GetValueOrDefault(level) ?? 0;
+        double count = level is null ? sums.Size : sums.SizeOf(level);
         return new(column, level, outcome, count)
         {
+            Rows = sums.Weight is null ? null : rows,
             Mean =
-                sums.Count == 0 ? null
+                sums.Size == 0 ? null
                 : level is null ? sums.Mean
-                : (double)count / sums.Count,
-            Deviation = level is null && count > 1 ? Math.Sqrt(sums.Squares / (count - 1)) : null,
+                : count / sums.Size,
+            Deviation = level is null && rows > 1 && count > 0 ? sums.Deviation : null,
         };
     }
 }

@@ -23,6 +23,9 @@ public sealed record FitFacts
     /// <summary>The outcome that is modelled, such as <c>died = 1</c>.</summary>
     public string? Response { get; init; }
 
+    /// <summary>What divides the rows of Cox's model into strata, each with its own baseline hazard: <c>site</c> and columns. Empty for one baseline.</summary>
+    public IReadOnlyList<string>? Strata { get; init; }
+
     /// <summary>The training rows with the positive outcome, or the weighted sum of counts or proportions.</summary>
     public double? Events { get; init; }
 
@@ -97,6 +100,15 @@ public sealed record FitFacts
 
     /// <summary>Whether the deviances are those of Cox's partial likelihood, of which only the difference has a meaning.</summary>
     internal bool IsPartial => Ratio == Objectives.Likelihoods.CoxFamily.HazardRatio;
+
+    /// <summary>The strata of Cox's model, for a reader; null for other models.</summary>
+    internal string? StrataText =>
+        Strata is [] ? "none"
+        : Strata is null ? null
+        : string.Join(" and ", Strata);
+
+    /// <summary>What follows the name of a stratified fit in a sentence; empty for others.</summary>
+    internal string Stratified => Strata is [_, ..] ? $", stratified by {StrataText}," : "";
 
     /// <summary>The kind of the standard errors, for a reader.</summary>
     internal string KindOfErrors =>

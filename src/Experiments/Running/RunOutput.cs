@@ -16,7 +16,7 @@ internal static class RunOutput
     {
         Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
         if (isNew)
-            MakeRoom(folder, options, isStudy: setup.Study is not null, keepsNodes);
+            MakeRoom(folder, options, keepsResult: setup.Study is not null, keepsNodes);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
         folder.Write(RunFolder.Experiment, text => text.Write(stamp + setup.Experiment.ResolvedFor(folder.Path)));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
@@ -105,19 +105,19 @@ internal static class RunOutput
         return summary;
     }
 
-    /// <summary>Removes an earlier run. One that can be resumed is moved aside instead, and so is whatever a study leaves or finds.</summary>
-    /// <remarks>So it goes with the folders of its models, except those that the new run has <paramref name="written"/> already.</remarks>
+    /// <summary>Removes an earlier run. One that can be resumed or was edited is moved aside instead, and so is whatever a study leaves or finds.</summary>
+    /// <remarks>So are the results of its models, except those that the new run has <paramref name="written"/> already.</remarks>
     public static void MakeRoom(
         RunFolder folder,
         RunOptions options,
-        bool isStudy = false,
+        bool keepsResult = false,
         bool keepsNodes = false,
         IEnumerable<string>? written = null
     )
     {
         foreach (string model in RunFiles.ModelsOf(folder).Except(written ?? [], StringComparer.OrdinalIgnoreCase))
         {
-            MakeRoom(new(folder[model]), options with { Folder = Path.Combine(options.Folder, model) }, isStudy);
+            MakeRoom(new(folder[model]), options with { Folder = Path.Combine(options.Folder, model) }, keepsResult: true);
             if (!Directory.EnumerateFileSystemEntries(folder[model]).Any())
                 Directory.Delete(folder[model]);
         }
@@ -126,7 +126,7 @@ internal static class RunOutput
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetAside(folder));
             options.Notice?.Invoke($"an unfinished run was here, and is kept; resume with: gossip run --resume {kept}");
         }
-        else if ((isStudy || RunFiles.HasStudy(folder)) && folder.Files().Any())
+        else if ((keepsResult || RunFiles.HasStudy(folder) || RunFiles.IsEdited(folder)) && folder.Files().Any())
         {
             string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder));
             options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");

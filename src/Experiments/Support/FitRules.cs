@@ -55,7 +55,7 @@ internal static class FitRules
                         ? new(
                             key,
                             key == "problem.formula"
-                                ? $"no offset, or method: newton or lbfgs: {method.Name} has none"
+                                ? $"no {(e.Problem.ParsedFormula!.HasTrials ? "cbind" : "offset")}, or method: newton or lbfgs: {method.Name} has none"
                                 : $"none, or method: newton or lbfgs: {method.Name} does not have this key"
                         )
                         : null,
@@ -220,7 +220,7 @@ internal static class FitRules
     private static string? KeyOfFit(ProblemSettings problem) =>
         Rule.FirstGiven(
             ("problem.free-intercept", problem.FreeIntercept == true),
-            ("problem.formula", problem.ParsedFormula?.Offset is not null),
+            ("problem.formula", problem.ParsedFormula is { Offset: not null } or { HasTrials: true }),
             ("problem.offset", problem.Offset is not null),
             ("problem.row-weights", problem.RowWeights is not null),
             ("problem.time", problem.Time is not null),

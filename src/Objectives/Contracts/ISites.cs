@@ -29,12 +29,14 @@ internal interface ISites
     /// </param>
     /// <param name="isSame">Whether a settled share says the same as a node says now; null where they must be equal.</param>
     /// <param name="total">What the processes then add up behind masks. It comes first in the result, as the share of node −1.</param>
+    /// <param name="kept">What all processes store and return in the place of the shares, such as their total; null for the shares.</param>
     IReadOnlyList<NodeShare<T>> Gather<T>(
         string topic,
         Func<int, T> own,
         Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null,
         Func<NodeShare<T>, bool>? isSame = null,
-        MaskedTotal<T>? total = null
+        MaskedTotal<T>? total = null,
+        Func<IReadOnlyList<NodeShare<T>>, IEnumerable<NodeShare<T>>>? kept = null
     );
 
     /// <summary>The maximum over all processes.</summary>

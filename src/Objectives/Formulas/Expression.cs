@@ -7,13 +7,14 @@ internal enum ExpressionKind
 {
     Number,
     Name,
+    Quoted,
     Operator,
     Call,
 }
 
 /// <summary>A part of a formula, as R would parse it.</summary>
 /// <param name="Kind">What it is.</param>
-/// <param name="Head">The number as it was written, the name, the operator, or the function. Brackets are the operator <c>(</c>.</param>
+/// <param name="Head">The number or the quoted text as it was written, the name, the operator, or the function. Brackets are the operator <c>(</c>.</param>
 /// <param name="Arguments">The operands, or the arguments of the function.</param>
 /// <param name="At">The index of its head in the formula.</param>
 internal sealed record Expression(ExpressionKind Kind, string Head, IReadOnlyList<Expression> Arguments, int At)
@@ -37,11 +38,15 @@ internal sealed record Expression(ExpressionKind Kind, string Head, IReadOnlyLis
     public double Number => double.Parse(Head, NumberStyles.Float, CultureInfo.InvariantCulture);
 
     /// <summary>Whether its value is true or false, which makes it a factor in R.</summary>
-    public bool IsComparison =>
-        Kind == ExpressionKind.Operator && Head is "<" or ">" or "<=" or ">=" or "==" or "!="
-        || this is { Head: "I" or "(", Arguments: [{ IsComparison: true }] };
+    public bool IsComparison => Bare is { Kind: ExpressionKind.Operator, Head: "<" or ">" or "<=" or ">=" or "==" or "!=" };
 
-    /// <summary>The names in it, from left to right.</summary>
+    /// <summary>Whether it makes levels of a column's numbers.</summary>
+    public bool IsFactor => IsCallOf("factor") || IsCallOf("as.factor");
+
+    /// <summary>The same without brackets and <c>I</c> around it.</summary>
+    public Expression Bare => this is { Head: "I" or "(", Arguments: [var inner] } ? inner.Bare : this;
+
+    /// <summary>The names of columns in it, from left to right. The settings of <c>cut</c> and <c>poly</c>, such as TRUE, are none.</summary>
     public List<Expression> Names()
     {
         List<Expression> names = [];
@@ -52,7 +57,7 @@ internal sealed record Expression(ExpressionKind Kind, string Head, IReadOnlyLis
         {
             if (part.Kind == ExpressionKind.Name)
                 names.Add(part);
-            foreach (Expression argument in part.Arguments)
+            foreach (Expression argument in part.IsCallOf("cut") || part.IsCallOf("poly") ? part.Arguments.Take(1) : part.Arguments)
                 Add(argument);
         }
     }

@@ -35,6 +35,8 @@ internal sealed partial class FormulaParser(string text, string place)
         Expression left = Binary(0);
         Expect("~", "'~' after the outcome, as in died ~ age + sex");
         Expression right = Binary(0);
+        if (_token == "%in%")
+            throw Unexpected("a:b for b %in% a");
         return _token == "" ? (left, right) : throw Unexpected("an operator such as +; write a name with other signs as `body mass`");
     }
 
@@ -77,6 +79,8 @@ internal sealed partial class FormulaParser(string text, string place)
         }
         if (NumberPattern().IsMatch(_token))
             return new(ExpressionKind.Number, _token, [], Advance().At);
+        if (_token is ['"' or '\'', _, ..])
+            return new(ExpressionKind.Quoted, _token, [], Advance().At);
         if (!NamePattern().IsMatch(_token))
             throw Unexpected("a column, a number or '('");
         (string name, int at) = Advance();
@@ -122,7 +126,9 @@ internal sealed partial class FormulaParser(string text, string place)
     private InputException Unexpected(string expected) =>
         InputException.At($"{place}, character {_at + 1}", _token == "" ? "the end" : $"'{_token}'", expected);
 
-    [GeneratedRegex(@"([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?|[\p{L}._][\w.]*|`[^`]+`|[<>=!]=|[\uD800-\uDFFF]{2}|\S")]
+    [GeneratedRegex(
+        @"([0-9]+\.?[0-9]*|\.[0-9]+)([eE][-+]?[0-9]+)?|[\p{L}._][\w.]*|`[^`]+`|""[^""\n]*""|'[^'\n]*'|%in%|[<>=!]=|[\uD800-\uDFFF]{2}|\S"
+    )]
     private static partial Regex TokenPattern();
 
     [GeneratedRegex(@"^\.?[0-9]")]

@@ -9,7 +9,14 @@ internal sealed record ModelFormula
     public const string Site = "site",
         SiteColumn = "(site)";
 
-    private const int MostKnots = 50;
+    /// <summary>The column that holds the sum of both counts of <c>cbind</c>.</summary>
+    public const string TrialsColumn = "(trials)";
+
+    /// <summary>
+    /// The first edition of the rules of reading in which, as in R, truth values are factors, <c>factor</c> compares numbers by value,
+    /// a removed column drops the rows that lack it, and Cox's model ties near times and ignores <c>0 +</c>.
+    /// </summary>
+    public const int EditionOfR = 4;
 
     /// <param name="text">The formula.</param>
     /// <param name="place">Where it stands, for messages.</param>
@@ -19,15 +26,14 @@ internal sealed record ModelFormula
         (Text, Place) = (text, place);
         (Expression left, Right) = new FormulaParser(text, place).Parse();
         if (left.IsCallOf("Surv"))
-            (Time, left) = left.Arguments is [{ Kind: ExpressionKind.Name, Label: null } time, { Label: null } status]
-                ? (time.Head, status)
-                : throw Mistake(left, "Surv(time, event), with the column of the times first");
-        if (left.IsCallOf("cbind"))
-            throw Mistake(left, "a proportion such as I(k/n), with the trials n in problem.row-weights");
+            (Time, left) = OfSurvival(left);
+        if (left.IsCallOf("cbind") && (Time is not null || left.Arguments is not [{ Label: null }, { Label: null }]))
+            throw Mistake(left, "cbind(successes, failures) as the whole outcome");
         if (left.Names() is not [var target, ..])
             throw Mistake(left, "the outcome: one column, or a function of it");
         (Response, Target) = (left, target.Head);
-        FunctionOf(left, _ => 0);
+        foreach (Expression part in HasTrials ? left.Arguments : [left])
+            FunctionOf(part, _ => 0);
         Named = new(this, dot: []);
         if (Right.Names().Find(name => name.Head == Target) is { } twice)
             throw Mistake(twice, "another column than the outcome");
@@ -35,11 +41,14 @@ internal sealed record ModelFormula
             Check(variable);
         foreach (Expression offset in Named.Offsets)
             FunctionOf(offset.Arguments is [{ Label: null } only] ? only : throw Mistake(offset, "one argument of offset"), _ => 0);
+        foreach (Expression column in Named.Strata.SelectMany(call => call.Arguments))
+            if (column is not { Kind: ExpressionKind.Name, Head: not ".", Label: null })
+                throw Mistake(column, "a column in strata; compute other strata in the table");
         Expression[] numbers = [.. Named.Variables.Concat(Named.Offsets).Where(IsArithmetic).SelectMany(each => each.Names())];
         if (Array.Find(numbers, name => Factors.Contains(name.Head)) is { } both)
-            throw Mistake(both, $"factor({both.Head}) here too: a column is either a number or a factor");
+            throw Mistake(both, $"factor({both.Head}) here too, or a copy of the column: it is either a number or a factor");
 
-        static bool IsArithmetic(Expression variable) => !variable.IsCallOf("factor");
+        static bool IsArithmetic(Expression variable) => !variable.IsFactor;
     }
 
     public string Text { get; }
@@ -47,7 +56,7 @@ internal sealed record ModelFormula
     /// <summary>Where it stands, for messages.</summary>
     public string Place { get; }
 
-    /// <summary>What is predicted: the column <see cref="Target"/>, or a function of it and of the row weights.</summary>
+    /// <summary>What is predicted: the column <see cref="Target"/>, a function of it and of the row weights, or <c>cbind</c>.</summary>
     public Expression Response { get; }
 
     public string Target { get; }
@@ -64,10 +73,34 @@ internal sealed record ModelFormula
     public string? Offset => Named.Offsets.Count == 0 ? null : string.Join(" + ", Named.Offsets);
 
     /// <summary>The columns whose numbers are levels.</summary>
-    public HashSet<string> Factors =>
-        field ??= [.. Named.Variables.Where(each => each.IsCallOf("factor")).Select(each => each.Arguments[0].Head)];
+    public HashSet<string> Factors => field ??= [.. Named.Variables.Where(each => each.IsFactor).Select(each => each.Arguments[0].Head)];
 
-    public bool NamesSite => Right.Names().Exists(name => name.Head == Site);
+    /// <summary>Whether the outcome is <c>cbind(successes, failures)</c>.</summary>
+    public bool HasTrials => Response.IsCallOf("cbind");
+
+    /// <summary>The calls of <c>cut</c>. Each becomes a column of its own, which is named by its text.</summary>
+    public IEnumerable<Expression> Cuts => Named.Variables.Where(variable => variable.IsCallOf("cut"));
+
+    /// <summary>The columns whose values together tell the strata of Cox's model apart.</summary>
+    public IEnumerable<string> Strata => Named.Strata.SelectMany(call => call.Arguments).Select(column => column.Head).Distinct();
+
+    /// <summary>Whether a term has the site. As a stratum it needs no column, since risk sets stay within a site anyway.</summary>
+    public bool NamesSite => Named.Variables.Concat(Named.Offsets).SelectMany(each => each.Names()).Any(name => name.Head == Site);
+
+    /// <summary>Whether files are read by <see cref="EditionOfR"/> or a later edition.</summary>
+    public bool FollowsR { get; init; } = true;
+
+    /// <summary>Whether a baseline hazard takes the place of the intercept.</summary>
+    public bool HasBaseline { get; init; }
+
+    /// <summary>The columns of true and false. They are 0 and 1 in arithmetic, and factors where they stand alone.</summary>
+    public IReadOnlyList<string> Truths { get; init; } = [];
+
+    /// <summary>The factors whose levels keep their spelling: those of <c>problem.codes</c>, and those with words.</summary>
+    public IReadOnlyList<string> Codes { get; init; } = [];
+
+    /// <summary>The factors whose numbers are compared by value, so that 1.0 is the level 1.</summary>
+    public IEnumerable<string> FactorsByValue => FollowsR ? Factors.Except(Codes).Except(Truths) : [];
 
     /// <summary>The levels, as <c>column=level</c>, that others are compared with instead of the first.</summary>
     public IReadOnlyList<string> References { get; init; } = [];
@@ -78,34 +111,18 @@ internal sealed record ModelFormula
     /// <summary>The name of the site of each file, by its path.</summary>
     public IReadOnlyDictionary<string, string>? Sites { get; init; }
 
+    /// <summary>Whether the right side names a column.</summary>
+    public bool Names(string column) => Right.Names().Exists(name => name.Head == column);
+
     /// <summary>The terms for a table with these columns.</summary>
-    public ModelTerms TermsOf(IEnumerable<string> columns) => new(this, [.. columns.Except([SiteColumn, .. Carried])]);
+    public ModelTerms TermsOf(IEnumerable<string> columns)
+    {
+        string[] others = [SiteColumn, .. Carried, .. Cuts.Select(cut => cut.Text), .. Response.Names().Select(name => name.Head)];
+        return new(this, [.. columns.Except(others)]);
+    }
 
     /// <inheritdoc cref="RowFunctions.Of"/>
     public RowFunction FunctionOf(Expression part, Func<Expression, int> placeOf) => RowFunctions.Of(part, placeOf, Mistake);
-
-    /// <summary>The basis of <c>ns(x, knots = c(…), Boundary.knots = c(a, b))</c>.</summary>
-    public NaturalSpline SplineOf(Expression call)
-    {
-        const string Form = "ns(x, knots = c(50, 60), Boundary.knots = c(30, 80)): R's defaults would need the rows of all sites";
-        Expression? knots = call.Arguments.FirstOrDefault(each => each.Label == "knots");
-        Expression? ends = call.Arguments.FirstOrDefault(each => each.Label == "Boundary.knots");
-        if (call.Arguments is not [{ Label: null }, _, _] || knots is null || ends is null)
-            throw Mistake(call, Form);
-        if (Numbers(ends) is not [var low, var high] || !(low < high) || !double.IsFinite(high - low))
-            throw Mistake(ends, "two numbers, the lower first");
-        double[] inner = [.. Numbers(knots).Order()];
-        return inner.Distinct().Count(knot => low < knot && knot < high) == inner.Length && inner.Length <= MostKnots
-            ? new(inner, low, high)
-            : throw Mistake(knots, $"up to {MostKnots} different knots between the boundary knots");
-
-        double[] Numbers(Expression list) =>
-            [
-                .. (list.IsCallOf("c") ? list.Arguments : [list]).Select(each =>
-                    FunctionOf(each, name => throw Mistake(name, "a number"))([])
-                ),
-            ];
-    }
 
     /// <summary>The error for a part of the formula.</summary>
     public InputException Mistake(Expression part, string expected) =>
@@ -117,18 +134,39 @@ internal sealed record ModelFormula
 
     public override string ToString() => Text;
 
+    /// <summary>The column of the times, and the event.</summary>
+    private (string Time, Expression Event) OfSurvival(Expression call) =>
+        call.Arguments switch
+        {
+            [{ Kind: ExpressionKind.Name, Label: null or "time" } time, { Label: null or "event" } status] => (time.Head, status),
+            [_] => throw Mistake(call, "Surv(time, event), with a column of events that is 1 in all rows"),
+            [{ Label: null }, { Label: null }] => throw Mistake(
+                call,
+                "Surv(time, event), with the column of the times alone: their unit does not change the fit"
+            ),
+            _ => throw Mistake(
+                call,
+                "Surv(time, event); for start and stop times, fit loss: poisson with offset(log(stop - start)) and a factor of the periods"
+            ),
+        };
+
     private void Check(Expression variable)
     {
-        if (variable.IsCallOf("factor"))
+        if (variable.IsFactor)
         {
             if (variable.Arguments is not [{ Kind: ExpressionKind.Name, Head: not ".", Label: null }])
-                throw Mistake(variable, "factor(column); problem.reference chooses its first level");
+                throw Mistake(variable, "factor(column), or a comparison alone; problem.reference chooses the first level");
             return;
         }
         if (variable.Names().Count == 0)
             throw Mistake(variable, "a term with a column");
-        if (variable.IsCallOf("ns"))
-            SplineOf(variable);
-        FunctionOf(variable.IsCallOf("ns") ? variable.Arguments[0] : variable, _ => 0);
+        object? settings = variable switch
+        {
+            { Kind: ExpressionKind.Call, Head: "ns" } => this.SplineOf(variable),
+            { Kind: ExpressionKind.Call, Head: "cut" } => this.IntervalsOf(variable),
+            { Kind: ExpressionKind.Call, Head: "poly" } => this.DegreeOf(variable),
+            _ => null,
+        };
+        FunctionOf(settings is null ? variable : variable.Arguments[0], _ => 0);
     }
 }

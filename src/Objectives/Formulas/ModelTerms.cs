@@ -12,6 +12,7 @@ internal sealed class ModelTerms
     private readonly IReadOnlyList<string> _dot;
     private readonly OrderedDictionary<string, Expression> _variables = [];
     private readonly List<Expression> _offsets = [];
+    private readonly List<Expression> _strata = [];
 
     /// <param name="formula">The formula.</param>
     /// <param name="dot">The columns that <c>.</c> stands for.</param>
@@ -31,9 +32,11 @@ internal sealed class ModelTerms
 
     public bool HasIntercept { get; private set; } = true;
 
-    /// <summary>The names that the model uses. A column that <c>-</c> has removed is none of them.</summary>
-    public IEnumerable<Expression> Used =>
-        Terms.SelectMany(term => term).Distinct().Select(v => Variables[v]).Concat(Offsets).SelectMany(each => each.Names());
+    /// <summary>The calls of <c>strata</c>.</summary>
+    public IReadOnlyList<Expression> Strata => _strata;
+
+    /// <summary>The variables and offsets that the model uses. One that <c>-</c> has removed is none of them.</summary>
+    public IEnumerable<Expression> Used => Terms.SelectMany(term => term).Distinct().Select(v => Variables[v]).Concat(Offsets);
 
     /// <summary>
     /// Whether a factor leaves its first level out of a term. It does where an earlier term covers the rest of this one, since all
@@ -45,7 +48,7 @@ internal sealed class ModelTerms
         return rest.Length == 0 || Terms.Take(term).Any(earlier => Array.TrueForAll(rest, earlier.Contains));
     }
 
-    /// <summary>The terms of a sum, in which 0, 1 and offsets may stand too.</summary>
+    /// <summary>The terms of a sum, in which 0, 1, offsets and strata may stand too.</summary>
     private List<int[]> Sum(Expression part, bool isAdded)
     {
         switch (part)
@@ -56,6 +59,9 @@ internal sealed class ModelTerms
             case { Kind: ExpressionKind.Call, Head: "offset" } when isAdded:
                 if (!_offsets.Exists(offset => offset.Text == part.Text))
                     _offsets.Add(part);
+                return [];
+            case { Kind: ExpressionKind.Call, Head: "strata" } when isAdded:
+                _strata.Add(part);
                 return [];
             case { Kind: ExpressionKind.Operator, Head: "(" or "+", Arguments: [var inner] }:
                 return Sum(inner, isAdded);
@@ -76,8 +82,9 @@ internal sealed class ModelTerms
         part switch
         {
             { Kind: ExpressionKind.Name, Head: "." } => Merged([.. _dot.Select(name => Variable(part with { Head = name }))], part),
-            { Kind: ExpressionKind.Name } or { Kind: ExpressionKind.Call, Head: not "offset" } => [Variable(part)],
-            { Kind: ExpressionKind.Call } => throw _formula.Mistake(part, "an offset that is added"),
+            { Kind: ExpressionKind.Name } or { Kind: ExpressionKind.Call, Head: not ("offset" or "strata") } => [Variable(part)],
+            { Kind: ExpressionKind.Call } => throw NotAdded(part),
+            { Kind: ExpressionKind.Quoted } => throw _formula.Mistake(part, "a column; write a name with other signs as `body mass`"),
             { Kind: ExpressionKind.Number } => throw _formula.Mistake(
                 part,
                 "a column, or 0 or 1 for the intercept; arithmetic goes into I(…)"
@@ -85,15 +92,16 @@ internal sealed class ModelTerms
             { Head: ":", Arguments: [var left, var right] } => Crossed(Factor(left), Factor(right), part),
             { Head: "*", Arguments: [var left, var right] } => WithMargins(Factor(left), Factor(right), part),
             { Head: "^", Arguments: [var terms, var power] } => Power(Factor(terms), power, part),
+            { Head: "/" } => throw _formula.Mistake(part, "a + a:b for the nesting a/b; arithmetic goes into I(…)"),
             _ => throw _formula.Mistake(part, "+, -, *, : or ^ between terms; arithmetic goes into I(…)"),
         };
 
     /// <summary>The terms of an operand of a product.</summary>
     private List<int[]> Factor(Expression part)
     {
-        int offsets = _offsets.Count;
+        (int offsets, int strata) = (_offsets.Count, _strata.Count);
         List<int[]> terms = part.Kind == ExpressionKind.Operator ? Sum(part, isAdded: true) : Product(part);
-        return _offsets.Count == offsets ? terms : throw _formula.Mistake(_offsets[^1], "an offset that is added");
+        return _offsets.Skip(offsets).Concat(_strata.Skip(strata)).FirstOrDefault() is { } crossed ? throw NotAdded(crossed) : terms;
     }
 
     private List<int[]> WithMargins(List<int[]> left, List<int[]> right, Expression part) =>
@@ -125,6 +133,14 @@ internal sealed class ModelTerms
         _variables.TryAdd(key, part.Kind == ExpressionKind.Name ? new(ExpressionKind.Name, part.Head, [], part.At) : part);
         return [_variables.IndexOf(key)];
     }
+
+    private Core.InputException NotAdded(Expression call) =>
+        _formula.Mistake(
+            call,
+            call.Head == "offset"
+                ? "an offset that is added"
+                : "strata that are added; a:factor(b) + strata(b) gives a its own effect in each"
+        );
 
     private Core.InputException TooMany(Expression part) => _formula.Mistake(part, $"at most {MostTerms} terms");
 

@@ -30,7 +30,9 @@ internal static class RowFunctions
             return row => row[place];
         }
         if (part is { Kind: ExpressionKind.Call, Head: not ("log" or "sqrt" or "exp" or "I") })
-            throw mistake(part, "log, sqrt, exp or I; or, as a term of its own, factor, ns or offset");
+            throw mistake(part, Substitutes.For(part.Head));
+        if (part.Kind == ExpressionKind.Quoted)
+            throw mistake(part, "a number; a column of texts stands alone, and problem.reference or problem.positive chooses its level");
         if (part is { Kind: ExpressionKind.Call, Arguments: not [{ Label: null }] })
             throw mistake(part, $"one argument of {part.Head}");
         RowFunction x = Of(part.Arguments[0], placeOf, mistake);

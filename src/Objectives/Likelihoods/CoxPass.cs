@@ -70,6 +70,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         for (int time = 0; time < _ties.Length; time++)
         {
             (int events, double weight, double ofEvents) = (0, 0, 0);
+            atRisk = _sets.IsLatest(time) ? 0 : atRisk;
             foreach (int row in _sets[time])
             {
                 atRisk += _risks[row] = WeightOf(row) * Math.Exp(t[row] - largest);
@@ -101,6 +102,7 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
             before += hazard;
             foreach (int row in _sets[time])
                 expected[row] = _risks[row] * (IsEvent(row) ? before - gone : before);
+            before = _sets.IsLatest(time) ? 0 : before;
         }
         return expected;
     }
@@ -164,6 +166,8 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
                 }
                 meat.AddScore(row, score);
             }
+            if (_sets.IsLatest(time))
+                Array.Clear(drift);
         }
         meat.Close();
     }
@@ -180,6 +184,8 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
         for (int time = 0; time < _ties.Length; time++)
         {
             Array.Clear(ofEvents);
+            if (_sets.IsLatest(time))
+                Array.Clear(atRisk);
             foreach (int row in _sets[time])
             {
                 double[] a = featuresOf(row);
@@ -198,15 +204,17 @@ internal sealed class CoxPass(FitRows rows, SumRequest request, RowTotals totals
     }
 
     /// <summary>
-    /// Gives a row's features less those of the row that stays longest, in one array that it reuses. The baseline absorbs this shift,
-    /// and a feature that is constant at the node becomes exactly 0.
+    /// Gives a row's features less those of the row that stays longest in its stratum, in one array that it reuses. The baseline
+    /// absorbs this shift, and a feature that is constant in the stratum becomes exactly 0.
     /// </summary>
     private Func<int, double[]> RelativeFeatures()
     {
         (double[] origin, double[] a) = (new double[_design.Width], new double[_design.Width]);
-        _design.CopyRow(_sets.Rows[0], origin);
+        int longest = -1;
         return row =>
         {
+            if (longest != _sets.LongestBeside(row))
+                _design.CopyRow(longest = _sets.LongestBeside(row), origin);
             _design.CopyRow(row, a);
             ScoreProducts.Add(-1, origin, a);
             return a;

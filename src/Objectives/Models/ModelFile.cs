@@ -63,7 +63,7 @@ public static class ModelFile
         Entry entry = Catalogue.Of<RowsLoss>().FirstOrDefault(entry => entry.Name == loss) ?? throw InputException.At($"{path}, loss", $"'{loss}'", $"one of {Catalogue.Names<RowsLoss>()}, or the plug-in that has it (--plugin)");
         JsonArray outputs = json["outputs"]!.AsArray();
         string[] columns = [.. outputs[0]!["coefficients"]!.AsObject().Select(pair => pair.Key)];
-        FeatureMap features = FeaturesOf(json, columns) with { Matrix = MatrixOf(json["formula"], path) };
+        FeatureMap features = FeaturesOf(json, columns) with { Matrix = MatrixOf(json["formula"], path, hasBaseline: entry.Name == new CoxLoss().Name) };
         TrainedModel model = new((RowsLoss)entry.Make(key => json["loss_keys"]?[key.Name]?.Deserialize(key.Type)), features, [.. outputs.Select(Output)])
         {
             Units = [.. (json["units"]?.AsArray() ?? []).Select(unit => new GatedUnit(Output(unit!["gate"]), [.. outputs.Select((_, o) => Output(unit["outputs"]![o]))]))],
@@ -137,25 +137,40 @@ public static class ModelFile
         json["then_multiplied_by"] = ByName(names, features.Factors, except: 1);
         json["intercept"] = features.HasBias;
         if (reading.Encoding is { } encoding) json["encoding"] = encoding;
-        // only codes are read otherwise by the later edition, so other models keep their files
-        json["reading"] = features.HasCodes ? reading.Edition : Math.Min(reading.Edition, Data.Formats.Codes.Edition - 1);
+        // only codes are read otherwise by the later editions, so other models keep their files; a formula names its own edition
+        json["reading"] = Math.Min(reading.Edition, features.HasCodes ? Data.Formats.Codes.Edition : Data.Formats.Codes.Edition - 1);
         return json;
     }
 
-    private static JsonObject FormulaOf(ModelMatrix matrix) => new()
+    private static JsonObject FormulaOf(ModelMatrix matrix)
     {
-        ["text"] = matrix.Formula.Text,
-        ["columns"] = Texts(matrix.Columns),
-        ["unchanged"] = Texts(matrix.Formula.Carried),
-        ["levels"] = new JsonObject(matrix.Levels.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value)))),
-        ["gaps_become"] = ByName([.. matrix.Fills.Keys], [.. matrix.Fills.Values]),
-    };
+        JsonObject json = new()
+        {
+            ["text"] = matrix.Formula.Text,
+            ["columns"] = Texts(matrix.Columns),
+            ["unchanged"] = Texts(matrix.Formula.Carried),
+            ["levels"] = new JsonObject(matrix.Levels.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value)))),
+            ["gaps_become"] = ByName([.. matrix.Fills.Keys], [.. matrix.Fills.Values]),
+        };
+        if (matrix.Formula.FollowsR) json["reading"] = ModelFormula.EditionOfR;
+        if (matrix.Formula.Truths.Count > 0) json["truths"] = Texts(matrix.Formula.Truths);
+        if (matrix.TrueFirst.Count > 0) json["true_first"] = Texts(matrix.TrueFirst);
+        if (matrix.Formula is { FollowsR: true, Codes: [_, ..] codes }) json["codes"] = Texts(codes);
+        return json;
+    }
 
-    private static ModelMatrix? MatrixOf(JsonNode? json, string path) => json is null ? null : new(
-        new((string)json["text"]!, $"{path}, formula") { Carried = TextsOf(json["unchanged"]) },
+    private static ModelMatrix? MatrixOf(JsonNode? json, string path, bool hasBaseline) => json is null ? null : new(
+        new((string)json["text"]!, $"{path}, formula")
+        {
+            Carried = TextsOf(json["unchanged"]),
+            Truths = TextsOf(json["truths"]),
+            Codes = TextsOf(json["codes"]),
+            FollowsR = (int?)json["reading"] >= ModelFormula.EditionOfR,
+            HasBaseline = hasBaseline,
+        },
         TextsOf(json["columns"]),
         json["levels"]!.AsObject().ToDictionary(column => column.Key, column => TextsOf(column.Value)))
-    { Fills = json["gaps_become"]!.AsObject().ToDictionary(column => column.Key, column => (double)column.Value!) };
+    { Fills = json["gaps_become"]!.AsObject().ToDictionary(column => column.Key, column => (double)column.Value!), TrueFirst = TextsOf(json["true_first"]) };
 
     private static JsonArray Texts(IEnumerable<string> texts) => new([.. texts.Select(text => JsonValue.Create(text))]);
 

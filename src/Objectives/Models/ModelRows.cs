@@ -8,7 +8,7 @@ using Gossip.Objectives.Formulas;
 namespace Gossip.Objectives.Models;
 
 /// <summary>The rows of a file as a model takes them: texts and gaps mean what they meant in training.</summary>
-/// <param name="Rows">Features in the model's order, and targets where <paramref name="IsLabelled"/>: classes by their number, of two −1 and 1.</param>
+/// <param name="Rows">Features in the model's order, and targets where <paramref name="IsLabelled"/>: classes by their number, of two −1 and 1; NaN in a row without one.</param>
 /// <param name="IsLabelled">Whether there is anything to compare predictions with.</param>
 /// <param name="Notes">What the reader should know, a sentence each.</param>
 public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string> Notes)
@@ -26,8 +26,12 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         ColumnOptions given = columns ?? model.Features.Reading;
         ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file =>
             model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
-        if (parts.Any(part => part.IsLabelled != parts[0].IsLabelled)) throw InputException.At(path, "targets in some files only", "targets in all of them, or in none");
-        return new(HeldOut.Joined([.. parts.Select(part => part.Rows)]), parts[0].IsLabelled, [.. parts.SelectMany(part => part.Notes).Distinct()]) { IsKept = [.. parts.SelectMany(part => part.IsKept)] };
+        Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
+        Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
+        List<string> notes = [.. parts.SelectMany(part => part.Notes).Distinct()];
+        if (labelled is not null && rows.Rows - Gaps.WholeRows(rows, isFeatureNeeded: false).Length is > 0 and var unknown)
+            notes.Add($"{unknown} of {rows.Rows} rows have no outcome: they are predicted, but not measured");
+        return new(rows, labelled is not null, notes) { IsKept = [.. parts.SelectMany(part => part.IsKept)] };
     }
 
     /// <summary>Reads the columns of a model's formula as if they were its features, and makes the terms of them.</summary>
@@ -35,7 +39,9 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         ModelMatrix matrix = model.Features.Matrix!.For(model.Features.Columns);
         TrainedModel ofColumns = model with { Features = model.Features with { Columns = matrix.Inputs, Targets = [matrix.Formula.Target], Categories = matrix.Levels, Fills = matrix.Fills } };
-        RawData frame = ModelFrame.OfNewRows(ReadFor(ofColumns, path, given, reading), matrix.Formula, matrix.Levels.GetValueOrDefault(ModelFormula.SiteColumn));
+        // a header is known by the name of a column, even if other names are numbers
+        string known = matrix.Columns.FirstOrDefault(column => matrix.Formula.Names(column) && column != ModelFormula.Site && !Core.Tables.TableShape.IsNumber(column)) ?? matrix.Formula.Target;
+        RawData frame = ModelFrame.OfNewRows(ReadFor(ofColumns, path, given with { Target = new([known]) }, reading), matrix.Formula, matrix.Levels.GetValueOrDefault(ModelFormula.SiteColumn));
         ModelRows read = Of(frame, ofColumns, given);
         Table rows = matrix.Apply(read.Rows);
         return rows.Columns.SequenceEqual(model.Features.Columns) ? read with { Rows = rows }
@@ -96,11 +102,15 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
             places = time < 0 ? [] : [events, time];
         }
         double[] targets = places.Length == 0 ? new double[data.Rows] : model.Loss is CoxLoss ? Survivals(labels, places, model) : model.IsClassifier ? Classes(labels, places[0], model) : Numbers(labels, places);
-        Table rows = new(data.Source, map.Columns, features, targets, data.Lines, Math.Max(1, places.Length)), whole = given.Missing == MissingValues.Drop ? Gaps.Complete(rows) : Gaps.WithTargets(rows);
-        if (whole.Rows < rows.Rows) notes.Add($"{rows.Rows - whole.Rows} of {rows.Rows} rows are left out, as in training: they have gaps; the predictions' column row numbers the others");
+        Table rows = new(data.Source, map.Columns, features, targets, data.Lines, Math.Max(1, places.Length));
+        int[] kept = Gaps.RowsWithFeatures(rows);
+        if (kept.Length < rows.Rows) notes.Add($"{rows.Rows - kept.Length} of {rows.Rows} rows are left out, as in training: they have gaps; the predictions' column row numbers the others");
         bool[] isKept = new bool[rows.Rows];
-        foreach (int row in Gaps.WholeRows(rows, given.Missing == MissingValues.Drop)) isKept[row] = true;
-        return new(whole, places.Length > 0, notes) { IsKept = isKept };
+        foreach (int row in kept) isKept[row] = true;
+        rows = kept.Length < rows.Rows ? rows.Part(kept) : rows;
+        bool isLabelled = places.Length > 0 && Gaps.WholeRows(rows, isFeatureNeeded: false).Length > 0;
+        if (places.Length > 0 && !isLabelled) notes.Add("no row has an outcome: nothing is measured");
+        return new(isLabelled || places.Length == 0 ? rows : rows.WithUnknownTargets(1), isLabelled, notes) { IsKept = isKept };
     }
 
     /// <summary>Compressed rows, which have no texts or gaps. Their columns are found by the numbers in the features' names.</summary>
@@ -130,7 +140,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
 
     /// <summary>Two targets for each row of Cox's model: 1 for an event or else 0, and the time.</summary>
     private static double[] Survivals(RawData data, int[] columns, IPredictor model) =>
-        [.. Classes(data, columns[0], model).Zip(Numbers(data, [columns[1]])).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
+        [.. Classes(data, columns[0], model).Zip(NearTimes.Tied(Numbers(data, [columns[1]]))).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
 
     /// <summary>Labels as the classes of training, which they are told apart by as texts are.</summary>
     private static double[] Classes(RawData data, int column, IPredictor model)

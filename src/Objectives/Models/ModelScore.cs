@@ -8,11 +8,14 @@ public sealed record ModelScore
     /// <summary>Number of rows.</summary>
     public required int Rows { get; init; }
 
+    /// <summary>Number of rows that have an outcome. Only these are measured.</summary>
+    public int MeasuredRows { get; init; }
+
     /// <summary>The mean loss, without the quadratic term of training; NaN where there is nothing to compare with.</summary>
     public double Loss { get; init; } = double.NaN;
 
     /// <summary>The share of rows that is classified rightly; NaN for numbers.</summary>
-    public double Accuracy => Confusion is null ? double.NaN : Confusion.Index().Sum(row => row.Item[row.Index]) / (double)Rows;
+    public double Accuracy => Confusion is null ? double.NaN : Confusion.Index().Sum(row => row.Item[row.Index]) / (double)Confusion.Sum(row => row.Sum());
 
     /// <summary>R² of numbers, of several targets the mean; NaN for classes.</summary>
     public double R2 { get; init; } = double.NaN;
@@ -32,14 +35,21 @@ public sealed record ModelScore
     /// <summary>How sure that is: the probability of each class, or of two the number that the loss makes of the second; empty for numbers.</summary>
     public required IReadOnlyList<double[]> Scores { get; init; }
 
-    /// <summary>Predicts the rows, and measures the predictions if the targets are known.</summary>
+    /// <summary>Predicts all rows, and measures the predictions of those whose targets are known.</summary>
     public static ModelScore Of(IPredictor model, ModelRows data)
     {
-        Table rows = data.Rows;
+        int[] known = data.IsLabelled ? Gaps.WholeRows(data.Rows, isFeatureNeeded: false) : [];
+        ModelScore all = Of(model, data.Rows, isLabelled: known.Length == data.Rows.Rows);
+        ModelScore measured = known.Length == 0 || known.Length == all.Rows ? all : Of(model, data.Rows.Take(known), isLabelled: true);
+        return measured with { Rows = all.Rows, MeasuredRows = known.Length, Predictions = all.Predictions, Scores = all.Scores };
+    }
+
+    private static ModelScore Of(IPredictor model, Table rows, bool isLabelled)
+    {
         if (model.Loss is CoxLoss)
         {
             double[][] hazards = model.Predict(rows);
-            double concordance = data.IsLabelled ? Harrell.Concordance(rows, [.. hazards.Select(row => row[0])]) : double.NaN;
+            double concordance = isLabelled ? Harrell.Concordance(rows, [.. hazards.Select(row => row[0])]) : double.NaN;
             return new() { Rows = rows.Rows, Predictions = hazards, Scores = [], Concordance = concordance };
         }
         // a model that is nothing but its intercepts has the same loss
@@ -49,7 +59,7 @@ public sealed record ModelScore
         double[][] told = [.. found.Select(numbers => model.IsClassifier ? [ClassOf(numbers)] : numbers.Select((_, o) => loss.Predict(numbers, one, o)).ToArray())];
         double[][] scores = !model.IsClassifier ? [] : [.. found.Select(numbers => numbers.Length == 1 ? [loss.Predict(numbers, one, 0)] : Shares(numbers))];
         ModelScore score = new() { Rows = rows.Rows, Predictions = told, Scores = scores };
-        if (!data.IsLabelled) return score;
+        if (!isLabelled) return score;
         score = score with { Loss = found.Select((numbers, r) => loss.Value(numbers, one, rows.Target(r))).Average() };
         return model.IsClassifier ? score with { Confusion = Confused(model, rows, told) } : WithErrors(score, rows);
     }

@@ -7,7 +7,8 @@ namespace Gossip.Objectives.Shares;
 
 /// <summary>
 /// The sums behind a paper's first table: counts, means and squares of each column, over all training rows and for each class. They are
-/// one flat list, so that sites add them as they add the sums of their columns, also behind masks.
+/// one flat list, so that sites add them as they add the sums of their columns, also behind masks. Row weights apply to all columns
+/// but their own.
 /// </summary>
 /// <param name="Sums">The sums, each under its group and its column.</param>
 internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
@@ -47,30 +48,29 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     /// <param name="options">How the rows are used, and the site's guards. Only the rows of a fit are described; others are counted.</param>
     public static FirstTable Of(Table table, IReadOnlyDictionary<string, IReadOnlyList<string>> categories, ProblemOptions options)
     {
-        bool dropsGaps = options.Table.Missing == MissingValues.Drop;
-        Table kept =
-            !table.HasGaps ? table
-            : dropsGaps ? Objectives.Gaps.Complete(table)
-            : Objectives.Gaps.WithTargets(table);
+        Table kept = table.HasGaps ? Objectives.Gaps.Usable(table, options.Table.Missing, options.Table.AdmitsNoRows) : table;
         Dictionary<string, ColumnSums> sums = new() { [Unused] = Counted(table.Rows - kept.Rows) };
         int width = table.Width - categories.Values.Sum(texts => texts.Count - 1);
         if (!options.Table.IsOfFit || table.Columns is NumberedNames || options.Table.Shape is not null || width > MostColumns)
             return new(sums);
 
         FeatureMap features = new(table.Columns, [], [], [], false, []) { Categories = categories };
-        Dictionary<string, Table>? classes = options.HasLabels ? ByClass(kept) : null;
-        Dictionary<string, Dictionary<string, ColumnSums>> groups = SumsOf(classes ?? new() { [""] = kept }, features);
-        Dictionary<string, ColumnSums> all = OfTargets(kept, classes, options);
+        int weights = table.Columns.ToList().IndexOf(options.Table.RowWeights!);
+        Dictionary<string, Table>? classes = options.HasLabels && kept.Rows > 0 ? ByClass(kept) : null;
+        Dictionary<string, Dictionary<string, ColumnSums>> groups = SumsOf(classes ?? new() { [""] = kept }, features, weights);
+        Dictionary<string, ColumnSums> all = OfTargets(kept, classes, options, weights);
         foreach (Dictionary<string, ColumnSums> group in groups.Values)
             Add(all, group);
         Put(All, all);
 
         // A text that no training row has is not told.
         foreach ((string key, ColumnSums each) in sums.Where(each => each.Value.Texts is not null).ToArray())
-            sums[key] = each with { Texts = each.Texts!.Where(text => text.Value > 0).ToDictionary() };
-        Dictionary<string, ColumnSums> before = kept == table ? all : SumsOf(table, features);
+            sums[key] = WithTexts(each, [.. each.Texts!.Where(text => text.Value > 0).Select(text => text.Key)]);
+        Dictionary<string, ColumnSums> before = kept == table ? all : SumsOf(table, features, weights: -1);
         foreach ((string column, ColumnSums each) in all)
-            sums[KeyOf(Gaps, column)] = Counted(table.Rows - (before.GetValueOrDefault(column) ?? TargetsOf(table, column)).Count);
+            sums[KeyOf(Gaps, column)] = Counted(
+                table.Rows - (before.GetValueOrDefault(column) ?? TargetsOf(table, column, weights: -1)).Count
+            );
 
         HashSet<string> withheld = [.. (classes ?? []).Values.SelectMany(rows => Withheld(rows, categories, options))];
         foreach ((string label, Dictionary<string, ColumnSums> group) in classes is null ? [] : groups)
@@ -84,13 +84,7 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
         }
 
         KeyValuePair<string, ColumnSums> WithToldTexts(KeyValuePair<string, ColumnSums> column) =>
-            new(
-                column.Key,
-                column.Value with
-                {
-                    Texts = sums[KeyOf(All, column.Key)].Texts?.Keys.ToDictionary(text => text, text => column.Value.Texts![text]),
-                }
-            );
+            sums[KeyOf(All, column.Key)].Texts is { } told ? new(column.Key, WithTexts(column.Value, [.. told.Keys])) : column;
     }
 
     /// <summary>The table of the rows of several nodes.</summary>
@@ -119,6 +113,13 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
     private static bool IsOfClass(string key) => key.StartsWith(OfClass, StringComparison.Ordinal);
 
     private static ColumnSums Counted(long rows) => new(rows, 0, 0, null);
+
+    private static ColumnSums WithTexts(ColumnSums sums, string[] texts) =>
+        sums with
+        {
+            Texts = texts.ToDictionary(text => text, text => sums.Texts![text]),
+            TextWeights = sums.Weight is null ? null : texts.ToDictionary(text => text, sums.SizeOf),
+        };
 
     private static void Add(Dictionary<string, ColumnSums> total, IReadOnlyDictionary<string, ColumnSums> more)
     {
@@ -155,24 +156,35 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
         return classes;
     }
 
-    private static Dictionary<string, ColumnSums> OfTargets(Table table, Dictionary<string, Table>? classes, ProblemOptions options) =>
-        options.HasLabels && table.Texts is not null && classes is null
-            ? []
-            : table
-                .TargetNames.Distinct()
-                .ToDictionary(
-                    name => name,
-                    name =>
-                        classes is null || options.Table.AdmitsProportions && table.Texts is null
-                            ? TargetsOf(table, name)
-                            : new(table.Rows, 0, 0, classes.ToDictionary(each => each.Key, each => (long)each.Value.Rows))
-                );
+    private static Dictionary<string, ColumnSums> OfTargets(
+        Table table,
+        Dictionary<string, Table>? classes,
+        ProblemOptions options,
+        int weights
+    )
+    {
+        IEnumerable<string> names = table.TargetNames.Distinct();
+        if (classes is null || (options.Table.AdmitsProportions && table.Texts is null))
+            return options.HasLabels && table is { Texts: not null, Rows: > 0 }
+                ? []
+                : names.ToDictionary(name => name, name => TargetsOf(table, name, weights));
+        Dictionary<string, double>? sizes =
+            weights < 0 ? null : classes.ToDictionary(each => each.Key, each => WeightsOf(each.Value, weights).Sum());
+        ColumnSums labels = new(table.Rows, 0, 0, classes.ToDictionary(each => each.Key, each => (long)each.Value.Rows));
+        return names.ToDictionary(name => name, _ => labels with { Weight = sizes?.Values.Sum(), TextWeights = sizes });
+    }
 
-    private static ColumnSums TargetsOf(Table table, string name)
+    private static ColumnSums TargetsOf(Table table, string name, int weights)
     {
         int output = table.TargetNames.ToList().IndexOf(name);
-        return ColumnSums.Of(Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[output]));
+        return weights < 0
+            ? ColumnSums.Of(Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[output]))
+            : FeatureSums.Weighted(row => table.Target(row)[output], WeightsOf(table, weights));
     }
+
+    /// <summary>The weight of each row. The fit will refuse one that is missing or negative.</summary>
+    private static double[] WeightsOf(Table table, int feature) =>
+        [.. Enumerable.Range(0, table.Rows).Select(row => double.MaxNumber(0, table.At(row, feature)))];
 
     /// <summary>The columns whose sums in these rows would rest on fewer rows than the site's <c>--min-count</c>.</summary>
     private static IEnumerable<string> Withheld(
@@ -185,35 +197,42 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
             : [];
 
     /// <summary>The sums of several groups of rows, each on a core.</summary>
-    private static Dictionary<string, Dictionary<string, ColumnSums>> SumsOf(Dictionary<string, Table> groups, FeatureMap features)
+    private static Dictionary<string, Dictionary<string, ColumnSums>> SumsOf(
+        Dictionary<string, Table> groups,
+        FeatureMap features,
+        int weights
+    )
     {
         Table[] tables = [.. groups.Values];
         var sums = new Dictionary<string, ColumnSums>[tables.Length];
-        Cores.For(tables.Length, tables.Sum(rows => (long)rows.Rows * rows.Width), k => sums[k] = SumsOf(tables[k], features));
+        Cores.For(tables.Length, tables.Sum(rows => (long)rows.Rows * rows.Width), k => sums[k] = SumsOf(tables[k], features, weights));
         return groups.Keys.Zip(sums).ToDictionary();
     }
 
-    /// <summary>The sums of the file's columns, from those of their features.</summary>
-    private static Dictionary<string, ColumnSums> SumsOf(Table rows, FeatureMap features)
+    /// <summary>The sums of the file's columns, from those of their features. The feature <paramref name="weights"/> weighs the rows; −1 for none.</summary>
+    private static Dictionary<string, ColumnSums> SumsOf(Table rows, FeatureMap features, int weights)
     {
         ColumnSums[] moments = FeatureSums.Of(rows);
+        double[]? w = weights < 0 ? null : WeightsOf(rows, weights);
         Dictionary<string, ColumnSums> columns = [];
-        int k = 0;
-        foreach ((string column, string? text) in features.Origins)
+        foreach (var column in features.Origins.Index().Where(each => each.Item.Text != FeatureMap.Gap).GroupBy(each => each.Item.Column))
         {
-            ColumnSums feature = moments[k++];
-            if (text == FeatureMap.Gap)
+            if (column.Last() is { Item.Text: null, Index: var k })
+            {
+                columns[column.Key] = w is null || k == weights ? moments[k] : FeatureSums.Weighted(row => rows.At(row, k), w);
                 continue;
-            long count = (long)Math.Round(feature.Count * feature.Mean);
-            ColumnSums here = text is null ? feature : new(count, 0, 0, new Dictionary<string, long> { [text] = count });
-            if (
-                text is not null
-                && columns.GetValueOrDefault(column) is { Texts: Dictionary<string, long> texts } before
-                && texts.TryAdd(text, count)
-            )
-                here = before with { Count = before.Count + count };
-            columns[column] = here;
+            }
+            Dictionary<string, int> levels = column
+                .DistinctBy(each => each.Item.Text)
+                .ToDictionary(each => each.Item.Text!, each => each.Index);
+            Dictionary<string, long> counts = levels.ToDictionary(each => each.Key, each => CountOf(moments[each.Value]));
+            Dictionary<string, double>? sizes = w is null ? null : levels.ToDictionary(each => each.Key, each => WeightOf(each.Value));
+            columns[column.Key] = new(counts.Values.Sum(), 0, 0, counts) { Weight = sizes?.Values.Sum(), TextWeights = sizes };
         }
         return columns;
+
+        static long CountOf(ColumnSums indicator) => (long)Math.Round(indicator.Count * indicator.Mean);
+
+        double WeightOf(int indicator) => w.Where((_, row) => rows.At(row, indicator) == 1).Sum();
     }
 }

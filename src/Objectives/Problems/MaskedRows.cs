@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using Gossip.Core;
 
 namespace Gossip.Objectives.Shares;
@@ -10,22 +8,31 @@ namespace Gossip.Objectives.Shares;
 /// </summary>
 internal static class MaskedRows
 {
-    /// <summary>What a site says openly. A count only tells whether a column has values, and a hash binds the totals to the table.</summary>
-    public static SiteRows OpenPart(SiteRows rows, string file)
+    /// <summary>What a site says openly. A count only tells whether a column has values, and a weight whether it is weighted.</summary>
+    public static SiteRows OpenPart(SiteRows rows)
     {
-        using FileStream table = DiskFile.OpenRead(file);
-        byte[] sums = Encoding.UTF8.GetBytes(
-            string.Join('\n', rows.Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
-        );
         return rows with
         {
             Columns = rows.Columns.ToDictionary(column => column.Key, column => Blank(column.Value)),
             Described = rows.Described?.ToDictionary(each => each.Key, each => Blank(each.Value) with { Count = 0 }),
-            Digest = Convert.ToHexStringLower(SHA256.HashData([.. SHA256.HashData(table), .. sums])),
         };
 
-        static ColumnSums Blank(ColumnSums sums) => new(Math.Sign(sums.Count), 0, 0, sums.Texts?.ToDictionary(text => text.Key, _ => 0L));
+        static ColumnSums Blank(ColumnSums sums) =>
+            new(Math.Sign(sums.Count), 0, 0, sums.Texts?.ToDictionary(text => text.Key, _ => 0L))
+            {
+                Weight = sums.Weight is null ? null : 0,
+            };
     }
+
+    /// <summary>The sites without rows, if fewer than three others have some: each of two could subtract its own share.</summary>
+    public static IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>
+        from share in shares.Where(share => share.Value.Rows > 0).DistinctBy(share => share.Site).Count() < 3 ? shares : []
+        where share.Value.Rows == 0
+        select (
+            share.Site,
+            $"the table of {share.Site}: found no complete row for a model, expected rows of at least 3 sites behind masks; "
+                + "invite again without that model"
+        );
 
     /// <summary>The sums of all rows.</summary>
     /// <param name="own">The rows of this process's nodes.</param>
@@ -53,14 +60,11 @@ internal static class MaskedRows
         Func<double[], Task<double[]>> sum
     )
     {
-        (string Name, string[]? Texts)[] columns =
-        [
-            .. open.SelectMany(node => node).GroupBy(column => column.Key, column => column.Value, (name, all) => (name, TextsOf(all))),
-        ];
+        MaskedColumn[] columns = [.. open.SelectMany(node => node).GroupBy(column => column.Key, column => column.Value, MaskedColumn.Of)];
         ILookup<string, ColumnSums> mine = own.SelectMany(node => node).ToLookup(column => column.Key, column => column.Value);
 
-        Queue<double> first = new(await sum([.. columns.SelectMany(column => CountsAndSum(mine[column.Name], column.Texts))]));
-        ColumnSums[] totals = [.. columns.Select(column => Take(first, column.Texts))];
+        Queue<double> first = new(await sum([.. columns.SelectMany(column => column.CountsAndSum(mine[column.Name]))]));
+        ColumnSums[] totals = [.. columns.Select(column => column.Take(first))];
         double[] squares = await sum([.. columns.Select((column, k) => SquaresAround(totals[k].Mean, mine[column.Name]))]);
 
         if (Array.FindIndex(squares, double.IsNaN) is >= 0 and var large)
@@ -98,24 +102,36 @@ internal static class MaskedRows
         ];
     }
 
-    private static string[]? TextsOf(IEnumerable<ColumnSums> nodes) =>
-        nodes.Any(sums => sums.Texts is not null) ? [.. nodes.SelectMany(sums => sums.Texts?.Keys ?? []).Distinct()] : null;
-
-    private static double[] CountsAndSum(IEnumerable<ColumnSums> nodes, string[]? texts) =>
-        [
-            nodes.Sum(sums => sums.Count),
-            nodes.Sum(sums => sums.Count * sums.Mean),
-            .. (texts ?? []).Select(text => (double)nodes.Sum(sums => sums.Texts?.GetValueOrDefault(text) ?? 0)),
-        ];
-
-    /// <summary>Reads one column from a total of <see cref="CountsAndSum"/>.</summary>
-    private static ColumnSums Take(Queue<double> total, string[]? texts)
-    {
-        long count = (long)total.Dequeue();
-        double mean = total.Dequeue() / Math.Max(1, count);
-        return new(count, mean, 0, texts?.ToDictionary(text => text, _ => (long)total.Dequeue()));
-    }
-
     private static double SquaresAround(double mean, IEnumerable<ColumnSums> nodes) =>
-        nodes.Sum(sums => sums.Squares + sums.Count * Math.Pow(sums.Mean - mean, 2));
+        nodes.Sum(sums => sums.Squares + sums.Size * Math.Pow(sums.Mean - mean, 2));
+
+    /// <summary>What all sites know openly of a column, and so which numbers it has in the first masked sum.</summary>
+    private sealed record MaskedColumn(string Name, string[]? Texts, bool IsWeighted)
+    {
+        public static MaskedColumn Of(string name, IEnumerable<ColumnSums> nodes) =>
+            new(
+                name,
+                nodes.Any(sums => sums.Texts is not null) ? [.. nodes.SelectMany(sums => sums.Texts?.Keys ?? []).Distinct()] : null,
+                nodes.Any(sums => sums.Weight is not null)
+            );
+
+        public double[] CountsAndSum(IEnumerable<ColumnSums> nodes)
+        {
+            IEnumerable<double> counts = (Texts ?? []).Select(text => (double)nodes.Sum(sums => sums.Texts?.GetValueOrDefault(text) ?? 0));
+            IEnumerable<double> weights = (Texts ?? [])
+                .Select(text => nodes.Sum(sums => sums.SizeOf(text)))
+                .Prepend(nodes.Sum(sums => sums.Size));
+            return [nodes.Sum(sums => sums.Count), nodes.Sum(sums => sums.Size * sums.Mean), .. counts, .. IsWeighted ? weights : []];
+        }
+
+        /// <summary>Reads the column from a total of <see cref="CountsAndSum"/>.</summary>
+        public ColumnSums Take(Queue<double> total)
+        {
+            (long count, double sum) = ((long)total.Dequeue(), total.Dequeue());
+            ColumnSums sums = new(count, 0, 0, Texts?.ToDictionary(text => text, _ => (long)total.Dequeue()));
+            if (IsWeighted)
+                sums = sums with { Weight = total.Dequeue(), TextWeights = Texts?.ToDictionary(text => text, _ => total.Dequeue()) };
+            return sums with { Mean = sums.Size > 0 ? sum / sums.Size : 0 };
+        }
+    }
 }

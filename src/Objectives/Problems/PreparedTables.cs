@@ -17,8 +17,11 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// <summary>How many rows a node has on average, over all nodes.</summary>
     internal double MeanRows { get; private init; }
 
-    /// <summary>The sums of a fit's first table, by site; one share stands for all where masks hide them. Empty where there are none.</summary>
+    /// <summary>The sums of a fit's first table, by site; one share stands for all where sites have added them up. Empty where there are none.</summary>
     internal IReadOnlyList<NodeShare<FirstTable>> Described { get; init; } = [];
+
+    /// <summary>Those of this site's own rows; null where all rows are here.</summary>
+    internal FirstTable? OwnFirstTable { get; init; }
 
     /// <summary>
     /// Reads and prepares what the options of a problem say, for <paramref name="loss"/>, or for a network where it is null. Null where only the
@@ -59,11 +62,13 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             notes.Add($"the nodes are {WordList.Of(moved, 3)}, in natural order{columns.Unlike(1, "sorts them letter by letter")}");
         if (columns.ClientColumn is not null && options.NodeNames is { } nodes) tables = AtNodes(tables, nodes);
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
+        if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
+        if (tables[0].Keys.Clusters is not null && columns.ClientColumn is not null) notes.AddRange(RequireWholeClusters(tables, columns, loss));
         NodeShare<FirstTable>[] described = isAll && columns.IsOfFit ? Describe(tables, source, read, options) : [];
         notes.AddRange(SiteDifferences.Notes(described));
-        IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref test, columns.Missing, notes, sums);
+        IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref test, columns.Missing, notes, sums, columns.AdmitsNoRows);
         if (columns is { Missing: MissingValues.Mean or MissingValues.Median } and ({ IsOfFit: true } or { Formula: not null })) notes.AddRange(Gaps.NoteOfLevels(read.Categories));
-        ModelMatrix? matrix = columns.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) : null;
+        ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) : null;
         if (matrix is not null) (tables, test) = ([.. tables.Select(matrix.Apply)], test is null ? null : matrix.Apply(test));
         IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
         IReadOnlyList<string>? ofFit = columns.Positive is not null ? null
@@ -73,7 +78,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (ofFit is null && loss is CoxLoss && tables[0].Outputs == 1) ofFit = new ClassLabels(all, isAll || sums is not null, notes, sums).ToEvents(columns.Positive);
         if (ofFit is null && loss is LogisticLoss && columns is { IsOfFit: true, Positive: null }) new ClassLabels(all, true, notes, sums).RefuseProportions();
         (int classes, IReadOnlyList<string> names) = ofFit is not null ? (2, ofFit) : Preparation.Classes(all, labels, notes, options.Classes, columns.Positive, isAll || sums is not null, sums);
-        if (loss is CoxLoss) notes.AddRange(SiteDifferences.WithoutEvents(described.Where(site => tables[site.Node].Targets.Max() < 1).Select(site => site.Site)));
+        notes.AddRange(SiteDifferences.WithoutRows(described.Where(site => tables[site.Node].Rows == 0).Select(site => site.Site)));
+        if (loss is CoxLoss) notes.AddRange(SiteDifferences.WithoutEvents(described.Where(site => tables[site.Node] is { Rows: > 0 } rows && rows.Targets.Max() < 1).Select(site => site.Site)));
         if (advises) notes.AddRange(ColumnDoubts.Note(tables, names.Count > 0, options.Standardise, options.Unfitted));
         if (options.Scale != 1) Preparation.Divide(all, options.Scale);
         FeatureMap features = FeatureMap.Of(tables[0], options.Scale, null, options.Bias, names) with { Categories = read.Categories, Fills = fills, Reading = columns.ForNewRows(read.FirstIndex) };
@@ -123,10 +129,30 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         return [.. tables.Select((table, k) => new NodeShare<FirstTable>(table.Owner ?? files[k], k, FirstTable.Of(table, read.Categories, options)))];
     }
 
+    /// <summary>Refuses sites that code the outcome differently, and returns the note on lesser differences.</summary>
+    private static string[] CompareClasses(IReadOnlyList<Table> tables, DataSource source, ProblemOptions options)
+    {
+        if (tables[0].Outputs > 1 || options.Targets != Labels.Signs && !options.Table.IsOfFit) return [];
+        (IReadOnlyList<string> files, string column) = (source.Sites, tables[0].TargetNames is [var name] ? name : "of the labels");
+        NodeShare<SiteClasses>[] sites = [.. tables.Select((table, k) => new NodeShare<SiteClasses>(table.Owner ?? files[k], k, SiteClasses.Of(table, options)))];
+        return SiteClasses.Misfits(sites, column, options).FirstOrDefault().Why is { } why ? throw new InputException(why) : SiteClasses.Differences(sites, column, options);
+    }
+
+    /// <summary>Refuses a cluster with rows of several clients, since a node sums the scores of a cluster. A stored run gets a note.</summary>
+    private static IEnumerable<string> RequireWholeClusters(IReadOnlyList<Table> clients, ColumnOptions columns, RowsLoss? loss)
+    {
+        int cut = clients.SelectMany(table => table.Keys.Clusters!.Where((_, row) => table.Keys.Lacking?[row] is null).Distinct()).CountBy(key => key).Count(cluster => cluster.Value > 1);
+        if (cut == 0) return [];
+        string found = $"{cut} clusters of '{columns.Cluster}' with rows in several values of the client column '{columns.ClientColumn}'";
+        string instead = loss is CoxLoss ? $"write strata({columns.ClientColumn}) in problem.formula instead of problem.client-column" : "leave problem.client-column out";
+        return columns.Edition < ModelFormula.EditionOfR ? [$"the table has {found}, and each part counts as a cluster, so errors may be too small; {instead}"]
+            : throw InputException.At(clients[0].Source, found, $"whole clusters; {instead}, or give the clusters of each client their own ids");
+    }
+
     /// <summary>Deals whole clusters to the nodes in turn, since a node sums the scores of a cluster.</summary>
     private static Table[] ByClusters(Table table, int nodes)
     {
-        int[][] clusters = [.. Enumerable.Range(0, table.Rows).GroupBy(row => table.Clusters![row], (_, rows) => rows.ToArray())];
+        int[][] clusters = [.. Enumerable.Range(0, table.Rows).GroupBy(row => table.Keys.Clusters![row], (_, rows) => rows.ToArray())];
         if (clusters.Length < nodes) throw InputException.At(table.Source, $"{clusters.Length} clusters", $"at least {nodes}, one for each node");
         return [.. clusters.Index().GroupBy(cluster => cluster.Index % nodes, (_, own) => table.Part([.. own.SelectMany(cluster => cluster.Item)]))];
     }

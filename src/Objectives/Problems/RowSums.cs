@@ -54,7 +54,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
     internal static (Table Training, Table? Test) Split(ProblemOptions options, Table table, int node)
     {
         (Table kept, Table? test) = HoldOut(options, table, node);
-        return (options.Table.Missing == MissingValues.Drop ? Gaps.Complete(kept) : Gaps.WithTargets(kept), test);
+        return (Gaps.Usable(kept, options.Table.Missing, options.Table.AdmitsNoRows), test);
     }
 
     /// <summary>The same with the rows that have gaps.</summary>

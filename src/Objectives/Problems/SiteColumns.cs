@@ -1,5 +1,6 @@
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives.Shares;
@@ -18,6 +19,14 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SparseShape? Shape { get; init; }
 
+    /// <summary>The variables of a formula that are true and false here; null for none. Another site may write them as 1 and 0.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Truths { get; init; }
+
+    /// <summary>The factors that keep their spelling here; null for none. Another site may have only numbers in them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Spelt { get; init; }
+
     [JsonIgnore]
     public IEnumerable<string> All => Features.Concat(Targets);
 
@@ -26,12 +35,20 @@ internal sealed record SiteColumns(IReadOnlyList<string> Features, IReadOnlyList
         if (SparseShape.Of(file) is { } shape)
             return new([], []) { Shape = shape };
         ColumnRoles roles = ColumnRoles.Of(file, options, []);
-        return new([.. roles.Features.Select(file.FeatureOf)], [.. roles.Targets.Select(file.FeatureOf)]);
+        return new([.. roles.Features.Select(file.FeatureOf)], [.. roles.Targets.Select(file.FeatureOf)])
+        {
+            Truths = ModelFrame.WithTruths(options.Formula, [file])?.Truths is [_, ..] truths ? truths : null,
+            Spelt = ModelFrame.WithTruths(options.Formula, [file]) is { FollowsR: true, Codes: [_, ..] codes } ? codes : null,
+        };
     }
 
     /// <summary>How all these sites read their files: in the first site's order, or in the width of all sparse files.</summary>
     public static ColumnOptions Agreed(IReadOnlyList<SiteColumns> sites, ColumnOptions options)
     {
+        string[] truths = [.. sites.SelectMany(site => site.Truths ?? []).Distinct()];
+        string[] spelt = [.. sites.SelectMany(site => site.Spelt ?? []).Distinct()];
+        if (options.Formula is { } formula)
+            options = options with { Formula = formula with { Truths = truths, Codes = spelt } };
         if (sites[0].Shape is null)
             return options with { Order = sites[0].Features };
         SparseShape all = SparseShape.Together([.. sites.Select(site => site.Shape!)]);

@@ -53,12 +53,21 @@ internal static class SiteDifferences
             ? [$"there is no event at {WordList.Of(names, 5)}: these rows are counted, but add nothing to the estimates"]
             : [];
 
+    /// <summary>The note on the sites, if any, that have no row with all columns of a model.</summary>
+    public static IEnumerable<string> WithoutRows(IEnumerable<string> sites) =>
+        sites.Distinct().ToArray() is [_, ..] names
+            ? [$"there is no complete row at {WordList.Of(names, 5)}, so the model lacks these data"]
+            : [];
+
     private static string? OfDroppedRows(NodeShare<FirstTable> site)
     {
         (Dictionary<string, ColumnSums> columns, long dropped) = (site.Value.Columns, site.Value.DroppedRows);
         if (columns.Count == 0 || columns.Values.Max(sums => sums.Count) is var kept && dropped <= kept)
             return null;
-        return $"site {site.Site} loses {dropped} of its {dropped + kept} rows, most often for a gap in {columns.Keys.MaxBy(site.Value.GapsOf)}";
+        // The gaps may also be in a column that is no feature, such as that of the strata.
+        string worst = columns.Keys.MaxBy(site.Value.GapsOf)!;
+        string cause = columns.Keys.Sum(site.Value.GapsOf) >= dropped ? $", most often for a gap in {worst}" : "";
+        return $"site {site.Site} loses {dropped} of its {dropped + kept} rows{cause}";
     }
 
     /// <summary>A column in which each of three sites or more has its own levels, such as the ward, is meant that way.</summary>
@@ -80,19 +89,19 @@ internal static class SiteDifferences
         if (sites.Length < 2)
             return [];
         ColumnSums usual = Median(sites, sums => sums.Mean);
-        double deviation = DeviationOf(Median(sites, DeviationOf));
+        double deviation = Median(sites, sums => sums.Deviation).Deviation;
         return sites.Select(site => Unlike(column, site.Site, site.Value, usual, deviation)).OfType<string>();
     }
 
     private static string? OfOwnMean(string column, string site, ColumnSums own, ColumnSums total)
     {
-        long count = total.Count - own.Count;
+        (long count, double size) = (total.Count - own.Count, total.Size - own.Size);
         if (Math.Min(count, own.Count) < LeastValues)
             return null;
-        double mean = total.Mean + (total.Mean - own.Mean) * own.Count / count;
-        double between = Math.Pow(own.Mean - mean, 2) * own.Count * count / total.Count;
-        ColumnSums others = new(count, mean, total.Squares - own.Squares - between, null);
-        return Unlike(column, site, own, others, DeviationOf(others));
+        double mean = total.Mean + (total.Mean - own.Mean) * own.Size / size;
+        double between = Math.Pow(own.Mean - mean, 2) * own.Size * size / total.Size;
+        ColumnSums others = new(count, mean, total.Squares - own.Squares - between, null) { Weight = size };
+        return Unlike(column, site, own, others, others.Deviation);
     }
 
     private static string? Unlike(string column, string site, ColumnSums own, ColumnSums usual, double deviation)
@@ -104,8 +113,8 @@ internal static class SiteDifferences
         double distance = Math.Abs(own.Mean - usual.Mean);
         // A smaller unit shrinks the mean and the deviation alike, and can hide within the deviation of a skewed column.
         double shrinkage = usual.Mean / own.Mean;
-        bool isShrunk = shrinkage > Deviations && deviation / DeviationOf(own) / shrinkage is > 0.5 and < 2;
-        return deviation > 1e-6 * distance && distance > Deviations * (isShrunk ? DeviationOf(own) : deviation)
+        bool isShrunk = shrinkage > Deviations && deviation / own.Deviation / shrinkage is > 0.5 and < 2;
+        return deviation > 1e-6 * distance && distance > Deviations * (isShrunk ? own.Deviation : deviation)
             ? FormattableString.Invariant(
                 $"the mean of {column} is {own.Mean:G4} at site {site}, and about {usual.Mean:G4} ± {deviation:G2} elsewhere; check its unit, and codes for gaps"
             )
@@ -117,10 +126,8 @@ internal static class SiteDifferences
     {
         double code = Math.Floor(sums.Mean);
         double variance = (sums.Mean - code) * (code + 1 - sums.Mean);
-        return variance * sums.Count > 0.5 && Math.Abs(sums.Squares / sums.Count - variance) < 1e-9 ? code : null;
+        return variance * sums.Count > 0.5 && Math.Abs(sums.Squares / sums.Size - variance) < 1e-9 ? code : null;
     }
-
-    private static double DeviationOf(ColumnSums sums) => Math.Sqrt(sums.Squares / (sums.Count - 1));
 
     private static ColumnSums Median(NodeShare<ColumnSums>[] sites, Func<ColumnSums, double> by) =>
         sites.Select(site => site.Value).OrderBy(by).ElementAt((sites.Length - 1) / 2);

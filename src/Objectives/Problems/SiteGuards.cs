@@ -18,7 +18,7 @@ internal sealed record SiteGuards
     /// <summary>The rare levels of a real category, such as countries, have less than this share of the rows, and are not too many.</summary>
     private const double RareShare = 0.1;
 
-    /// <summary>The fewest rows that a number of one column may rest on; null only warns.</summary>
+    /// <summary>The fewest rows that a sum, or a difference of sums, may rest on; null only warns.</summary>
     public int? MinCount { get; init; }
 
     /// <summary>The only columns that may leave; null for all.</summary>
@@ -27,10 +27,11 @@ internal sealed record SiteGuards
     /// <summary>The columns that may leave although they look like ids.</summary>
     public IReadOnlyList<string> AllowedIds { get; init; } = [];
 
-    /// <summary>Whether all columns may.</summary>
-    public bool AllowsAllIds { get; init; }
+    /// <summary>Whether the study has been set up, so that the names and the sums of the columns have left already.</summary>
+    public bool HasToldRows { get; init; }
 
-    public bool MayLeave(string column) => column == Formulas.ModelFormula.SiteColumn || Columns?.Contains(column) != false;
+    public bool MayLeave(string column) =>
+        column is Formulas.ModelFormula.SiteColumn or Formulas.ModelFormula.TrialsColumn || Columns?.Contains(column) != false;
 
     /// <summary>The refusal of a study that uses columns which may not leave; else null.</summary>
     public InputException? CheckColumns(SiteColumns used, string file)
@@ -49,7 +50,7 @@ internal sealed record SiteGuards
 
     /// <summary>The refusal of a column or an outcome whose levels name persons; else null.</summary>
     public InputException? CheckIds(IEnumerable<ColumnTally> columns, string file) =>
-        !AllowsAllIds && columns.FirstOrDefault(column => AreIds(Filled(column)) && !AllowedIds.Contains(column.Name)) is { } ids
+        !HasToldRows && columns.FirstOrDefault(column => AreIds(Filled(column)) && !AllowedIds.Contains(column.Name)) is { } ids
             ? InputException.At(
                 file,
                 $"ids in column '{ids.Name}': most of its {Filled(ids).Length} levels have at most {RowsOfId} rows",

@@ -53,22 +53,40 @@ internal static class SiteProblem
             file => file.Key,
             file => SiteRows.Of(options, Read(options, file.Value, reading), file.Key, reading)
         );
-        IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, sites, own, files);
+        string outcome = columns.Targets is [var target] ? target : "of the labels";
+        IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, sites, own, files, Misfits);
         IReadOnlyList<NodeShare<SiteRows>> rows = options.IsPrivate ? [] : MaskedRows.WithTotal(told);
+        string[] ofClasses = SiteClasses.Differences(SiteRows.ClassesOf(rows), outcome, options);
         AllSums? all = options.IsPrivate ? null : SiteRows.Together(rows, columns.Shape is not null);
         PreparedTables tables = Prepare(options with { Table = options.Table with { All = all } }, mine, sites.Own, reading);
         bool hasPlainTargets = columns.Targets.Count > 0 && options.Table.Formula is null;
         IEnumerable<string> eventless = rows.Where(site =>
-                options.LossOfRow is CoxLoss && !site.Value.Labels.Contains(tables.Features.Classes[1])
+                options.LossOfRow is CoxLoss && site.Value.Rows > 0 && !site.Value.Labels.Contains(tables.Features.Classes[1])
             )
             .Select(site => site.Site);
+        FirstTable ownTable = FirstTable.Together(own.Values.Select(site => new FirstTable(site.Described!)));
         tables = tables with
         {
             Features = hasPlainTargets ? tables.Features with { Targets = columns.Targets } : tables.Features,
             Described = SiteRows.FirstTables(rows),
-            Notes = [.. Differences(SiteRows.FirstTables(told), own), .. SiteDifferences.WithoutEvents(eventless), .. tables.Notes],
+            OwnFirstTable = ownTable,
+            Notes =
+            [
+                .. told is [{ Value.Notes: { } noted }, ..] ? noted : Differences(SiteRows.FirstTables(told), sites.Own, ownTable),
+                .. ofClasses,
+                .. SiteDifferences.WithoutRows(rows.Where(site => site.Value.Rows == 0).Select(site => site.Site)),
+                .. SiteDifferences.WithoutEvents(eventless),
+                .. tables.Notes,
+            ],
         };
         return (tables, all);
+
+        IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>
+            [
+                .. SiteRows.Misfits(shares),
+                .. SiteClasses.Misfits(SiteRows.ClassesOf(shares), outcome, options),
+                .. sites.IsMasked ? MaskedRows.Misfits(shares) : [],
+            ];
     }
 
     /// <summary>What standardises the features of a formula. Sites can only make these once they know each other's levels.</summary>
@@ -77,7 +95,7 @@ internal static class SiteProblem
         Dictionary<int, Table> byNode = nodes.Zip(tables).ToDictionary();
         Dictionary<int, SiteRows> own = byNode.ToDictionary(node => node.Key, node => RowsOf(node.Value));
         Dictionary<int, string> files = byNode.ToDictionary(node => node.Key, node => node.Value.Source);
-        return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options.Sites!, own, files)));
+        return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options.Sites!, own, files, SiteRows.Misfits)));
 
         // The tables are scaled already, and the sums of a set-up are not.
         SiteRows RowsOf(Table table) => new(table.Rows, table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).ToDictionary(), [], []);
@@ -129,31 +147,28 @@ internal static class SiteProblem
     }
 
     /// <summary>Behind masks, a site can only hold its own means against the totals.</summary>
-    private static List<string> Differences(NodeShare<FirstTable>[] told, Dictionary<int, SiteRows> own)
-    {
-        if (told is not [{ Node: < 0 } total, .. var open])
-            return SiteDifferences.Notes(told);
-        FirstTable mine = FirstTable.Together(own.Values.Select(rows => new FirstTable(rows.Described!)));
-        return SiteDifferences.Notes(open, (open.First(site => own.ContainsKey(site.Node)) with { Value = mine }, total.Value));
-    }
+    private static List<string> Differences(NodeShare<FirstTable>[] told, IReadOnlyList<int> own, FirstTable mine) =>
+        told is [{ Node: < 0 } total, .. var open]
+            ? SiteDifferences.Notes(open, (open.First(site => own.Contains(site.Node)) with { Value = mine }, total.Value))
+            : SiteDifferences.Notes(told);
 
-    /// <summary>What all nodes tell of their rows. Behind masks, the totals come first.</summary>
+    /// <summary>The totals of all rows, and then what each node has told beside its sums. Earlier releases stored each node's sums.</summary>
     private static IReadOnlyList<NodeShare<SiteRows>> GatherRows(
         string topic,
         ISites sites,
-        Dictionary<int, SiteRows> own,
-        Dictionary<int, string> files
+        Dictionary<int, SiteRows> rows,
+        Dictionary<int, string> files,
+        Func<IReadOnlyList<NodeShare<SiteRows>>, IEnumerable<(string Site, string Why)>> misfits
     )
     {
+        Dictionary<int, SiteRows> own = rows.ToDictionary(node => node.Key, node => node.Value.BoundTo(files[node.Key]));
         if (!sites.IsMasked)
-            return sites.Gather(topic, node => own[node], SiteRows.Misfits, IsOwn);
-        Dictionary<int, SiteRows> open = own.ToDictionary(node => node.Key, node => MaskedRows.OpenPart(node.Value, files[node.Key]));
-        // Earlier releases stored the sums of a secure study openly.
+            return sites.Gather(topic, node => own[node], misfits, IsOwn, kept: SiteRows.Kept);
         return sites.Gather(
             topic,
-            node => open[node],
-            SiteRows.Misfits,
-            stored => stored.Value.Digest is { } digest ? digest == open[stored.Node].Digest : IsOwn(stored),
+            node => MaskedRows.OpenPart(own[node]),
+            misfits,
+            IsOwn,
             (all, sum) => MaskedRows.Total([.. own.Values], [.. all.Select(share => share.Value)], sum)
         );
 

@@ -1,3 +1,6 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json.Serialization;
 using Gossip.Core;
 
 namespace Gossip.Objectives.Shares;
@@ -20,8 +23,16 @@ internal sealed record SiteRows(
     /// <summary>The topic of the set-up in which sites tell this.</summary>
     public const string Topic = "rows";
 
-    /// <summary>A hash of the table and its sums, where masks hide the sums; else null.</summary>
+    /// <summary>A hash of the table and its sums, which binds the totals to the table; null in stored studies of earlier releases.</summary>
     public string? Digest { get; init; }
+
+    /// <inheritdoc cref="SiteClasses.Codes"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Codes { get; init; }
+
+    /// <summary>In a total without masks, the notes on how the sites differ; else null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Notes { get; init; }
 
     /// <summary>The sums of the <see cref="FirstTable"/>; null in stored studies of earlier releases.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
@@ -48,15 +59,55 @@ internal sealed record SiteRows(
         )
         {
             Described = FirstTable.Of(RowSums.HoldOut(options, read.Tables[0], node).Kept, read.Categories, options).Sums,
+            Codes = read.Tables[0].Keys.OutcomeCodes is null
+                ? null
+                : SiteClasses.CodesOf(RowSums.Split(options, read.Tables[0], node).Training, options),
         };
     }
 
+    /// <summary>The same with its <see cref="Digest"/>.</summary>
+    public SiteRows BoundTo(string file)
+    {
+        using FileStream table = DiskFile.OpenRead(file);
+        byte[] sums = Encoding.UTF8.GetBytes(
+            string.Join('\n', Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
+        );
+        return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. SHA256.HashData(table), .. sums])) };
+    }
+
+    /// <summary>All that sites without masks store: the total first, as behind masks, and then their shares without any sums.</summary>
+    public static IEnumerable<NodeShare<SiteRows>> Kept(IReadOnlyList<NodeShare<SiteRows>> shares)
+    {
+        NodeShare<FirstTable>[] tables = FirstTables(shares);
+        Dictionary<string, ColumnSums> columns = shares
+            .SelectMany(share => share.Value.Columns)
+            .GroupBy(column => column.Key, column => column.Value)
+            .ToDictionary(column => column.Key, column => column.Aggregate((sums, more) => sums.With(more)));
+        SiteRows total = new(shares.Sum(share => share.Value.Rows), columns, [], [])
+        {
+            Described = tables.Length == 0 ? null : FirstTable.Together(tables.Select(site => site.Value)).Sums,
+            Notes = SiteDifferences.Notes(tables),
+        };
+        Dictionary<string, ColumnSums> none = [];
+        return
+        [
+            new("", -1, total),
+            .. shares.Select(share => share with { Value = share.Value with { Columns = none, Described = null } }),
+        ];
+    }
+
+    /// <summary>The classes of each share.</summary>
+    public static NodeShare<SiteClasses>[] ClassesOf(IEnumerable<NodeShare<SiteRows>> shares) =>
+        [.. shares.Select(share => new NodeShare<SiteClasses>(share.Site, share.Node, new(share.Value.Labels, share.Value.Codes)))];
+
     /// <summary>Whether a share that a study has stored describes these rows. Earlier releases also told categories without rows.</summary>
     public bool AreDescribedBy(SiteRows stored) =>
-        Rows == stored.Rows
-        && Labels.SequenceEqual(stored.Labels)
-        && Columns.Count == stored.Columns.Count
-        && Columns.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
+        stored.Digest is not null
+            ? Digest == stored.Digest
+            : Rows == stored.Rows
+                && Labels.SequenceEqual(stored.Labels)
+                && Columns.Count == stored.Columns.Count
+                && Columns.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
 
     /// <summary>The sites that have text in a column where most sites have numbers, or the reverse.</summary>
     public static IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>

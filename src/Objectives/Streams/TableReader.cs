@@ -19,7 +19,7 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         TableSet read = TableSet.Read(path, columns, reading);
         (IReadOnlyList<Table> tables, Table? none, List<string> notes) = (read.Tables, null, [.. read.Notes]);
         IReadOnlyDictionary<string, double> fills = Gaps.Fill(ref tables, ref none, columns.Missing, notes);
-        Formulas.ModelMatrix? matrix = columns.Formula is { } formula ? Formulas.ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
+        Formulas.ModelMatrix? matrix = read.Formula is { } formula ? Formulas.ModelMatrix.Of(formula, tables, read.Categories, areAgreed: false) : null;
         Table table = matrix?.Apply(tables[0]) ?? tables[0];
         if (scale != 1) Preparation.Divide([table], scale);
         Standardisation? standard = standardise ? Preparation.Standardise([table], null, columns.Edition) : null;

@@ -38,7 +38,7 @@ fit <- function(loss, text) {
     cox = coxph(update(formula, ~ . + strata(site)), d, eps = 1e-11)
   )
   list(
-    loss = loss, formula = text, rows = length(residuals(model)),
+    loss = loss, formula = text, rows = if (loss == "cox") model$n else nobs(model),
     estimates = I(unname(coef(model))), errors = I(unname(sqrt(diag(vcov(model))))),
     first_prediction = if (loss != "cox") unname(fitted(model)[1])
   )
@@ -61,7 +61,16 @@ fits <- list(
   fit("logistic", "died ~ I(age >= 65):crp"),
   fit("logistic", "died ~ 0 + I(age >= 65)"),
   fit("logistic", "died ~ I(age >= 65) + I((age >= 65)):crp"),
-  fit("logistic", "died ~ sex * I(age >= 65) + I((crp > 5) * age)")
+  fit("logistic", "died ~ sex * I(age >= 65) + I((crp > 5) * age)"),
+  fit("logistic", "died ~ as.factor(stage) + cut(age, c(-Inf, 0, 60, 70, Inf)) * treated"),
+  fit("logistic", "died ~ cut(log(crp), breaks = c(1, 2, 3), right = FALSE) + cut(age, c(50, 65, 80), include.lowest = TRUE)"),
+  fit("least-squares", "log(crp) ~ sex * poly(age, 3, raw = TRUE)"),
+  fit("logistic", "cbind(visits, months + 5 - visits) ~ ."),
+  fit("logistic", "cbind(treated * visits, visits - treated * visits) ~ sex + age"),
+  fit("logistic", "died ~ . - crp - months"),
+  fit("cox", "Surv(months, died) ~ treated + age + strata(sex)"),
+  fit("cox", "Surv(months, died) ~ age + age:sex + strata(sex, stage) + strata(site)"),
+  fit("cox", "Surv(months, died) ~ treated + strata(crp)")
 )
 complete <- d[!is.na(d$crp), ]
 first <- list(
@@ -70,4 +79,26 @@ first <- list(
   sd_age = I(as.vector(tapply(complete$age, complete$died, sd))),
   men = I(as.vector(table(complete$sex, complete$died)["M", ]))
 )
-write_json(list(fits = fits, first_table = first), "tests/data/study/r.json", auto_unbox = TRUE, digits = 12, pretty = TRUE, null = "null")
+
+# One file with all rows, in which treated is true or false, three rows in turn are one patient, and times have rounding errors.
+one <- transform(d, treated = treated == 1, id = (seq_len(n) - 1) %/% 3, months = (age * 1.37 + months / 12) - age * 1.37)
+of_one <- function(model) {
+  list(rows = length(residuals(model)), estimates = I(unname(coef(model))), errors = I(unname(sqrt(diag(vcov(model))))))
+}
+pooled <- list(
+  slopes = of_one(lm(log(crp) ~ treated + treated:age, one)),
+  means = of_one(lm(log(crp) ~ 0 + factor(treated) + age, one)),
+  outcome = of_one(lm(I(1 - treated) ~ age, one)),
+  relevelled = of_one(lm(age ~ relevel(factor(treated), "TRUE"), one)),
+  numeric = of_one(lm(log(crp) ~ I(1 * treated) + I(1 * treated):age, one)),
+  doses = of_one(lm(age ~ factor(stage / 2), one)),
+  clustered = of_one(coxph(Surv(months, died) ~ treated + age + strata(stage), one, cluster = id, eps = 1e-11)),
+  reference = of_one(coxph(Surv(months, died) ~ 0 + relevel(factor(stage), "2"), one, eps = 1e-11))
+)
+counted <- d[rep(seq_len(n), d$visits), ]
+weighted <- list(
+  count = nrow(counted), died = mean(counted$died), men_died = sum(counted$sex == "M" & counted$died == 1),
+  mean_age = mean(counted$age), sd_age = sd(counted$age)
+)
+all <- list(fits = fits, first_table = first, pooled = pooled, weighted = weighted)
+write_json(all, "tests/data/study/r.json", auto_unbox = TRUE, digits = 12, pretty = TRUE, null = "null")

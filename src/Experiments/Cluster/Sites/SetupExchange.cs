@@ -39,14 +39,16 @@ internal sealed class SetupExchange(
         Func<int, T> own,
         Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null,
         Func<NodeShare<T>, bool>? isSame = null,
-        MaskedTotal<T>? total = null
+        MaskedTotal<T>? total = null,
+        Func<IReadOnlyList<NodeShare<T>>, IEnumerable<NodeShare<T>>>? kept = null
     )
     {
         bool mustShare = misfits is not null || decided(topic) is null;
         Share[] mine = mustShare
             ? [.. Own.Select(node => new Share(request.Name, node, JsonSerializer.SerializeToElement(own(node), Folds.Json)))]
             : [];
-        Share[] shares = Folds.Items<Share>(ask(new(topic, mine, Objections) { Total = total is null ? null : Total }).Value);
+        Question question = new(topic, mine, Objections) { Total = total is null ? null : Total, Kept = kept is null ? null : Kept };
+        Share[] shares = Folds.Items<Share>(ask(question).Value);
         if (Own.Except(shares.Select(share => share.Node)).Any())
             throw Late();
         if (misfits is not null && !mine.All(IsSettled))
@@ -68,6 +70,12 @@ internal sealed class SetupExchange(
             MaskedSums masks = await MaskedSums.Agree(round);
             return new("", -1, JsonSerializer.SerializeToElement(await total(Typed(all), masks.Sum), Folds.Json));
         }
+
+        Share[] Kept(IReadOnlyList<Share> all) =>
+            [
+                .. kept(Typed(all))
+                    .Select(share => new Share(share.Site, share.Node, JsonSerializer.SerializeToElement(share.Value, Folds.Json))),
+            ];
 
         NodeShare<T>[] Typed(IEnumerable<Share> all) =>
             [.. all.Select(share => new NodeShare<T>(share.Member, share.Node, share.Json.Deserialize<T>(Folds.Json)!))];

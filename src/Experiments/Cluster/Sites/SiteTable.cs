@@ -32,24 +32,34 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
     /// <summary>The table as each of several models takes it; empty for one model.</summary>
     private SiteTable[] Models { get; init; } = [];
 
-    /// <summary>For one of several models, the numbers of its training rows in the file, at each node that the site may get.</summary>
-    private int[][] TrainingRows { get; init; } = [];
+    /// <summary>The groups of rows whose sums would leave, at each node that the site may get.</summary>
+    private ModelGroups[] Groups { get; init; } = [];
 
     /// <summary>Reads and describes the table as the set-up will, and asks the guards.</summary>
     /// <exception cref="InputException">The table does not suit the experiment.</exception>
-    public static SiteTable Describe(Experiment experiment, string name, string? data, SiteGuards guards, ReadOptions? reading) =>
-        experiment.EachModel.Select(model => OfModel(model, name, data, guards, reading, hasOthers: true)).ToArray() is [_, ..] models
-            ? OfModels(experiment, models, data!, guards)
-            : OfModel(experiment, name, data, guards, reading, hasOthers: false);
+    public static SiteTable Describe(Experiment experiment, string name, string? data, SiteGuards guards, ReadOptions? reading)
+    {
+        SiteTable[] several = [.. experiment.EachModel.Select(model => OfModel(model, name, data, guards, reading))];
+        SiteTable[] models = several.Length > 0 ? several : [OfModel(experiment, name, data, guards, reading)];
+        if (models.FirstOrDefault(model => model.Refusal is not null) is { } refused)
+            return refused;
+        IEnumerable<string> few = Enumerable
+            .Range(0, models.Min(model => model.Groups.Length))
+            .SelectMany(node =>
+                new SmallGroups([.. models.Select(model => model.Groups[node])], guards.MinCount ?? SiteGuards.UsualCount).Find()
+            );
+        string[] warnings = [.. models.SelectMany(model => model.Warnings).Distinct()];
+        const string Cure = "merge categories, complete or remove these rows, or leave a column or a model out";
+        return new(models[0].Columns, models[0].Rows)
+        {
+            IsExample = models[0].IsExample,
+            Models = [.. several.Select(model => model with { Groups = [] })],
+            Refusal = guards.CheckCells(few, data!, Cure),
+            Warnings = guards.MinCount is null ? [.. warnings, .. few.Take(MostWarnings - warnings.Length).Select(Warning)] : [],
+        };
+    }
 
-    private static SiteTable OfModel(
-        Experiment experiment,
-        string name,
-        string? data,
-        SiteGuards guards,
-        ReadOptions? reading,
-        bool hasOthers
-    )
+    private static SiteTable OfModel(Experiment experiment, string name, string? data, SiteGuards guards, ReadOptions? reading)
     {
         if (OptionsOf(experiment) is not { } options)
             return guards is { MinCount: null, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
@@ -64,9 +74,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         options = options with { Table = options.Table with { Formula = formula }, Guards = guards };
         RawData file = SiteProblem.Read(options, data, reading);
         SiteColumns columns = SiteColumns.Of(file, options.Table);
-        // The column of clusters stays here, but sums by its values can tell of it.
-        SiteColumns used = options.Table.Cluster is { } cluster ? columns with { Features = [.. columns.Features, cluster] } : columns;
-        if (guards.CheckColumns(used, data) is { } forbidden)
+        if (guards.CheckColumns(WithSources(columns, file, options.Table), data) is { } forbidden)
             return Refused(forbidden);
         if (options.IsPrivate)
             SiteProblem.Prepare(options, new([data], PerNode: true, ""), [0], reading);
@@ -90,21 +98,42 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             Refusal = FitParts.CheckWidth(experiment, columns, rows),
             Warnings = guards.MinCount is null ? [.. WarningsOf(rows, [.. SmallCells(nodes[0])])] : [],
             IsExample = nodes.Length > 1,
-            TrainingRows = hasOthers ? [.. nodes.Select(node => NumbersOfRows(RowSums.Split(options, read.Tables[0], node).Training))] : [],
+            // A study that an earlier release has set up goes on under the guards that it had.
+            Groups =
+                guards.MinCount == 1 || (guards.HasToldRows && experiment.Reading < ModelFormula.EditionOfR)
+                    ? []
+                    : [.. nodes.Select(GroupsAt)],
         };
+
+        ModelGroups GroupsAt(int node)
+        {
+            Table training = RowSums.Split(options, read.Tables[0], node).Training;
+            return new(training, TermsOf(training), read.Tables[0].NumberOf(read.Tables[0].Rows - 1) + 1, options)
+            {
+                Name = experiment.Name,
+                HasHessian = FitParts.SendsProducts(experiment),
+            };
+        }
+
+        // Any level may turn out to be the reference, so the terms are tried with all of them.
+        Table? TermsOf(Table training) =>
+            read.Formula is { } known && training.Rows > 0
+                ? (
+                    ModelMatrix.Of(known with { References = [] }, [training], read.Categories, areAgreed: false) with
+                    {
+                        HasAllLevels = true,
+                    }
+                ).Apply(training)
+                : null;
 
         IEnumerable<string> SmallCells(int node)
         {
             (Table training, Table? test) = RowSums.Split(options, read.Tables[0], node);
             IEnumerable<string> cells = guards.SmallCells(ColumnTally.Of(training, read.Categories, options));
-            // Any level may turn out to be the reference, so the terms are tried with all of them.
-            if (
-                formula is not null
-                && ModelMatrix.Of(formula with { References = [] }, [training], read.Categories, areAgreed: false) is var matrix
-            )
-                cells = cells.Concat(guards.SmallCells(TalliesOfTerms((matrix with { HasAllLevels = true }).Apply(training))));
+            if (TermsOf(training) is { } terms)
+                cells = cells.Concat(guards.SmallCells(TalliesOfTerms(terms)));
             // The products of a few clusters' sums reveal each of these sums.
-            if (training.Clusters?.Distinct().Count() is > 1 and var clusters && clusters < (guards.MinCount ?? SiteGuards.UsualCount))
+            if (training.Keys.Clusters?.Distinct().Count() is > 1 and var clusters && clusters < (guards.MinCount ?? SiteGuards.UsualCount))
                 cells = cells.Append($"only {clusters} clusters in '{options.Table.Cluster}'");
             return test?.Rows < guards.MinCount ? cells.Append($"only {test.Rows} held-out rows") : cells;
         }
@@ -195,33 +224,23 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         yield return "No row would leave the site.";
     }
 
-    /// <summary>Where two models have almost the same rows, the difference of their sums is a sum over the few others.</summary>
-    private static SiteTable OfModels(Experiment experiment, SiteTable[] models, string data, SiteGuards guards)
+    /// <summary>
+    /// The columns of the file behind those of a study. Clusters, strata, the counts of <c>cbind</c> and the numbers that are cut stay
+    /// here, but sums by their values can tell of them.
+    /// </summary>
+    private static SiteColumns WithSources(SiteColumns columns, RawData file, ColumnOptions options)
     {
-        int least = guards.MinCount ?? SiteGuards.UsualCount;
-        string[] few =
-        [
-            .. from one in Enumerable.Range(0, models.Length)
-            from other in Enumerable.Range(0, one)
-            from pair in models[one].TrainingRows.Zip(models[other].TrainingRows)
-            let apart = pair.First.Except(pair.Second).Count() + pair.Second.Except(pair.First).Count()
-            where apart > 0 && apart < least
-            select $"only {apart} rows that tell the models {experiment.EachModel[other].Name} and {experiment.EachModel[one].Name} apart",
-        ];
-        InputException? refusal = guards.CheckCells(few, data, "complete or remove these rows, which have a missing value");
-        return models[0] with
+        IEnumerable<string> features = options.Cluster is { } cluster ? columns.Features.Append(cluster) : columns.Features;
+        if (options.Formula is not { } formula)
+            return columns with { Features = [.. features] };
+        Expression[] cuts = [.. formula.Cuts.Where(cut => features.Contains(cut.Text))];
+        IEnumerable<string> sources = cuts.Append(formula.Response).SelectMany(part => part.Names()).Select(name => name.Head);
+        IEnumerable<string> strata = formula.Strata.Where(name => file.Find(name) >= 0);
+        return columns with
         {
-            Models = models,
-            Refusal = models.Select(model => model.Refusal).OfType<InputException>().FirstOrDefault() ?? refusal,
-            Warnings =
-            [
-                .. models.SelectMany(model => model.Warnings).Distinct(),
-                .. guards.MinCount is null ? few.Take(1).Select(Warning) : [],
-            ],
+            Features = [.. features.Except(cuts.Select(cut => cut.Text)).Union(sources).Union(strata).Except(columns.Targets)],
         };
     }
-
-    private static int[] NumbersOfRows(Table table) => [.. Enumerable.Range(0, table.Rows).Select(table.NumberOf)];
 
     private static string Warning(string cell) => $"sums can reveal single rows: the table has {cell}";
 
@@ -242,7 +261,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
     private static IEnumerable<string> WarningsOf(SiteRows rows, string[] cells)
     {
-        if (rows.Rows < FewAtSite)
+        if (rows.Rows is > 0 and < FewAtSite)
             yield return $"this site has only {rows.Rows} rows, so its sums say much about each";
         foreach (string cell in cells.Take(MostWarnings))
             yield return Warning(cell);
@@ -255,8 +274,11 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         yield return $"training rows: {rows.Rows}";
         if (rows.Labels.Count > 0)
             yield return $"classes: {string.Join(", ", rows.Labels)}";
-        if (isMasked)
-            yield return "a hash of its table, and the names below; the numbers below only in the total of all sites";
+        if (rows.Codes is { } codes)
+            yield return $"the values of the outcome's column: {(codes.Count == 0 ? "more than two" : string.Join(", ", codes))}";
+        yield return isMasked
+            ? "a hash of its table, and the names below; the numbers below only in the total of all sites"
+            : "a hash of its table, and the numbers below, of which the others store only the total of all sites";
         foreach ((string column, ColumnSums sums) in rows.Columns)
             yield return $"{column}: {Words(sums)}";
         FirstTable table = new(rows.Described!);
@@ -266,7 +288,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         yield return "for the first table:";
         foreach ((string column, ColumnSums sums) in described)
         {
-            yield return $"  {column}: {table.GapsOf(column)} missing{(rows.Columns.ContainsKey(column) ? "" : $"; {Words(sums)}")}";
+            yield return $"  {column}: {table.GapsOf(column)} missing{(rows.Columns.ContainsKey(column) && sums.Weight is null ? "" : $"; {Words(sums)}")}";
             foreach (string label in table.Classes)
                 if (table.Of(column, label) is { } inClass)
                     yield return $"    in class {label}: {Words(inClass)}";
@@ -275,11 +297,14 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
 
     private static string Words(ColumnSums sums) =>
         sums.Texts is { } texts
-            ? string.Join(", ", texts.Select(text => $"{text.Key} ({text.Value})"))
+            ? string.Join(", ", texts.Select(text => $"{text.Key} ({text.Value}{WeightOf(sums, sums.SizeOf(text.Key))})"))
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{sums.Count} values, mean {sums.Mean:G6}, sum of squared deviations {sums.Squares:G6}"
+                $"{sums.Count} values{WeightOf(sums, sums.Size)}, mean {sums.Mean:G6}, sum of squared deviations {sums.Squares:G6}"
             );
+
+    private static string WeightOf(ColumnSums sums, double weight) =>
+        sums.Weight is null ? "" : string.Create(CultureInfo.InvariantCulture, $" of weight {weight:G6}");
 
     private static ProblemOptions? OptionsOf(Experiment experiment) =>
         experiment.Problem switch

@@ -114,10 +114,10 @@ internal static class LocalUpdates
     private static double[] GradientOfSites(Problem problem, double[] x, ISites sites)
     {
         const string Topic = "first gradient";
-        if (!sites.IsMasked) return Weighted(sites.Gather(Topic, GradientOf));
-        double[] own = Weighted(sites.Own.Select(client => new NodeShare<double[]>("", client, GradientOf(client))));
-        IReadOnlyList<NodeShare<double[]>> shares = sites.Gather<double[]>(Topic, _ => [], total: (_, sum) => sum(own));
-        // Earlier releases stored the gradients of a secure study openly.
+        double[] own = sites.IsMasked ? Weighted(sites.Own.Select(client => new NodeShare<double[]>("", client, GradientOf(client)))) : [];
+        IReadOnlyList<NodeShare<double[]>> shares = sites.IsMasked ? sites.Gather<double[]>(Topic, _ => [], total: (_, sum) => sum(own))
+            : sites.Gather(Topic, GradientOf, kept: all => [new("", -1, Weighted(all)), .. all.Select(share => share with { Value = [] })]);
+        // Earlier releases stored each site's gradient.
         return shares[0].Node < 0 ? shares[0].Value : Weighted(shares);
 
         double[] Weighted(IEnumerable<NodeShare<double[]>> gradients)

@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Tables;
+using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
@@ -64,12 +66,15 @@ internal sealed class FitColumns
                 $"{weights[row]:G6} in column {Features.Columns[RowWeights]}",
                 "a weight of 0 or more"
             );
+        double[]? times = AsInFile(table, Time);
+        if (times is not null && Features.Reading.Edition >= ModelFormula.EditionOfR)
+            times = NearTimes.Tied(times);
         return new(Design.Of(table, Kept), table.Targets)
         {
             Offsets = AsInFile(table, Offset),
             Weights = weights,
-            RiskSets = AsInFile(table, Time) is { } times ? new(times, weights) : null,
-            Clusters = table.Clusters,
+            RiskSets = times is null ? null : new(times, weights, table.Keys.Strata),
+            Clusters = table.Keys.Clusters,
         };
     }
 

@@ -12,7 +12,7 @@ internal sealed class FitDescription(FitSetup setup) : RunDescription
     public override string Ending(Outcome run, Summary summary) => FitNotes.Ending(setup.Experiment, run, summary.Fit!);
 
     public override string Subtitle(Summary summary) =>
-        $"{(summary.Fit!.Response is { } response ? $"{response}: " : "")}{setup.Parts.Loss.Name} on the rows of {setup.Nodes} nodes, by {summary.Method}";
+        $"{(summary.Fit!.Response is { } response ? $"{response}: " : "")}{setup.Parts.Loss.Name} on the rows of {setup.Nodes} nodes{summary.Fit.Stratified.TrimEnd(',')}, by {summary.Method}";
 
     public override IEnumerable<string> Doubts(Outcome run, Summary summary) => summary.Fit!.Cautions;
 

@@ -62,8 +62,10 @@ internal static class FitNotes
             yield return "the AUC is left out: "
                 + (facts.IsPenalised ? "the predictions lie too close together for their histogram, or " : "")
                 + "a site with --min-count keeps the histogram of its predictions";
-        if (facts.IsPartial && setup.Parts.IsSplit)
-            yield return "one file has one baseline hazard, so the first node has all its rows; problem.client-column names strata";
+        if (facts.Clusters is not null && setup.Parts.HasSites)
+            yield return $"clusters stay within sites: rows of two sites with one value of {((NewtonOptions)setup.Method).Cluster} are two clusters";
+        if (facts.IsPartial && setup.Parts is { IsSplit: true, Strata: [] })
+            yield return "one file has one baseline hazard, so the first node has all its rows; strata(…) in problem.formula gives several";
         if (setup.ErrorsFollowWeights && facts.StandardErrors == StandardErrors.Sandwich)
             yield return "some weights are no whole numbers, so the errors are sandwich errors, as in R's coxph; method.standard-errors chooses";
         if (setup.Method is LbfgsOptions && setup.Parts.Problem.Penalty.IsZero)
@@ -85,6 +87,8 @@ internal static class FitNotes
             yield return "For the AUC, it would get a histogram of predicted risks by outcome. A bin can hold one row, so --min-count withholds it.";
         if (experiment.Problem.OfRows is CoxLoss)
             yield return "Risk sets would stay here: of the times, only the sums above would leave, and the number of events.";
+        if (experiment.Problem.ParsedFormula?.Strata.ToArray() is [_, ..] strata)
+            yield return $"The strata of {WordList.Of(strata)} would stay here too: only the total over all of them would leave.";
         if (experiment.Method is NewtonOptions { Cluster: { } cluster })
             yield return $"Of column {cluster}, only the number of clusters would leave. The sum of products would be that of the clusters.";
         yield return "No row would leave the site.";
@@ -107,7 +111,7 @@ internal static class FitNotes
             StopReason.Diverged => "could not begin: all row weights are 0, or sums overflow; give the largest column a larger unit",
             StopReason.Error when Named(facts, FitCoefficient.Separating) is [_, ..] =>
                 $"reached the least loss in {passes}, but some coefficients have no finite optimum",
-            StopReason.Error => $"reached the pooled fit in {passes}{away}",
+            StopReason.Error => $"reached the pooled fit{facts.Stratified} in {passes}{away}",
             StopReason.Goal => $"reached stop.{experiment.Stop.Reached(run.Last)?.Key} in {passes}{away}",
             StopReason.Interrupted => $"interrupted after {passes}{away}",
             _ => $"stopped after {passes}{away}{experiment.Stop.Missed(run.Last)}",

@@ -7,6 +7,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Methods.Fits;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
+using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Kernels;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Shares;
@@ -28,6 +29,10 @@ internal sealed class FitParts
         RowsByNode = sums?.RowsByNode ?? tables.Nodes.Index().ToDictionary(node => node.Index, node => (long)node.Item.Rows);
         Owners = [.. hasAll ? tables.Nodes.Select(table => table.Owner) : []];
         IsSplit = hasAll && tables.Nodes is [{ Owner: null } first, var second, ..] && first.Source == second.Source;
+        HasSites = Graph.Nodes > 1 && !IsSplit && experiment.Problem.ClientColumn is null;
+        string? ofNodes = HasSites ? ModelFormula.Site : experiment.Problem.ClientColumn;
+        IEnumerable<string?> strata = [ofNodes, .. experiment.Problem.ParsedFormula?.Strata ?? []];
+        Strata = Loss is CoxLoss ? [.. strata.OfType<string>().Distinct()] : null;
         // A site does not know which columns the others use.
         Columns = new(experiment, tables.Features, hasAll ? SparseDesign.UsedColumns(tables.Nodes) : null);
         int outputs = Loss.Labels is Labels.Classes or Labels.Vectors ? tables.Classes : 1;
@@ -49,7 +54,7 @@ internal sealed class FitParts
         _nodes = NodesOn(devices);
         long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
         Threads = devices is null ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
-        _described = tables.Described;
+        (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
         Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? []];
 
         Likelihood[] NodesOn(ILinearDevices? holders)
@@ -99,6 +104,15 @@ internal sealed class FitParts
     /// <summary>Whether the nodes are parts of one file that no column names.</summary>
     public bool IsSplit { get; }
 
+    /// <summary>Whether the rows come from several files, one for each node.</summary>
+    public bool HasSites { get; }
+
+    /// <inheritdoc cref="FitFacts.Strata"/>
+    public IReadOnlyList<string>? Strata { get; }
+
+    /// <inheritdoc cref="PreparedTables.OwnFirstTable"/>
+    public FirstTable? OwnFirstTable { get; }
+
     /// <summary>How many nodes are worth computing at the same time.</summary>
     public int Threads { get; }
 
@@ -144,6 +158,10 @@ internal sealed class FitParts
     public static bool StandardisesTerms(Experiment experiment) =>
         experiment is { Method: FitOptions, Problem: { Formula: not null } and ({ Bias: true } or { OfRows: CoxLoss }) }
         && IsUnpenalised(experiment);
+
+    /// <summary>Whether sums of products of two features leave a site: a Hessian, or the preconditioner of several outputs.</summary>
+    public static bool SendsProducts(Experiment experiment) =>
+        experiment is { Method: NewtonOptions } or { Method: FitOptions, Problem.OfRows.Labels: Labels.Classes or Labels.Vectors };
 
     /// <summary>The refusal of a site's table that alone gives the fit too many coefficients; else null.</summary>
     public static InputException? CheckWidth(Experiment experiment, SiteColumns columns, SiteRows rows)

@@ -13,7 +13,7 @@ namespace Gossip.Experiments.Families.Fits;
 /// <summary>Writes the files of a fit's result, and adds its facts to a summary.</summary>
 internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
 {
-    private readonly FitFacts _facts = result.Facts;
+    private readonly FitFacts _facts = result.Facts with { Strata = setup.Parts.Strata };
 
     public string Digest => DigestOf(result.X);
 
@@ -22,7 +22,10 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
     private bool HasTerm => Terms.KeyOf(setup.Experiment) is not null;
 
     private List<DescriptiveRow> Descriptives =>
-        field ??= DescriptiveRow.Of(setup.Parts.FirstTableWithout(_facts.LacksDataOf), setup.Experiment.Problem.ParsedFormula);
+        field ??= DescriptiveRow.Of(
+            result.Described is { } sums ? new(sums) : setup.Parts.FirstTableWithout(_facts.LacksDataOf),
+            setup.Experiment.Problem.ParsedFormula
+        );
 
     public static string DigestOf(double[] x)
     {
@@ -36,7 +39,7 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         if (!HasModel)
             return;
         TrainedModel model = setup.Parts.Columns.ModelOf(setup.Parts.Loss, result.X);
-        bool isPlain = _facts is { StandardErrors: StandardErrors.None, LacksDataOf: [] };
+        bool isPlain = _facts is { StandardErrors: StandardErrors.None, LacksDataOf: [], Strata: null or [] };
         (isPlain ? folder : folder.Completing(json => Annotated(json, model))).WriteModel(model);
         if (Descriptives.Count > 0)
             folder.Write(RunFolder.Descriptives, FirstTable());
@@ -60,11 +63,13 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
             Fit = _facts with { Cautions = [.. FitNotes.After(setup, result)], Descriptives = Descriptives, Notes = setup.Warnings },
         };
 
-    /// <summary>A model is shared without its folder, so its file has the standard errors, and says whose data it lacks.</summary>
+    /// <summary>A model is shared without its folder, so its file has the standard errors and the strata, and says whose data it lacks.</summary>
     private JsonNode Annotated(JsonNode json, TrainedModel model)
     {
         if (_facts.LacksDataOf.Count > 0)
             json["lacks_data_of"] = JsonSerializer.SerializeToNode(_facts.LacksDataOf);
+        if (_facts.Strata is [_, ..] strata)
+            json["strata"] = JsonSerializer.SerializeToNode(strata);
         if (_facts.StandardErrors != StandardErrors.None)
         {
             json["covariance"] = JsonSerializer.SerializeToNode(_facts.StandardErrors, Results.SummaryJson.Writing);
@@ -86,17 +91,22 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         output["standard_errors"] = new JsonObject(names.Zip(errors, (name, error) => new KeyValuePair<string, JsonNode?>(name, error)));
     }
 
-    private Action<TextWriter> FirstTable() =>
-        TableColumn<DescriptiveRow>.Writer(
-            Descriptives,
+    private Action<TextWriter> FirstTable()
+    {
+        List<TableColumn<DescriptiveRow>> columns =
+        [
             TableColumn<DescriptiveRow>.Text("column", row => row.Column),
             TableColumn<DescriptiveRow>.Text("level", row => row.Level),
             TableColumn<DescriptiveRow>.Text("outcome", row => row.Outcome),
             TableColumn<DescriptiveRow>.Number("count", row => row.Count),
             TableColumn<DescriptiveRow>.Number("missing", row => row.Missing),
             TableColumn<DescriptiveRow>.Number("mean", row => row.Mean),
-            TableColumn<DescriptiveRow>.Number("standard_deviation", row => row.Deviation)
-        );
+            TableColumn<DescriptiveRow>.Number("standard_deviation", row => row.Deviation),
+        ];
+        if (Descriptives.Exists(row => row.Rows is not null))
+            columns.Add(TableColumn<DescriptiveRow>.Number("rows", row => row.Rows ?? row.Count));
+        return TableColumn<DescriptiveRow>.Writer(Descriptives, [.. columns]);
+    }
 
     /// <summary>A row and a column for each line of the table of coefficients. A reference is fixed at 0, and an aliased term has no value.</summary>
     private Action<TextWriter> Matrix(FitCovariance covariance)

@@ -102,7 +102,8 @@ internal sealed class ModelsSetup : Setup
             Func<int, T> own,
             Func<IReadOnlyList<NodeShare<T>>, IEnumerable<(string Site, string Why)>>? misfits = null,
             Func<NodeShare<T>, bool>? isSame = null,
-            MaskedTotal<T>? total = null
-        ) => sites.Gather(topic + suffix, own, misfits, isSame, total);
+            MaskedTotal<T>? total = null,
+            Func<IReadOnlyList<NodeShare<T>>, IEnumerable<NodeShare<T>>>? kept = null
+        ) => sites.Gather(topic + suffix, own, misfits, isSame, total, kept);
     }
 }

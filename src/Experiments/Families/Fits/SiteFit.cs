@@ -6,7 +6,9 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Studies;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Objectives;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Families.Fits;
 
@@ -36,6 +38,7 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
         begin();
         long began = Stopwatch.GetTimestamp();
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
+        FirstTable? described = quorum.IsComplete || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, mine);
         FitLeader? leader = null;
         byte[] message = await round.Fold(new FitMessage(_progress, new(_best, Wanted.None)).ToBytes(), Further, Begin);
         for (SumRequest? request = null; message.Length > 0; )
@@ -45,7 +48,8 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
             byte[] own = await Task.Run(() => Answer(heard, masks)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
-        return leader is null ? [] : (leader.Result! with { Seconds = Stopwatch.GetElapsedTime(began).TotalSeconds }).ToBytes();
+        double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+        return leader is null ? [] : (leader.Result! with { Seconds = seconds, Described = described?.Sums }).ToBytes();
 
         byte[] Begin(byte[] furthest)
         {
@@ -66,6 +70,17 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     }
 
     public void Dispose() { }
+
+    /// <summary>The first table of the members that are present. Nobody has stored the share of a lost site, so it cannot be subtracted.</summary>
+    private static async Task<FirstTable> Together(SumRound round, FirstTable own)
+    {
+        byte[] total = await round.Fold(Pack(own), (a, b) => Pack(FirstTable.Together([Unpack(a), Unpack(b)])), sum => sum);
+        return Unpack(total);
+
+        static byte[] Pack(FirstTable table) => JsonSerializer.SerializeToUtf8Bytes(table.Sums, Folds.Json);
+
+        static FirstTable Unpack(byte[] bytes) => new(JsonSerializer.Deserialize<Dictionary<string, ColumnSums>>(bytes, Folds.Json)!);
+    }
 
     private static byte[] Further(byte[] a, byte[] b) => FitMessage.Parse(b).Progress.Passes > FitMessage.Parse(a).Progress.Passes ? b : a;
 

@@ -114,7 +114,7 @@ public static partial class Valuation
             throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
         ModelRows read = ModelRows.Read(file, model);
         notes.AddRange(read.Notes);
-        return read.IsLabelled ? model.Features.Prepare(read.Rows) : throw InputException.At(file, "no targets", "the columns of the training data");
+        return read.IsLabelled ? model.Features.Prepare(Gaps.WithTargets(read.Rows)) : throw InputException.At(file, "no targets", "the columns of the training data");
     }
 
     private static string LabelOf(Table rows, int row, IReadOnlyList<string> classes) =>

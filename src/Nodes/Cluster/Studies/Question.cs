@@ -18,6 +18,9 @@ internal sealed record Question(
     /// <summary>Takes masked sums once the shares fit, and returns their total as a further share; null where nothing is masked.</summary>
     public Func<SumRound, IReadOnlyList<Share>, Task<Share>>? Total { get; init; }
 
+    /// <summary>What the log keeps in the place of the shares, once they fit; null keeps them. The same function at all members.</summary>
+    public Func<IReadOnlyList<Share>, Share[]>? Kept { get; init; }
+
     /// <summary>What members must all wait for before they settle. One that masks never settles with one that does not.</summary>
     public string Awaited => Total is null ? Topic : $"{Topic}, masked";
 }

@@ -131,7 +131,7 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
             return false;
         if (question.Total is { } total)
             shares = [await total(round, shares), .. shares];
-        await _replicator.Decide(round, question.Topic, Folds.Lines(shares));
+        await _replicator.Decide(round, question.Topic, Folds.Lines(question.Kept?.Invoke(shares) ?? shares));
         _patience.Mended();
         return true;
     }

@@ -21,6 +21,8 @@ internal static class ArrowColumns
         foreach ((int k, int column) in places.Index())
         {
             IArrowArray values = batch.Column(k);
+            if (values is BooleanArray or DictionaryArray { Dictionary: BooleanArray })
+                cells.MarkTruths(column);
             if (column != cells.Client && NumbersOf(values) is { } numbers)
                 numeric.Add((column, numbers));
             else if (SetterOf(values, cells, column) is { } set)

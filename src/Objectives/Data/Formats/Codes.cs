@@ -76,6 +76,33 @@ internal static class Codes
         return levels.Count == 0 ? data : (data with { Content = new Numbers<double>(values) }).WithWords(column, [.. levels.Values]);
     }
 
+    /// <summary>The levels of a column with one spelling for each number, in place. A note names the first that were merged.</summary>
+    public static RawData ByValue(RawData data, int column)
+    {
+        if (!data.Words.TryGetValue(column, out string[]? words))
+            return data;
+        string[] levels = [.. words.Select(ByValue).Distinct()];
+        if (levels.Length == words.Length)
+            return data.WithWords(column, levels);
+        Dictionary<string, int> places = levels.Index().ToDictionary(level => level.Item, level => level.Index);
+        int[] merged = Array.ConvertAll(words, word => places[ByValue(word)]);
+        double[] values = data.Values;
+        for (int at = column; at < values.Length; at += data.Width)
+            values[at] = double.IsNaN(values[at]) ? values[at] : merged[(int)values[at]];
+        string twins = string.Join(" and ", words.GroupBy(ByValue).First(same => same.Count() > 1));
+        string note = $"{twins} in column {data.NameOf(column)} are one number, and so one level; problem.codes keeps them apart";
+        return (data with { Content = new Numbers<double>(values), Notes = [.. data.Notes, note] }).WithWords(column, levels);
+    }
+
+    /// <summary>A level as R's <c>factor</c> compares it: a number by its first 15 digits. Longer whole numbers are ids, and stay.</summary>
+    public static string ByValue(string level)
+    {
+        if (NumberOf(level) is not { } number || !(Math.Abs(number) < 1e15))
+            return level;
+        double rounded = double.Parse(number.ToString("G15", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+        return (rounded + 0).ToString(CultureInfo.InvariantCulture);
+    }
+
     /// <summary>A note on a column of categories in which two levels are one number.</summary>
     public static IEnumerable<string> NoteOnLevels(TextColumn column) =>
         TwinsOf(column.Texts) is [var one, var other, ..]
@@ -146,7 +173,7 @@ internal static class Codes
     private static string[] TwinsOf(IReadOnlyList<string> texts) =>
         texts.Where(IsNumber).GroupBy(NumberOf).FirstOrDefault(same => same.Count() > 1)?.ToArray() ?? [];
 
-    private static bool IsNumber(string text) => NumberOf(text) is not null;
+    public static bool IsNumber(string text) => NumberOf(text) is not null;
 
     private static double? NumberOf(string text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : null;

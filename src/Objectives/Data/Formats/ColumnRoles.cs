@@ -16,6 +16,12 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
     /// <summary>The column of <see cref="ColumnOptions.Cluster"/>; −1 for none.</summary>
     public int Cluster { get; init; } = -1;
 
+    /// <summary>The columns of a formula's strata.</summary>
+    public int[] Strata { get; init; } = [];
+
+    /// <summary>The columns that a formula removes; see <see cref="ModelFrame.Removed"/>.</summary>
+    public int[] Removed { get; init; } = [];
+
     public bool Uses(int column) => column == Client || Targets.Contains(column) || Features.Contains(column);
 
     public static ColumnRoles Of(RawData data, ColumnOptions options, List<string> notes)
@@ -24,7 +30,10 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         int client = options.ClientColumn is { } column ? data.Column(column, "client column") : -1;
         HashSet<int> dropped = Found(data, options.Drop, "drop");
         int cluster = options.Cluster is { } grouping ? data.Column(grouping, "column of method.cluster") : -1;
+        int[] strata = options.Formula is null ? [] : ModelFrame.Strata(data, options.Formula, client >= 0);
+        if (Array.FindIndex(strata, dropped.Contains) is >= 0 and var stratum) throw InputException.At("problem.drop", $"'{data.NameOf(strata[stratum])}'", "no column of the formula's strata");
         if (cluster >= 0) dropped.Add(cluster);
+        if (data.HasRowNames) dropped.Add(0);
         HashSet<int>? chosen = options.Columns is null ? null : Found(data, options.Columns, "columns");
         // a separator at the end of each line makes a column of nothing
         if (data.HasGaps && data.Width > 1 && data.Names?[^1] is null or "" && IsEmpty(data, data.Width - 1)) dropped.Add(data.Width - 1);
@@ -45,9 +54,13 @@ internal sealed record ColumnRoles(int[] Features, int[] Targets, int Client)
         int[] targets = data.Labels is null ? TargetsOf(data, options, k => k != client && !dropped.Contains(k), notes)
             : options.Target is null ? [] : throw InputException.At(data.Source, "no column names", $"no target '{options.Target}': files of this kind contain their own targets");
         int[] features = [.. Enumerable.Range(0, data.Width).Where(k => k != client && !targets.Contains(k) && !dropped.Contains(k) && chosen?.Contains(k) != false)];
-        if (options.Formula is { } formula) features = ModelFrame.Used(data, features, formula);
-        data.RequireReadable(k => k == client || k == cluster || targets.Contains(k) || features.Contains(k));
-        return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
+        int[] removed = [];
+        if (options.Formula is { } formula) (features, removed) = (ModelFrame.Used(data, features, formula, cluster), ModelFrame.Removed(data, features, formula));
+        if (options is { IsEditionOpen: true, Missing: MissingValues.Drop } && data.HasGaps)
+            foreach (int k in removed.Where(k => !features.Contains(k) && data.CellsOf(k).Any(cell => double.IsNaN(cell) && Cells.TextOf(cell) is null)))
+                notes.Add($"rows without {data.NameOf(k)} are left out, as in R, although the formula removes it{options.Unlike(Formulas.ModelFormula.EditionOfR - 1, "keeps them")}");
+        data.RequireReadable(k => k == client || k == cluster || strata.Contains(k) || targets.Contains(k) || features.Contains(k));
+        return features.Length > 0 || options.AdmitsNoFeatures ? new(features, targets, client) { Cluster = cluster, Strata = strata, Removed = removed } : throw InputException.At(data.Source, data.Width == 1 ? "one column" : "no column left", "features and a target");
     }
 
     private static int[] TargetsOf(RawData data, ColumnOptions options, Func<int, bool> isLeft, List<string> notes)

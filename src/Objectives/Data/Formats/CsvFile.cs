@@ -20,7 +20,7 @@ internal static class CsvFile
         using StreamReader reader = DataFile.OpenText(path, reading, decoding);
         List<(int Number, string Text)> comments = [];
         LineBlocks blocks = new(reader);
-        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments }, blocks);
+        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments, AdmitsRowNames = !options.IsLegacy && options.Header != false }, blocks);
     }
 
     /// <summary>What the user's keys say of the text of a table.</summary>
@@ -56,10 +56,10 @@ internal static class CsvFile
             else Add(line, fields, path, dialect, cells);
         }
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
-        (bool isHeader, string? doubt) = CsvHeader.Of(text.First.Text, fields, cells, dialect, text.HasHeader ? true : options.Header);
+        (bool isHeader, string? doubt) = CsvHeader.Of(text.First.Text, fields, cells, dialect, text.HasHeader || text.HasRowNames ? true : options.Header);
         if (text.IsHeaderInComment && options.IsEditionOpen) doubt = $"the comment in line {text.First.Number} names the columns{options.Unlike(1, "calls them x1, x2, …")}";
         if (!isHeader) Add(text.First, fields, path, dialect, cells);
-        return cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with { HasComma = dialect.HasComma, Notes = [.. text.Notes.Append(doubt).OfType<string>()] };
+        return cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with { HasComma = dialect.HasComma, HasRowNames = text.HasRowNames, Notes = [.. text.Notes.Append(doubt).OfType<string>()] };
 
         string[] Names() => [.. fields.Select(field => CsvLines.Plain(text.First.Text.AsSpan(field)).ToString())];
     }

@@ -24,7 +24,9 @@ internal static class FileGroup
         if (!options.IsLegacy)
             files = Matched(files, options, reading, notes);
         files = Array.ConvertAll(files, file => Codes.WithLevels(file, options));
-        return options.Formula is { } formula ? Array.ConvertAll(files, file => ModelFrame.Of(file, formula, options.ClientColumn)) : files;
+        if (ModelFrame.WithTruths(options.Formula, files) is not { } formula)
+            return files;
+        return Array.ConvertAll(files, file => ModelFrame.Of(file, formula, options.ClientColumn));
     }
 
     /// <summary>The files with the same codes, gaps, names and truth values in all.</summary>
@@ -123,7 +125,11 @@ internal static class FileGroup
                     if (!double.IsNaN(values[at]))
                         values[at] = SameText.Truth(texts[(int)values[at]]) == true ? 1 : 0;
                 }
-                files[k] = files[k] with { Words = files[k].Words.Where(each => each.Key != column).ToDictionary() };
+                files[k] = files[k] with
+                {
+                    Words = files[k].Words.Where(each => each.Key != column).ToDictionary(),
+                    Truths = [.. files[k].Truths, column],
+                };
             }
         }
     }

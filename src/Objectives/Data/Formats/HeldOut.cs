@@ -56,7 +56,7 @@ internal static class HeldOut
         [.. parts.SelectMany(part => part.Targets)],
         parts.All(part => part.Lines is not null) ? [.. parts.SelectMany(part => part.Lines!)] : null,
         parts[0].Outputs)
-    { TargetNames = parts[0].TargetNames, Texts = parts[0].Texts, HasGaps = parts.Any(part => part.HasGaps) };
+    { TargetNames = parts[0].TargetNames, Texts = parts[0].Texts, HasGaps = parts.Any(part => part.HasGaps), Keys = RowKeys.Joined([.. parts.Select(part => (part.Keys, part.Rows))]) };
 
     private static Numbers<double> DenseRows(IReadOnlyList<Table> parts)
     {

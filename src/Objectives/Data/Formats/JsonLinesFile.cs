@@ -105,7 +105,7 @@ internal static class JsonLinesFile
         switch (value.ValueKind)
         {
             case JsonValueKind.Undefined or JsonValueKind.Null: cells.AddGap(); break;
-            case JsonValueKind.True or JsonValueKind.False: cells.Add(value.GetBoolean() ? 1 : 0); break;
+            case JsonValueKind.True or JsonValueKind.False: cells.AddTruth(value.GetBoolean()); break;
             case JsonValueKind.Number when cells.IsAtClient: cells.AddText(value.GetRawText()); break;
             case JsonValueKind.Number when value.TryGetDouble(out double number): cells.Add(number); break;
             case JsonValueKind.String: cells.AddText(value.GetString()); break;

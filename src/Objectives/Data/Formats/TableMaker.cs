@@ -40,7 +40,7 @@ internal sealed class TableMaker
             _features[p] = TextColumn.Of(files, [.. _roles.Select(role => role.Features[p])], options, options.All?.TextsOf(name), options.All?.HasGaps(name) == true);
             if (options is { Dates: DateColumns.Days, IsLegacy: false } && _features[p] is { } dates && DateTexts.Doubt(dates.Texts) is { } doubt)
                 throw InputException.At(files[0].Source, $"{doubt} in column {name}", $"dates that problem.dates: days can read without doubt, such as 2024-12-31; problem.drop: {name} removes the column").In(name);
-            if (_features[p] is { IsFlag: false, IsLeft: false } texts && !options.IsPart) texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit);
+            if (_features[p] is { IsFlag: false, IsLeft: false } texts && !options.IsPart) texts.Check(files[0].Source, options.All?.Rows ?? files.Sum(file => (long)file.Rows), options.TextLimit, options.Formula is { } formula && (formula.Names(name) || formula.Carried.Contains(name)));
         }
         TextColumn[] several = [.. _features.OfType<TextColumn>().Where(texts => !texts.IsFlag)];
         if (several.Length > 0 && options.Formula is null) notes.Add(options.TextLimit == 0
@@ -77,11 +77,11 @@ internal sealed class TableMaker
         bool isWhole = _isPlain && roles.Features.Length == data.Width && (data.Names is null || roles.Features.SequenceEqual(Enumerable.Range(0, data.Width)));
         bool isNumbered = data.Names is null && _isPlain && roles.Features.LastOrDefault(-1) == roles.Features.Length - 1;
         double[] targets = data.Labels?.Values ?? Targets(data, roles);
-        long[]? clusters = roles.Cluster < 0 ? null : Clusters(data, roles.Cluster, targets);
+        RowKeys keys = KeyColumns.Of(data, roles, _options.Missing);
         double[] cells = roles.Client < 0 ? [] : [.. data.CellsOf(roles.Client)];
         Table table = new(data.Source, isNumbered ? new NumberedNames(roles.Features.Length) : Names(data, roles), isWhole ? data.Content : Features(data, roles, isInPlace),
             targets, data.Lines, data.Labels?.Width ?? roles.Targets.Length)
-        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps, Clusters = clusters };
+        { TargetNames = data.Labels is null ? [.. roles.Targets.Select(data.NameOf)] : [], Texts = _target?.Texts, HasGaps = data.HasGaps, Keys = keys };
         if (roles.Client < 0) return [table];
         if (!_options.IsLegacy) ClientNames.RequireExact(cells.Max(Math.Abs), data.Source);
         // names that were read as such stand in their order already
@@ -95,23 +95,6 @@ internal sealed class TableMaker
                orderby rows.Key
                select table.Part([.. rows], (names ?? _client?.Texts)?[(int)rows.Key] ?? FormattableString.Invariant($"{rows.Key}")),
         ];
-    }
-
-    /// <summary>The cells of a column as keys. Where rows with gaps are dropped, a row without a key loses its target.</summary>
-    private long[] Clusters(RawData data, int column, double[] targets)
-    {
-        double[] cells = [.. data.CellsOf(column)];
-        int outputs = targets.Length / cells.Length;
-        if (Array.Exists(cells, id => Math.Abs(id) >= 1L << 53))
-            throw InputException.At(data.Source, $"ids of 16 digits or more in column {data.NameOf(column)}", "such ids as text: as numbers, they may have merged").In(data.NameOf(column));
-        for (int row = 0; row < cells.Length; row++)
-        {
-            if (!double.IsNaN(cells[row]) || Cells.TextOf(cells[row]) is not null) continue;
-            if (_options.Missing != MissingValues.Drop)
-                throw InputException.At(data.Place(row), $"{GapWords.Describe(data, cells[row])} in column {data.NameOf(column)}", "a cluster; problem.missing: drop leaves such rows out").In(data.NameOf(column));
-            targets[row * outputs] = double.NaN;
-        }
-        return Array.ConvertAll(cells, BitConverter.DoubleToInt64Bits);
     }
 
     /// <summary>The notes of all files; one that not all of them have begins with its file.</summary>

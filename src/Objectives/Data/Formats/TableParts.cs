@@ -37,6 +37,8 @@ internal static class TableParts
             Append(cells, part, [.. partitions.Select(each => each.Value)], [.. names.Select(name => Array.IndexOf(all, name))]);
             foreach ((int column, string found) in part.Unreadable)
                 cells.GiveUp(Array.IndexOf(names, own[column]), found);
+            foreach (int column in part.Truths)
+                cells.MarkTruths(Array.IndexOf(names, own[column]));
             notes.AddRange(part.Notes);
         }
         return (cells ?? throw InputException.At(folder, "no data files", "the parts of a table")).Done() with

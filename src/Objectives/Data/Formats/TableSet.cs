@@ -16,6 +16,9 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     /// <summary>The index of the first feature in files that leave out what is 0; null for others.</summary>
     internal int? FirstIndex { get; private init; }
 
+    /// <summary>The formula with what the files tell of its columns; null for none.</summary>
+    internal Formulas.ModelFormula? Formula { get; private init; }
+
     /// <summary>Reads one file.</summary>
     public static TableSet Read(string path, ColumnOptions options, ReadOptions? reading = null) => Read(new([path], false, ""), null, options, reading);
 
@@ -38,6 +41,9 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
     private static TableSet Of(RawData[] files, int count, ColumnOptions options, List<string> notes)
     {
         files = SparseFiles.Settle(files, count, options, notes);
+        Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
+        if (formula is { Truths: [_, ..] truths } && options.IsEditionOpen)
+            notes.Add($"true and false are the levels of a factor in {WordList.Of(truths)}{options.Unlike(Formulas.ModelFormula.EditionOfR - 1, "takes them for 1 and 0")}");
         TableMaker maker = new(files, options, notes);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);
@@ -48,6 +54,6 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
             if (k > 0 && k < count && (made[k][0].Columns, made[0][0].Columns) is not (NumberedNames, NumberedNames) && !made[k][0].Columns.SequenceEqual(made[0][0].Columns)) throw InputException.At(files[k].Source, $"columns {string.Join(",", made[k][0].Columns)}", $"the columns of {Path.GetFileName(files[0].Source)}");
         }
         return new([.. made.Take(count).SelectMany(tables => tables)], count == files.Length ? null : HeldOut.Joined([.. made.Skip(count).SelectMany(tables => tables)], made[0][0]), maker.Categories, notes)
-        { FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };
+        { Formula = formula, FirstIndex = files[0].FirstIndex, NeedsAll = maker.UsesWords || files.Any(file => file.HasGaps && options.Missing > MissingValues.Drop) };
     }
 }

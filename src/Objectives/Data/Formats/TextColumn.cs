@@ -63,11 +63,11 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
         return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0) { KeepsGaps = keepsGaps };
     }
 
-    /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows.</summary>
-    public void Check(string source, long rows, int? limit)
+    /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
+    public void Check(string source, long rows, int? limit, bool isNeeded)
     {
         if (limit is { } most ? Texts.Length > most : !AreKinds(Texts.Length, rows))
-            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; problem.drop: {Name} removes the column, " + (DateTexts.IsDate(Texts[0])
+            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; {(isNeeded ? "" : $"problem.drop: {Name} removes the column, ")}" + (DateTexts.IsDate(Texts[0])
                 ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text")).In(Name);
     }
 

@@ -8,14 +8,16 @@ namespace Gossip.Objectives;
 /// <summary>Values that files do not have, as NaN in their tables: what takes their place comes from all rows that are learnt from.</summary>
 internal static class Gaps
 {
-    /// <summary>Leaves out rows, or fills them in place; rows without a target are always left out. Returns what stands for gaps, by feature. Where <paramref name="sums"/> of all nodes are known, means are theirs.</summary>
-    public static IReadOnlyDictionary<string, double> Fill(ref IReadOnlyList<Table> tables, ref Table? test, MissingValues how, List<string> notes, AllSums? sums = null)
+    /// <summary>Leaves out rows, or fills them in place; rows without a target are always left out. Returns what stands for gaps, by feature. Where <paramref name="sums"/> of all nodes are known, means are theirs. A table may lose all its rows only if it <paramref name="admitsNone"/>, and another keeps some.</summary>
+    public static IReadOnlyDictionary<string, double> Fill(ref IReadOnlyList<Table> tables, ref Table? test, MissingValues how, List<string> notes, AllSums? sums = null, bool admitsNone = false)
     {
         Dictionary<string, double> fills = [];
         if (!tables.Any(table => table.HasGaps) && test?.HasGaps != true && sums is null) return fills;
         long before = tables.Sum(table => table.Rows);
-        tables = [.. tables.Select(table => Whole(table, how == MissingValues.Drop))];
-        test = test is null ? null : Whole(test, how == MissingValues.Drop);
+        Table[] usable = [.. tables.Select(table => Usable(table, how, admitsNone))];
+        if ((sums?.Rows ?? usable.Sum(table => table.Rows)) == 0) throw NoRowLeft(tables[0], how == MissingValues.Drop, admitsNone);
+        tables = usable;
+        test = test is null ? null : Usable(test, how, admitsNone && sums is not null);
         long left = before - tables.Sum(table => table.Rows);
         if (sums?.DroppedRows is { } dropped) (left, before) = (dropped, sums.Rows + dropped);
         string whose = sums is null ? "" : sums.DroppedRows is null ? " here" : " of all sites";
@@ -45,15 +47,20 @@ internal static class Gaps
         return fills;
     }
 
-    /// <summary>The rows that have targets and all features.</summary>
-    public static Table Complete(Table table) => Whole(table, isFeatureNeeded: true);
+    /// <summary>The rows that have targets, and all features where gaps are dropped. None is a mistake, unless the caller admits it.</summary>
+    public static Table Usable(Table table, MissingValues how, bool admitsNone) => Whole(table, how == MissingValues.Drop, admitsNone);
+
+    /// <summary>The numbers of the rows that have all features, at least one.</summary>
+    public static int[] RowsWithFeatures(Table table) =>
+        Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.EntriesOf(r))).ToArray() is [_, ..] rows ? rows
+            : throw InputException.At(table.Source, $"a missing value in every row, most often in column {MostGaps(table)}", "rows with all features of the model");
 
     /// <summary>The rows that have targets.</summary>
-    public static Table WithTargets(Table table) => Whole(table, isFeatureNeeded: false);
+    public static Table WithTargets(Table table) => Whole(table, isFeatureNeeded: false, admitsNone: false);
 
     /// <summary>The numbers of the rows that have targets, and all features if these are needed.</summary>
     public static int[] WholeRows(Table table, bool isFeatureNeeded) =>
-        [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
+        [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && table.Keys.Lacking?[r] is null && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
 
     /// <summary>The note on factors with gaps, which no mean can fill.</summary>
     public static IEnumerable<string> NoteOfLevels(IReadOnlyDictionary<string, IReadOnlyList<string>> categories) =>
@@ -103,14 +110,14 @@ internal static class Gaps
         return filled.Build(rows.Width + told.Length, rows.FullColumns);
     }
 
-    private static Table Whole(Table table, bool isFeatureNeeded)
+    private static Table Whole(Table table, bool isFeatureNeeded, bool admitsNone)
     {
         int[] rows = WholeRows(table, isFeatureNeeded);
-        return rows.Length == table.Rows ? table : rows.Length > 0 ? table.Part(rows) : throw NoRowLeft(table, isFeatureNeeded);
+        return rows.Length == table.Rows ? table : rows.Length > 0 || admitsNone ? table.Part(rows) : throw NoRowLeft(table, isFeatureNeeded, isOfFormula: false);
     }
 
     /// <summary>The mistake of a table without a complete row. It names the column with most gaps.</summary>
-    private static InputException NoRowLeft(Table table, bool isFeatureNeeded)
+    private static InputException NoRowLeft(Table table, bool isFeatureNeeded, bool isOfFormula)
     {
         string place = table.Owner is { } owner ? $"{table.Source}, client {owner}" : table.Source;
         IEnumerable<int> rows = Enumerable.Range(0, table.Rows);
@@ -119,10 +126,14 @@ internal static class Gaps
             string? target = table.TargetNames is [var first, ..] ? first : null;
             return InputException.At(place, $"a missing value in every row of the target {target}".TrimEnd(), "rows with a target").In(target);
         }
-        int worst = (table.Sparse?.FullColumns ?? Enumerable.Range(0, table.Width)).MaxBy(k => rows.Count(r => double.IsNaN(table.At(r, k))));
-        string name = table.Columns[worst];
-        return InputException.At(place, $"a missing value in every row, most often in column {name}", $"complete rows; problem.missing: mean, median or indicator fills them, and problem.drop: {name} removes the column").In(name);
+        string name = MostGaps(table);
+        string cure = isOfFormula && table.Keys.Lacking?.Contains(name) != true ? $"a formula without {name} does not need it" : $"problem.drop: {name} removes the column";
+        return InputException.At(place, $"a missing value in every row, most often in column {name}", $"complete rows; problem.missing: mean, median or indicator fills them, and {cure}").In(name);
     }
+
+    private static string MostGaps(Table table) =>
+        (table.Sparse?.FullColumns ?? Enumerable.Range(0, table.Width)).Select(k => KeyValuePair.Create(table.Columns[k], CountGaps(table, k)))
+            .Concat((table.Keys.Lacking ?? []).OfType<string>().CountBy(column => column)).MaxBy(column => column.Value).Key;
 
     private static bool HasGap(Table table, int column)
     {

@@ -1,5 +1,7 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Core.Texts;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Objectives.Formulas;
 
@@ -15,8 +17,13 @@ internal sealed record ModelMatrix(
 {
     public const int MostFeatures = 10_000;
 
+    private static readonly string[] s_truths = ["FALSE", "TRUE"];
+
     /// <summary>What replaces a missing number, by column.</summary>
     public IReadOnlyDictionary<string, double> Fills { get; init; } = new Dictionary<string, double>();
+
+    /// <summary>The columns of true and false whose reference is true.</summary>
+    public IReadOnlyList<string> TrueFirst { get; init; } = [];
 
     /// <summary>Whether every level gets a feature, also the reference.</summary>
     public bool HasAllLevels { get; init; }
@@ -43,6 +50,13 @@ internal sealed record ModelMatrix(
             columnOf[$"{column}={text}"] = column;
         IReadOnlyList<string> features = tables[0].Columns;
         HashSet<string> occurring = areAgreed ? [.. columnOf.Keys] : Occurring(tables, columnOf);
+        string[] truths = [.. formula.Truths.Intersect(features)];
+        foreach (string column in truths)
+        foreach (string truth in s_truths)
+        {
+            columnOf[$"{column}={truth}"] = column;
+            occurring.Add($"{column}={truth}");
+        }
         string[] references = [.. formula.References.Select(InFrame)];
         if (Array.Find(references, each => !occurring.Contains(each)) is { } unknown)
             throw InputException.At(
@@ -53,29 +67,44 @@ internal sealed record ModelMatrix(
         if (references.GroupBy(each => columnOf[each]).FirstOrDefault(same => same.Count() > 1) is { } several)
             throw InputException.At("problem.reference", string.Join(" and ", several), "one level of each column");
         return new(
-            formula,
+            formula with
+            {
+                Truths = truths,
+            },
             [.. features.Select(name => columnOf.GetValueOrDefault(name, name)).Distinct()],
             categories.ToDictionary(each => each.Key, each => LevelsOf(each.Key, each.Value))
-        );
+        )
+        {
+            TrueFirst = [.. truths.Where(column => references.Contains($"{column}=TRUE"))],
+        };
 
         IReadOnlyList<string> LevelsOf(string column, IReadOnlyList<string> texts) =>
             [
-                .. InOrder(texts)
+                .. InOrder(texts, column, formula)
                     .Where(text => occurring.Contains($"{column}={text}"))
                     .OrderBy(text => !references.Contains($"{column}={text}")),
             ];
 
         string InFrame(string level) =>
-            categories.ContainsKey(ModelFormula.SiteColumn) && level.Split('=', 2) is [ModelFormula.Site, var site]
-                ? $"{ModelFormula.SiteColumn}={site}"
-                : level;
+            level.Split('=', 2) switch
+            {
+                [ModelFormula.Site, var site] when categories.ContainsKey(ModelFormula.SiteColumn) => $"{ModelFormula.SiteColumn}={site}",
+                [var column, var text] when formula.FactorsByValue.Contains(column) => $"{column}={Codes.ByValue(text)}",
+                [var column, var text] when formula.Truths.Contains(column) && SameText.Truth(text) is { } truth =>
+                    $"{column}={s_truths[truth ? 1 : 0]}",
+                _ => level,
+            };
     }
 
-    /// <summary>Levels that are numbers go by their size, as in R. Others follow, in the order that they have.</summary>
-    public static IEnumerable<string> InOrder(IEnumerable<string> levels) =>
-        levels.OrderBy(text =>
+    /// <summary>Levels that are numbers or intervals go by their size, as in R. Others follow, in the order that they have.</summary>
+    public static IEnumerable<string> InOrder(IEnumerable<string> levels, string column, ModelFormula? formula)
+    {
+        if (formula?.Cuts.FirstOrDefault(cut => cut.Text == column) is { } call)
+            return formula.IntervalsOf(call).Labels.Intersect(levels).Union(levels);
+        return levels.OrderBy(text =>
             double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out double number) ? number : double.MaxValue
         );
+    }
 
     /// <summary>The same without the carried columns that a model with these features does not need.</summary>
     public ModelMatrix For(IReadOnlyList<string> features)
@@ -84,7 +113,7 @@ internal sealed record ModelMatrix(
         return this with
         {
             Formula = Formula with { Carried = [.. Formula.Carried.Except(unused)] },
-            Columns = [.. Columns.Except(unused)],
+            Columns = [.. Columns.Except(unused.Where(column => !Formula.Names(column)))],
         };
     }
 
@@ -98,9 +127,15 @@ internal sealed record ModelMatrix(
         double[] numbers = new double[rows.Rows * names.Length];
         double[] row = new double[rows.Width];
         double[][] values = new double[parts.Count][];
+        int[] truths = [.. Enumerable.Range(0, rows.Width).Where(k => Formula.Truths.Contains(rows.Columns[k]))];
         for (int r = 0, at = 0; r < rows.Rows; r++)
         {
             rows.CopyRow(r, row);
+            foreach (int k in truths)
+                if (row[k] is < 0 or > 1)
+                    throw InputException
+                        .At(rows.Place(r), $"{Key.Text(row[k])} in column {rows.Columns[k]}", "true or false")
+                        .In(rows.Columns[k]);
             for (int p = 0; p < parts.Count; p++)
                 values[p] = parts[p].Of(row);
             foreach ((string name, (int Part, int Place)[] factors) in features)
@@ -138,7 +173,7 @@ internal sealed record ModelMatrix(
         List<Part> parts = [.. terms.Variables.Select((variable, v) => used.Contains(v) ? PartOf(variable, places) : new([], _ => []))];
         List<Feature> features = [];
         // Without an intercept, the first factor takes its place.
-        bool lacksIntercept = !terms.HasIntercept;
+        bool lacksIntercept = !terms.HasIntercept && Formula is not { HasBaseline: true, FollowsR: true };
         foreach ((int t, int[] term) in terms.Terms.Index())
         {
             List<Feature> products = [new("", [])];
@@ -176,16 +211,27 @@ internal sealed record ModelMatrix(
 
     private Part PartOf(Expression variable, Dictionary<string, int> places)
     {
-        Expression inner = variable.IsCallOf("factor") || variable.IsCallOf("ns") ? variable.Arguments[0] : variable;
+        Expression inner =
+            variable.IsCallOf("cut") ? new(ExpressionKind.Name, variable.Text, [], variable.At)
+            : variable.IsFactor || variable.IsCallOf("ns") || variable.IsCallOf("poly") ? variable.Arguments[0]
+            : variable;
+        if (variable.IsCallOf("poly"))
+        {
+            (int[] powers, RowFunction x) = ([.. Enumerable.Range(1, Formula.DegreeOf(variable))], FunctionOf(inner, places));
+            return new([.. powers.Select(k => $"poly({inner}){k}")], row => Array.ConvertAll(powers, k => Math.Pow(x(row), k)));
+        }
         if (variable.IsCallOf("ns"))
         {
             (NaturalSpline spline, RowFunction x) = (Formula.SplineOf(variable), FunctionOf(inner, places));
             return new([.. Enumerable.Range(1, spline.Width).Select(k => $"ns({inner}){k}")], row => spline.At(x(row)));
         }
-        if (inner.IsComparison)
+        if (inner.IsComparison || (inner.Bare.Kind == ExpressionKind.Name && Formula.Truths.Contains(inner.Bare.Head)))
         {
             RowFunction holds = FunctionOf(inner, places);
-            return new([$"{inner}=FALSE", $"{inner}=TRUE"], row => [1 - holds(row), holds(row)]) { IsFactor = true };
+            Part part = TrueFirst.Contains(inner.Text)
+                ? new([$"{inner}=TRUE", $"{inner}=FALSE"], row => [holds(row), 1 - holds(row)])
+                : new([$"{inner}=FALSE", $"{inner}=TRUE"], row => [1 - holds(row), holds(row)]);
+            return part with { IsFactor = true };
         }
         if (inner.Kind != ExpressionKind.Name || !Levels.TryGetValue(ColumnOf(inner), out IReadOnlyList<string>? levels))
         {

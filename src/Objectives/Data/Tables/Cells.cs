@@ -36,7 +36,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
 
     /// <summary>The cells that a column's first fields have become, since most texts come again.</summary>
     private readonly Dictionary<int, Dictionary<string, double>> _seen = [];
-    private readonly HashSet<int> _padded = [];
+    private readonly HashSet<int> _padded = [], _truths = [];
     private readonly GrowingRows _values = new(header.Count);
     private readonly Lock _gate = new();
     private int _row, _column;
@@ -100,6 +100,19 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     public void GiveUp(int column, string found)
     {
         lock (_gate) _unreadable.TryAdd(column, found);
+    }
+
+    /// <summary>Notes that the 0 and 1 of a column stand for false and true.</summary>
+    public void MarkTruths(int column)
+    {
+        lock (_gate) _truths.Add(column);
+    }
+
+    /// <summary>Adds false as 0, or true as 1.</summary>
+    public void AddTruth(bool truth)
+    {
+        _truths.Add(_column);
+        Add(truth ? 1 : 0);
     }
 
     /// <summary>Adds a row of finite numbers, some of which <see cref="SetField"/> may then replace.</summary>
@@ -211,7 +224,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
         string[]? names = given is null ? null : options.IsLegacy ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
-        return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, Unreadable = _unreadable, Padded = _padded, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
+        return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, Unreadable = _unreadable, Padded = _padded, Truths = _truths, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
     }
 
     /// <summary>Whether a field begins with a zero that no number needs.</summary>

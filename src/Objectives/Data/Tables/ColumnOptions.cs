@@ -11,7 +11,7 @@ public sealed record ColumnOptions
     internal const int MostTexts = 100;
 
     /// <summary>The edition of the rules of reading for new runs.</summary>
-    internal const int LatestEdition = 3;
+    internal const int LatestEdition = 4;
 
     /// <summary>The target column, or several; null: a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target { get; init; }
@@ -64,11 +64,14 @@ public sealed record ColumnOptions
     /// <summary>Whether the target's numbers are labels, whose spelling may matter.</summary>
     internal bool HasClasses { get; init; }
 
-    /// <summary>The column that says which rows belong together. It is no feature, and only <see cref="Table.Clusters"/> has it.</summary>
+    /// <summary>The column that says which rows belong together. It is no feature, and only <see cref="RowKeys.Clusters"/> has it.</summary>
     internal string? Cluster { get; init; }
 
     /// <summary>The formula that names the columns, and makes features of them; null for none.</summary>
     internal Formulas.ModelFormula? Formula { get; init; }
+
+    /// <summary>The column with the weight of each row; null for none.</summary>
+    internal string? RowWeights { get; init; }
 
     /// <summary>The columns of <c>problem.codes</c>, whose fields are categories even where they look like numbers.</summary>
     internal IReadOnlyList<string> CodeNames { get; init; } = [];
@@ -78,6 +81,9 @@ public sealed record ColumnOptions
 
     /// <summary>Whether the rows are for a fit, which takes columns of any size.</summary>
     internal bool IsOfFit { get; init; }
+
+    /// <summary>Whether a site may have no complete row, since a study's other models may still use its table.</summary>
+    internal bool AdmitsNoRows => IsOfFit && Formula is not null;
 
     /// <summary>Whether a table may have no feature, since the model has an intercept.</summary>
     internal bool AdmitsNoFeatures { get; init; }

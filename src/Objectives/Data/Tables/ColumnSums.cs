@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Gossip.Objectives;
 
 /// <summary>What a node tells the others of a column instead of its rows.</summary>
@@ -7,6 +9,23 @@ namespace Gossip.Objectives;
 /// <param name="Texts">How many rows have each text; null for numbers.</param>
 public sealed record ColumnSums(long Count, double Mean, double Squares, IReadOnlyDictionary<string, long>? Texts)
 {
+    /// <summary>The weight of the rows that have a value; null where rows have none. With it, the mean and the squares are weighted.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal double? Weight { get; init; }
+
+    /// <summary>The weight of the rows with each text; null for numbers, and where rows have no weights.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, double>? TextWeights { get; init; }
+
+    /// <summary>The weight of the rows, or else their number.</summary>
+    internal double Size => Weight ?? Count;
+
+    /// <summary>The standard deviation. Weights are frequencies, unless their mean is below 1: then they are scaled to that mean.</summary>
+    internal double Deviation => Math.Sqrt(Squares / (Size - Math.Min(1, Size / Count)));
+
+    /// <summary>The weight of the rows with a text, or else their number.</summary>
+    internal double SizeOf(string text) => TextWeights?.GetValueOrDefault(text) ?? Texts?.GetValueOrDefault(text) ?? 0;
+
     /// <summary>Of numbers, without those that are NaN.</summary>
     internal static ColumnSums Of(IEnumerable<double> numbers)
     {
@@ -24,10 +43,14 @@ public sealed record ColumnSums(long Count, double Mean, double Squares, IReadOn
     /// <summary>Of the rows of both (Chan, Golub and LeVeque, 1979).</summary>
     public ColumnSums With(ColumnSums other)
     {
-        if (Texts is not null || other.Texts is not null) return new(Count + other.Count, 0, 0, (Texts ?? new Dictionary<string, long>()).Concat(other.Texts ?? new Dictionary<string, long>()).GroupBy(pair => pair.Key).ToDictionary(texts => texts.Key, texts => texts.Sum(pair => pair.Value)));
-        if (Count == 0 || other.Count == 0) return Count == 0 ? other : this;
-        long all = Count + other.Count;
-        double apart = other.Mean - Mean;
-        return new(all, Mean + apart * other.Count / all, Squares + other.Squares + apart * apart * Count * other.Count / all, null);
+        double? weight = (Weight ?? other.Weight) is null ? null : Size + other.Size;
+        if (Texts is not null || other.Texts is not null)
+        {
+            Dictionary<string, long> texts = (Texts ?? new Dictionary<string, long>()).Concat(other.Texts ?? new Dictionary<string, long>()).GroupBy(pair => pair.Key).ToDictionary(same => same.Key, same => same.Sum(pair => pair.Value));
+            return new(Count + other.Count, 0, 0, texts) { Weight = weight, TextWeights = weight is null ? null : texts.Keys.ToDictionary(text => text, text => SizeOf(text) + other.SizeOf(text)) };
+        }
+        if (Size == 0 || other.Size == 0) return (Size == 0 ? other : this) with { Count = Count + other.Count, Weight = weight };
+        (double all, double apart) = (Size + other.Size, other.Mean - Mean);
+        return new(Count + other.Count, Mean + apart * other.Size / all, Squares + other.Squares + apart * apart * Size * other.Size / all, null) { Weight = weight };
     }
 }

@@ -62,6 +62,24 @@ internal static class FeatureSums
         }
     }
 
+    /// <summary>The weighted sums of one number of each row (West, 1979). A weight that is missing or negative counts as 0.</summary>
+    public static ColumnSums Weighted(Func<int, double> valueOf, double[] weights)
+    {
+        (long count, double total, double mean, double squares) = (0, 0, 0, 0);
+        for (int row = 0; row < weights.Length; row++)
+        {
+            double value = valueOf(row);
+            count += double.IsNaN(value) ? 0 : 1;
+            if (double.IsNaN(value) || !(weights[row] > 0))
+                continue;
+            double from = value - mean;
+            total += weights[row];
+            mean += from * weights[row] / total;
+            squares += weights[row] * from * (value - mean);
+        }
+        return new(count, mean, squares, null) { Weight = total };
+    }
+
     private static double FirstValue(Table table, int feature)
     {
         for (int r = 0; r < table.Rows; r++)

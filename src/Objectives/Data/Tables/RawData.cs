@@ -34,6 +34,15 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
     /// <summary>The columns in which some number was written with leading zeros, or in quotes that others lack.</summary>
     public IReadOnlyCollection<int> Padded { get; init; } = [];
 
+    /// <summary>The columns whose 0 and 1 stand for false and true. Other columns may have these as <see cref="Words"/>.</summary>
+    public IReadOnlyCollection<int> Truths { get; init; } = [];
+
+    /// <summary>Whether the first column has the names of the rows, as R's <c>write.table</c> writes them.</summary>
+    public bool HasRowNames { get; init; }
+
+    /// <summary>The cells of the outcome's column before a formula compared them with something; null where none has.</summary>
+    public double[]? OutcomeCodes { get; init; }
+
     /// <summary>Whether some cells have no value.</summary>
     public bool HasGaps { get; init; }
 
@@ -75,6 +84,10 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         Words = new Dictionary<int, string[]>(Words) { [column] = words },
         Found = new Dictionary<int, string>(Found) { [column] = Found.GetValueOrDefault(column, $"{Source}: found a factor") },
     };
+
+    /// <summary>Whether a column has only true and false, as texts or by its type.</summary>
+    public bool HasTruths(int column) =>
+        Words.TryGetValue(column, out string[]? words) ? Array.TrueForAll(words, word => SameText.Truth(word) is not null) : Truths.Contains(column);
 
     /// <summary>The cells of a column.</summary>
     public IEnumerable<double> CellsOf(int column)

@@ -66,8 +66,8 @@ public sealed class Table
     /// <summary>Whether some numbers may be NaN, for values that a file does not have.</summary>
     internal bool HasGaps { get; init; }
 
-    /// <summary>A key for each row, which is the same within a cluster of one file; null without <see cref="ColumnOptions.Cluster"/>.</summary>
-    internal long[]? Clusters { get; init; }
+    /// <summary>The clusters, strata and other keys of the rows.</summary>
+    internal RowKeys Keys { get; init; } = RowKeys.None;
 
     /// <summary>Number of rows.</summary>
     public int Rows => Targets.Length / Outputs;
@@ -113,14 +113,12 @@ public sealed class Table
     {
         var targets = new double[rows.Length * Outputs];
         int[] numbers = new int[rows.Length];
-        long[]? clusters = Clusters is null ? null : new long[rows.Length];
         for (int r = 0; r < rows.Length; r++)
         {
             Target(rows[r]).CopyTo(targets.AsSpan(r * Outputs));
             numbers[r] = NumberOf(rows[r]);
-            clusters?[r] = Clusters![rows[r]];
         }
-        return new Table(Source, Columns, features, targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps, Clusters = clusters };
+        return new Table(Source, Columns, features, targets, Lines is null ? null : numbers, Outputs) { Records = numbers, TargetNames = TargetNames, Texts = Texts, Owner = owner, HasGaps = HasGaps, Keys = Keys.Take(rows) };
     }
 
     /// <summary>Copies all features, row after row, rounded to 32 bits.</summary>
@@ -162,7 +160,10 @@ public sealed class Table
 
     /// <summary>The same rows with other features.</summary>
     internal Table With(IReadOnlyList<string> columns, Numbers features) =>
-        new(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps, Clusters = Clusters };
+        new(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps, Keys = Keys };
+
+    /// <summary>The same rows with so many targets each, all of them NaN.</summary>
+    internal Table WithUnknownTargets(int outputs) => new(Source, Columns, _features, [.. Enumerable.Repeat(double.NaN, Rows * outputs)], Lines, outputs) { Records = Records };
 
     /// <summary>Divides every feature by a number, in place.</summary>
     internal void Divide(double by) => _features = _features.DividedBy(by);

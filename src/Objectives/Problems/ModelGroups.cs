@@ -1,0 +1,190 @@
+using Gossip.Core;
+using Gossip.Objectives.Formulas;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Objectives.Shares;
+
+/// <summary>
+/// The groups of rows whose sums leave a site for one model. The first table and the gradient split the training rows by class, and by
+/// each indicator: a level, or a value of a column or term that has only two. A Hessian splits them by each pair of indicators.
+/// </summary>
+internal sealed class ModelGroups
+{
+    /// <summary>With more indicators, each is still split by class, but they are not compared with each other.</summary>
+    public const int MostIndicators = 2000;
+
+    private readonly Table _training;
+    private readonly int _bound;
+
+    /// <param name="training">The training rows, before gaps are filled.</param>
+    /// <param name="terms">The same rows with all levels of a formula's terms; null without a formula.</param>
+    /// <param name="bound">A number above those of all rows in the file.</param>
+    /// <param name="options">What the targets and weights are.</param>
+    public ModelGroups(Table training, Table? terms, int bound, ProblemOptions options)
+    {
+        (_training, _bound) = (training, bound);
+        All = GroupOf("", Enumerable.Range(0, training.Rows));
+        Classes = [.. ClassesOf(options)];
+        List<FeatureValues> features = [.. FeatureValues.Of(training), .. terms is null ? [] : FeatureValues.Of(terms)];
+        features = [.. features.DistinctBy(feature => feature.Name).Where(feature => feature.Name != options.Table.RowWeights)];
+        bool marksGaps = options.Table.Missing == MissingValues.Indicator;
+        Indicators = features.SelectMany(feature => IndicatorsOf(feature, marksGaps));
+        IsWide = features.Count(feature => feature.IsIndicator) > MostIndicators;
+        if (!IsWide)
+            Indicators =
+            [
+                .. Indicators.Where(group => group.Size > 0 && group.Size < All.Size).DistinctBy(group => (group.Size, group.Hash)),
+            ];
+        Observed = [.. features.Where(feature => feature.Gaps.Count > 0).Select(ValuesOf)];
+        Counted = CountedRows(options);
+    }
+
+    /// <summary>The model's name; empty for the only one.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>Whether sums of products of features leave.</summary>
+    public bool HasHessian { get; init; }
+
+    public bool IsWide { get; }
+
+    /// <summary>The training rows.</summary>
+    public RowGroup All { get; }
+
+    /// <summary>The rows of each class, or of each value of an outcome that has two.</summary>
+    public RowGroup[] Classes { get; }
+
+    public IEnumerable<RowGroup> Indicators { get; }
+
+    /// <summary>For each column whose gaps are filled, the rows that have a value.</summary>
+    public RowGroup[] Observed { get; }
+
+    /// <summary>The rows that the fit learns from, where weights of 0 or strata of one row leave others out; else null.</summary>
+    public RowGroup? Counted { get; }
+
+    /// <summary>Each indicator by class.</summary>
+    public IEnumerable<RowGroup> ByClass => Indicators.SelectMany(indicator => Classes.Select(indicator.And));
+
+    /// <summary>Each pair of indicators, if a Hessian leaves.</summary>
+    public IEnumerable<RowGroup> Pairs =>
+        HasHessian && !IsWide ? Indicators.SelectMany((one, k) => Indicators.Skip(k + 1).Select(one.And)) : [];
+
+    /// <summary>The group of some training rows, by their places in the table.</summary>
+    private RowGroup GroupOf(string name, IEnumerable<int> rows) => RowGroup.Of(name, rows.Select(_training.NumberOf), _bound);
+
+    private RowGroup ValuesOf(FeatureValues feature) => All.Without(GroupOf("", feature.Gaps), $"a value of {feature.Name}");
+
+    private IEnumerable<RowGroup> IndicatorsOf(FeatureValues feature, bool marksGaps)
+    {
+        RowGroup? observed = feature.Gaps.Count > 0 ? ValuesOf(feature) : null;
+        if (marksGaps && observed is not null)
+        {
+            yield return observed;
+            yield return GroupOf($"{feature.Name}={FeatureMap.Gap}", feature.Gaps);
+        }
+        if (!feature.IsIndicator)
+            yield break;
+        bool isLevel = feature.Name.Contains('=');
+        RowGroup marked = GroupOf(isLevel ? feature.Name : $"{feature.Name}={Key.Text(feature.Marker)}", feature.Marked);
+        yield return marked;
+        // The other rows of a level are those of other levels.
+        if (!isLevel)
+            yield return (observed ?? All).Without(marked, $"{feature.Name}={Key.Text(feature.Other)}");
+    }
+
+    private IEnumerable<RowGroup> ClassesOf(ProblemOptions options)
+    {
+        IEnumerable<int> rows = Enumerable.Range(0, _training.Rows);
+        for (int output = 0; output < _training.Outputs; output++)
+        {
+            string name = options.Table.Formula?.Response switch
+            {
+                { Kind: ExpressionKind.Operator } comparison => $"({comparison})",
+                { } response => response.Text,
+                null => _training.TargetNames.ElementAtOrDefault(output) ?? "the target",
+            };
+            double[] targets = [.. rows.Select(row => _training.Target(row)[output])];
+            if (options.Table.AdmitsProportions && !Array.TrueForAll(targets, double.IsInteger))
+            {
+                yield return GroupOf("a success", rows.Where(row => targets[row] > 0));
+                yield return GroupOf("a failure", rows.Where(row => targets[row] < 1));
+            }
+            else if ((options.HasLabels && Array.TrueForAll(targets, double.IsInteger)) || !targets.Distinct().Skip(2).Any())
+            {
+                foreach (IGrouping<double, int> same in rows.GroupBy(row => targets[row]))
+                    yield return GroupOf($"{name}={_training.Texts?[(int)same.Key] ?? Key.Text(same.Key)}", same);
+            }
+        }
+    }
+
+    /// <summary>A row that is alone in its stratum adds nothing to Cox's sums.</summary>
+    private RowGroup? CountedRows(ProblemOptions options)
+    {
+        int weights = _training.Columns.ToList().IndexOf(options.Table.RowWeights!);
+        int[] rows = [.. Enumerable.Range(0, _training.Rows).Where(row => weights < 0 || _training.At(row, weights) != 0)];
+        if (_training.Keys.Strata is { } strata)
+            rows = [.. rows.GroupBy(row => strata[row]).Where(stratum => stratum.Count() > 1).SelectMany(stratum => stratum)];
+        return rows.Length == _training.Rows ? null : GroupOf("a weight in the fit", rows);
+    }
+}
+
+/// <summary>Which rows have which value of a feature, as long as it has at most two.</summary>
+internal sealed class FeatureValues(string name)
+{
+    private bool _hasMore;
+
+    public string Name => name;
+
+    /// <summary>The first value that is not 0.</summary>
+    public double Marker { get; private set; }
+
+    /// <summary>The other value.</summary>
+    public double Other { get; private set; }
+
+    /// <summary>The rows with the <see cref="Marker"/>.</summary>
+    public List<int> Marked { get; } = [];
+
+    /// <summary>The rows without a value.</summary>
+    public List<int> Gaps { get; } = [];
+
+    /// <summary>Whether the feature has a value other than 0, and at most two values.</summary>
+    public bool IsIndicator => !_hasMore && Marked.Count > 0;
+
+    private int Others { get; set; }
+
+    /// <summary>All features of a table, in one pass over its entries.</summary>
+    public static FeatureValues[] Of(Table table)
+    {
+        FeatureValues[] features = [.. table.Columns.Select(name => new FeatureValues(name))];
+        double[] dense = new double[table.Sparse is null ? table.Width : 0];
+        int[] all = [.. Enumerable.Range(0, dense.Length)];
+        for (int row = 0; row < table.Rows; row++)
+        {
+            if (table.Sparse is null)
+                table.CopyRow(row, dense);
+            ReadOnlySpan<int> columns = table.Sparse is null ? all : table.Sparse.ColumnsOf(row);
+            ReadOnlySpan<double> entries = table.Sparse is null ? dense : table.Sparse.ValuesOf(row);
+            for (int e = 0; e < entries.Length; e++)
+                features[columns[e]].Add(row, entries[e]);
+        }
+        foreach (FeatureValues feature in features)
+            feature._hasMore |= feature.Others > 0 && feature.Marked.Count + feature.Others + feature.Gaps.Count < table.Rows;
+        return features;
+    }
+
+    private void Add(int row, double value)
+    {
+        if (double.IsNaN(value))
+            Gaps.Add(row);
+        else if (value == 0 || _hasMore)
+            return;
+        else if (Marked.Count == 0 || value == Marker)
+        {
+            Marker = value;
+            Marked.Add(row);
+        }
+        else if (Others++ == 0)
+            Other = value;
+        else
+            _hasMore = value != Other;
+    }
+}
