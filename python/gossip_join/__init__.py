@@ -12,10 +12,11 @@ from contextlib import ExitStack
 from types import TracebackType
 from typing import Any
 
-import gossip
 import torch
 from torch.optim.optimizer import register_optimizer_step_post_hook, register_optimizer_step_pre_hook
 
+from . import host
+from .inputs import Inputs
 from .node import Node, plain
 from .optimizers import Optimizers
 from .ranks import Ranks
@@ -53,7 +54,7 @@ class Peer:
     def index(self) -> int:
         """This peer's number, from 0, which no other present peer has. Add it to a seed, so that peers read different batches."""
         if self._place is None:
-            raise gossip.Error("peer.index: found a peer that has not joined yet, expected it inside the block")
+            raise host.Error("peer.index: found a peer that has not joined yet, expected it inside the block")
         return self._place[0]
 
     def sampler(self, dataset: Sized, seed: int = 0) -> Shard:
@@ -63,7 +64,7 @@ class Peer:
     def step(self) -> None:
         """Counts a step that no optimizer has announced: an update by hand, or the replay of a CUDA graph."""
         if not self._is_training:
-            raise gossip.Error("peer.step: found a peer that does not train, expected it inside the block")
+            raise host.Error("peer.step: found a peer that does not train, expected it inside the block")
         self._optimizers.is_captured = False
         if not self._was_announced:
             self._after_update(steps=1)
@@ -72,6 +73,7 @@ class Peer:
     def __enter__(self) -> Peer:
         self._tensors = tensors = Tensors(self._modules, self._optimizers.given)
         self._own_steps, self._allowed, self._was_announced = 0, math.inf, False
+        self._rate: float | None = None
         self._snapshots: list[tuple[str, Snapshot]] = []
         with ExitStack() as stack:
             self._ranks = stack.enter_context(Ranks(self._options))
@@ -81,6 +83,8 @@ class Peer:
             self._obey(until="start")
             self._place = self._index, max(len(self.members), self._index + 1)
             self._watch = Watch(tensors, self._ranks)
+            self._inputs = Inputs(self._modules.values())
+            stack.callback(self._inputs.close)
             self._stack = stack.pop_all()
         # The hooks of all optimizers also find one that a library makes later, or wraps.
         self._hooks = [
@@ -108,15 +112,15 @@ class Peer:
         self._say(f"finish {digest}")
         try:
             self._obey(until="end")
-        except gossip.Error as error:
+        except host.Error as error:
             if changed:
-                raise gossip.Error(f"{error}; the frozen '{changed[0]}' has changed here, and frozen weights never travel") from None
+                raise host.Error(f"{error}; the frozen '{changed[0]}' has changed here, and frozen weights never travel") from None
             raise
 
     def _shards(self) -> list[tuple[int, int]]:
         """The number and the count of this peer, and of this rank within it."""
         if self._place is None:
-            raise gossip.Error("peer.sampler: found it in use before the peer has joined, expected that inside the block")
+            raise host.Error("peer.sampler: found it in use before the peer has joined, expected that inside the block")
         return [self._place, (self._ranks.rank, self._ranks.count)]
 
     def _before_step(self, optimizer: Any, args: object, keywords: object) -> None:
@@ -136,7 +140,10 @@ class Peer:
         if self._watch.after_update(counts=steps > 0, optimizers=self._optimizers.training):
             self._say("replaced")
         if steps > 0 and self._own_steps == 0:
-            self._say(f"gradients {self._tensors.fingerprint_of_gradients()}")
+            self._say(f"inputs {self._inputs.close()}")
+        if steps > 0 and (rate := self._optimizers.rate()) not in (None, self._rate):
+            self._rate = rate
+            self._say(f"rate {rate!r}")
         for _ in range(steps):
             self._own_steps += 1
             self._say("step")
@@ -171,7 +178,7 @@ class Peer:
             self._ahead, self._index = float(clock) - int(own), int(index)
             self.bytes_sent, self.every, self.members = int(sent), float(every), members.split("\t")
         elif word == "error:":
-            raise gossip.Error(rest)
+            raise host.Error(rest)
 
     def _carry_out(self, order: str, fragment: str, offset: int, count: int) -> None:
         if order == "add" and not self._is_training:

@@ -5,9 +5,9 @@ from __future__ import annotations
 import weakref
 from typing import Any
 
-import gossip
 import torch
 
+from . import host
 from .node import notify
 from .tensors import Tensors, trained_by
 
@@ -54,9 +54,14 @@ class Optimizers:
         self.training.update(dict.fromkeys(self.training, 0))
         return steps
 
+    def rate(self) -> float | None:
+        """The largest learning rate of the optimizer that counts. A rate that lies on a GPU is not read, since the loop would wait for it."""
+        rates = [group.get("lr") for group in getattr(self._counting, "param_groups", [])]
+        return max((float(rate) for rate in rates if rate is not None and not getattr(rate, "is_cuda", False)), default=None)
+
     def require_steps_of_graph(self) -> None:
         if self.is_captured:
-            raise gossip.Error("optimizer: found its step in a CUDA graph, whose replays nobody has counted; call peer.step() after each")
+            raise host.Error("optimizer: found its step in a CUDA graph, whose replays nobody has counted; call peer.step() after each")
 
     def _meet(self, optimizer: Any, tensors: Tensors) -> None:
         tensors.look()

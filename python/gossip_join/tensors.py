@@ -8,9 +8,10 @@ import itertools
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-import gossip
 import torch
 from torch import nn
+
+from . import host
 
 _WRAPPERS = (nn.parallel.DistributedDataParallel, nn.DataParallel)
 _WRAPPED = ("_orig_mod", "_checkpoint_wrapped_module")
@@ -27,7 +28,7 @@ def modules_of(model: Any) -> dict[str, Any]:
         modules = {"": model}
     for each in modules.values():
         if not isinstance(each, nn.Module):
-            raise gossip.Error(f"model: found a value of the type {type(each).__name__}, expected a torch.nn.Module, or a list of them")
+            raise host.Error(f"model: found a value of the type {type(each).__name__}, expected a torch.nn.Module, or a list of them")
     return modules
 
 
@@ -42,7 +43,7 @@ def require_pair(modules: dict[str, Any], optimizers: list[Any]) -> None:
     trained = [tensor for optimizer in optimizers for tensor in trained_by(optimizer)]
     masters = (is_master(tensor, weight, sample(weight)) for tensor in trained for weight in narrow)
     if optimizers and (not all(map(trained_by, optimizers)) or (ids.isdisjoint(map(id, trained)) and not any(masters))):
-        raise gossip.Error("optimizer: found none of the model's parameters in it, expected the optimizer that trains this model")
+        raise host.Error("optimizer: found none of the model's parameters in it, expected the optimizer that trains this model")
 
 
 def sample(tensor: Any, count: int = 64) -> Any:
@@ -104,8 +105,8 @@ class Tensors:
         self._offsets = [0, *itertools.accumulate(shape.numel() for shape in self._shapes.values())]
         self.weights = self._offsets[len(self.trainable)]
         self.statistics = self._offsets[-1] - self.weights
-        self._frozen_hashes = {name: _hash(tensor) for name, tensor in self.frozen.items()}
-        self.digest = _digest([*(f"{name} {list(shape)}" for name, shape in self._shapes.items()), *self._frozen_hashes.items()])
+        self._frozen_hashes = {name: hash_of(tensor) for name, tensor in self.frozen.items()}
+        self.digest = digest_of([*(f"{name} {list(shape)}" for name, shape in self._shapes.items()), *self._frozen_hashes.items()])
         self.find_masters_in_state(optimizers)
 
     @property
@@ -119,14 +120,14 @@ class Tensors:
         for name, shape in self._shapes.items():
             if name not in found or found[name].shape != shape:
                 now = f"the shape {list(found[name].shape)} of" if name in found else "no"
-                raise gossip.Error(f"model: found {now} '{name}', expected it as at the block's start; change or shard no layer inside")
+                raise host.Error(f"model: found {now} '{name}', expected it as at the block's start; change or shard no layer inside")
             _require_plain(name, found[name])
         self.trainable = {name: found[name] for name in self.trainable}
         self._buffers = {name: found[name] for name in self._buffers}
         self.frozen = {name: tensor for name, tensor in parameters.items() if name not in self._shapes}
         for name, tensor in self.frozen.items():
             if tensor.requires_grad and tensor.grad is not None:
-                raise gossip.Error(
+                raise host.Error(
                     f"model: found gradients for '{name}', which was frozen or absent at the block's start and so never travels; "
                     "let it require gradients at the start and freeze it inside, or begin a new block"
                 )
@@ -199,18 +200,12 @@ class Tensors:
             if not tensor.is_contiguous():
                 tensor.copy_(row.view(tensor.shape))
 
-    def fingerprint_of_gradients(self) -> str:
-        """Equal for equal batches, since it rounds away the last bits, in which GPUs differ. Empty where there are no gradients."""
-        gradients = [tensor.grad for tensor in self.trainable.values() if tensor.grad is not None and not tensor.grad.is_sparse]
-        samples = [sample(gradient, 8).to("cpu", torch.bfloat16) for gradient in gradients[:: len(gradients) // 8 + 1]]
-        return _digest(each.tolist() for each in samples)[:16] if any(each.any() for each in samples) else ""
-
     def changed_frozen(self) -> tuple[list[str], str]:
         """The frozen tensors that have other numbers than at the start, and a hash of them. Another type is no change."""
-        now = {name: _hash(tensor) for name, tensor in self.frozen.items()}
+        now = {name: hash_of(tensor) for name, tensor in self.frozen.items()}
         was = self._frozen_hashes
         changed = {name: each for name, each in now.items() if name not in was or (each[0] == was[name][0] and each != was[name])}
-        return list(changed), _digest(changed.items()) if changed else ""
+        return list(changed), digest_of(changed.items()) if changed else ""
 
     def _take_from(self, optimizer: Any) -> None:
         """Adds what an optimizer trains beside the modules."""
@@ -255,7 +250,7 @@ class Tensors:
 def _require_plain(name: str, tensor: Any) -> None:
     is_sharded = type(tensor.data) is not torch.Tensor or any(getattr(tensor, mark, None) is not None for mark in _SHARDED)
     if is_sharded or tensor.is_meta or not tensor.is_floating_point():
-        raise gossip.Error(f"model: found '{name}', which is complex, sharded or not loaded; expected plain floating-point weights")
+        raise host.Error(f"model: found '{name}', which is complex, sharded or not loaded; expected plain floating-point weights")
 
 
 def _pinned(count: int) -> Any:
@@ -263,11 +258,11 @@ def _pinned(count: int) -> Any:
     return torch.empty(count, dtype=torch.float32, device="cpu", pin_memory=True)
 
 
-def _hash(tensor: Any) -> tuple[str, str]:
+def hash_of(tensor: Any) -> tuple[str, str]:
     """The type and shape of a tensor, and the hash of its bytes."""
     numbers = tensor.detach().cpu().reshape(-1).view(torch.uint8).numpy().data
     return f"{tensor.dtype} {list(tensor.shape)}", hashlib.sha256(numbers).hexdigest()
 
 
-def _digest(lines: Iterable[object]) -> str:
+def digest_of(lines: Iterable[object]) -> str:
     return hashlib.sha256("\n".join(map(str, lines)).encode()).hexdigest()

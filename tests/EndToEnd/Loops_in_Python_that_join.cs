@@ -20,16 +20,32 @@ public sealed partial class Loops_in_Python_that_join : IDisposable
         string output = Run(2, "shapes.py", "followed", "torch");
         ShouldAgree(output);
         RowsIn(output).Distinct().Order().ShouldBe(Enumerable.Range(0, 9));
-        output.ShouldNotContain("same gradients");
+        output.ShouldNotContain("same batches");
     }
 
     [FullFact]
-    public void Hear_of_equal_batches_and_lose_nothing_to_an_old_checkpoint()
+    public void Lose_nothing_to_an_old_checkpoint()
     {
         string output = Run(2, "shapes.py", "resumed", "torch");
         ShouldAgree(output);
-        output.ShouldContain("computes the same gradients as this peer");
         output.ShouldContain("this peer's weights have jumped, as when a checkpoint is loaded");
+    }
+
+    [FullFact]
+    public void Hear_of_equal_batches_in_spite_of_dropout_and_of_unlike_learning_rates()
+    {
+        string output = Run(2, "shapes.py", "equal_batches", "torch");
+        output.ShouldContain("reads the same batches as this peer");
+        output.ShouldContain("the learning rate is 0.001 here and 0.01 at p1");
+    }
+
+    [FullFact]
+    public void Hear_nothing_with_equal_gradients_of_other_batches_and_the_schedule_of_the_manual()
+    {
+        string output = Run(2, "shapes.py", "clipped", "torch");
+        ShouldAgree(output);
+        output.ShouldNotContain("same batches");
+        output.ShouldNotContain("learning rate");
     }
 
     [FullFact]

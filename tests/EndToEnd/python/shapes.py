@@ -76,7 +76,7 @@ def followed():
 
 
 def resumed():
-    """The peers continue a run with equal gradients, and one of them then loads an old checkpoint."""
+    """The peers continue a run, and one of them then loads an old checkpoint."""
     model = ones(torch.bfloat16)
     optimizer = torch.optim.SGD(model.parameters(), 0.001)
     with gossip.join(model, optimizer, steps=1000) as peer:
@@ -89,6 +89,37 @@ def resumed():
             assert peer.index == 1 or model["w"].min() == 1
     assert model["w"].min() == 1
     report(model["w"])
+
+
+def equal_batches():
+    """Dropout differs, and only one peer's model is TorchScript."""
+    model = nn.Sequential(nn.Dropout(0.5), nn.Linear(64, 16))
+    model = torch.jit.script(model) if copy_number else model
+    optimizer = torch.optim.SGD(model.parameters(), 0.01 if copy_number else 0.001)
+    with gossip.join(model, optimizer) as peer:
+        torch.manual_seed(1 + peer.index)
+        for _ in until_mixed(peer, 20):
+            optimizer.zero_grad()
+            model(torch.ones(4, 64)).square().mean().backward()
+            optimizer.step()
+
+
+def clipped():
+    """Clipping makes all gradients equal. The peers evaluate on common rows first."""
+    model = nn.Linear(64, 16)
+    optimizer = torch.optim.SGD(model.parameters(), 0.01)
+    with gossip.join(model, optimizer) as peer:
+        schedule = torch.optim.lr_scheduler.LambdaLR(optimizer, lambda _: (1 + math.cos(math.pi * min(1, peer.steps / 200))) / 2)
+        with torch.no_grad():
+            model(torch.ones(4, 64))
+        while peer.steps < 200:
+            optimizer.zero_grad()
+            model(torch.full((4, 64), 1.0 + peer.index)).sum().backward()
+            nn.utils.clip_grad_value_(model.parameters(), 0.01)
+            optimizer.step()
+            schedule.step()
+            time.sleep(0.003)
+    report(model.weight)
 
 
 def restored():

@@ -92,8 +92,80 @@ public class The_start_and_the_end_of_peers
         world.RunUntil(() => world.Now > metAt && (!hasHeardIt || late.Node.Phase == PeerPhase.Adopting));
         first.IsDead = true;
         world.RunToEnd();
+        late.AtStart.ShouldAllBe(x => x == 5);
         late.Notices.ShouldContain(line => line.Contains("a new run begins, from this peer's own weights"));
         first.Notices.ShouldNotContain(line => line.Contains("a new run begins"));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Keep_all_their_own_weights_where_the_donor_dies_half_way(bool hasTrained)
+    {
+        SimulatedPeers world = new(1) { Rate = Model / 8 };
+        Loop donor = world.Add(1, 1, 100_000);
+        world.RunUntil(() => donor.Node.Steps > 10);
+        Loop late = world.Add(hasTrained ? 1 : 5, 1, 4000);
+        if (hasTrained)
+        {
+            world.RunUntil(() => late.Node.Steps > 10);
+            Array.Fill(late.X, 5);
+            late.Call(node => node.Replace());
+        }
+        world.RunUntil(() => donor.Uploaded > Model / 2);
+        donor.IsDead = true;
+        world.RunToEnd();
+        // Before it took the donor's model, a running exchange may have moved one fragment.
+        late.X.ShouldAllBe(x => x > 2);
+        late.Notices.ShouldContain(line => line.Contains("own weights"));
+    }
+
+    /// <summary>Peer k ends with 2ᵏ in all places, so a number of the mean tells whose weights are in it.</summary>
+    [Fact]
+    public void End_with_the_mean_of_one_set_of_peers_whoever_dies_stalls_or_is_not_finite()
+    {
+        for (ulong seed = 0; seed < (Effort.IsLong ? 3000ul : 60); seed++)
+        {
+            SimulatedPeers world = new(seed) { Latency = 0.05, Rate = Model / 2, Losses = seed % 4 == 0 ? 0.03 : 0 };
+            Loop[] loops = [.. Enumerable.Range(0, 4).Select(_ => world.Add(0, 4, 5, every: 1e9))];
+            foreach ((int k, Loop loop) in loops.Index())
+                loop.Train = x => Array.Fill(x, 1 << k);
+            Loop victim = loops[(int)(4 * world.Uniform())];
+            if (seed % 3 == 0)
+                victim.Train += x => x[1234] = float.NaN;
+            world.RunUntil(() => loops.Any(loop => loop.Node.Phase >= PeerPhase.Finished));
+            (double from, double length) = (world.Now + 4 * world.Uniform(), 30 * world.Uniform());
+            if (seed % 3 == 1)
+                world.After(from - world.Now, () => victim.IsDead = true);
+            if (seed % 3 == 2)
+                world.Reaches = (a, b) => world.Now < from || world.Now > from + length || (a != victim && b != victim);
+            world.RunToEnd();
+
+            float own = 1 << Array.IndexOf(loops, victim);
+            foreach (Loop loop in loops.Where(loop => !loop.IsDead))
+                loop.X.Distinct().ShouldHaveSingleItem($"seed {seed}").ShouldBeOneOf([15f / 4, (15 - own) / 3, own], $"seed {seed}");
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Tell_of_a_newcomer_that_begins_its_schedule_anew(bool followsClock)
+    {
+        SimulatedPeers world = new(1);
+        Loop first = Add();
+        world.RunUntil(() => first.Node.Steps > 320);
+        Add();
+        world.RunToEnd();
+        world.Loops.ShouldAllBe(loop => loop.Notices.Any(line => line.Contains("learning rate")) != followsClock);
+
+        Loop Add()
+        {
+            Loop loop = world.Add(1, 1, 0, seconds: 0.05, lead: 8);
+            loop.GoesOn = () => loop.Node.Clock < 400;
+            loop.Train = _ => loop.Node.UseRate(1 + Math.Cos(Math.PI * (followsClock ? loop.Node.Clock : loop.Node.Steps) / 400));
+            return loop;
+        }
     }
 
     [Fact]

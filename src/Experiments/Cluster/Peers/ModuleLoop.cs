@@ -52,11 +52,18 @@ internal sealed class ModuleLoop : IPeerDriver, IDisposable
     /// <summary>The steps of this loop.</summary>
     public long Steps { get; private set; }
 
-    /// <summary>Tells the node of a step, carries out the orders that have arrived, and waits while the loop leads too far.</summary>
-    public void Step(CancellationToken stop)
+    /// <summary>Tells the node of a step and its learning rate, carries out the orders that have arrived, and waits while the loop leads too far.</summary>
+    public void Step(double rate, CancellationToken stop)
     {
         Steps++;
-        _events.Add(node => node.Step(), stop);
+        _events.Add(
+            node =>
+            {
+                node.UseRate(rate);
+                node.Step();
+            },
+            stop
+        );
         for (int waiting = _orders.Count; waiting > 0; waiting--)
             _orders.Take(stop)();
         while (Steps >= _allowed)

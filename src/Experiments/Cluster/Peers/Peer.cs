@@ -81,7 +81,7 @@ public sealed class Peer : optim.Optimizer
     public override Tensor step(Func<Tensor>? closure = null)
     {
         Tensor loss = _optimizer.step(closure);
-        _loop.Step(_stop);
+        _loop.Step(ParamGroups.Select(group => group.LearningRate).DefaultIfEmpty(double.NaN).Max(), _stop);
         return loss;
     }
 

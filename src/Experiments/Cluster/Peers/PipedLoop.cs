@@ -106,8 +106,11 @@ internal sealed class PipedLoop : IPeerDriver, IDisposable
                 case ["done", var text] when int.TryParse(text, CultureInfo.InvariantCulture, out int fragment):
                     host.Do(node => node.Done(fragment));
                     break;
-                case ["gradients", var fingerprint]:
-                    host.Do(node => node.FirstGradients(fingerprint));
+                case ["rate", var text] when double.TryParse(text, CultureInfo.InvariantCulture, out double rate):
+                    host.Do(node => node.UseRate(rate));
+                    break;
+                case ["inputs", var fingerprint]:
+                    host.Do(node => node.FirstInputs(fingerprint));
                     break;
                 case ["replaced"]:
                     host.Do(node => node.Replace());

@@ -3,20 +3,36 @@ namespace Gossip.Nodes.Engines.Peers;
 /// <summary>Tells the user why a loop does not gain from its peers, each reason once.</summary>
 internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
 {
-    /// <summary>Steps beyond the end of another loop that are no reason yet.</summary>
+    /// <summary>Steps beyond the end of another loop, or at another learning rate, that are no reason yet.</summary>
     private const int Tail = 32;
 
     private readonly HashSet<string> _given = [];
     private readonly Dictionary<string, long> _stepsAtEndOf = [];
+    private readonly Dictionary<string, int> _stepsApartFrom = [];
     private long _stepsWithPartners;
 
-    /// <summary>Compares the fingerprints of the first gradients.</summary>
-    public void OnGradients(string own, PeerStanding other)
+    /// <summary>Compares the fingerprints of the first inputs.</summary>
+    public void OnInputs(string own, PeerStanding other)
     {
-        if (own.Length > 0 && own == other.Gradients && _given.Add("gradients"))
+        if (own.Length > 0 && own == other.Inputs && _given.Add("inputs"))
             driver.Notice(
-                $"{other.Name} computes the same gradients as this peer: both read the same batches, and gain nothing from each other; "
-                    + "add peer.index to the seed inside the block, or give the loader sampler=peer.sampler(dataset)"
+                $"{other.Name} reads the same batches as this peer, so they gain nothing from each other; inside the block, add peer.index "
+                    + "to the seed of whatever draws the batches, or give the loader sampler=peer.sampler(dataset)"
+            );
+    }
+
+    /// <summary>The loop has taken a step beside another one that trains.</summary>
+    public void OnRates(RateHistory own, PeerStanding other)
+    {
+        if (other.Rate is not { } rate || _given.Contains("rates"))
+            return;
+        int steps = _stepsApartFrom[other.Name] = own.IsFarFrom(rate, other.Clock) ? _stepsApartFrom.GetValueOrDefault(other.Name) + 1 : 0;
+        // A loop that leads is earlier at each bend of a common schedule.
+        double lead = settings.Lead is < double.PositiveInfinity and { } bounded ? bounded : 0;
+        if (steps >= Math.Max(Tail, 4 * lead) && _given.Add("rates"))
+            driver.Notice(
+                $"the learning rate is {own.Rate:G2} here and {rate:G2} at {other.Name}, and the larger one disturbs the common model; "
+                    + "let the schedule follow peer.steps"
             );
     }
 

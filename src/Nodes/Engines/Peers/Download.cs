@@ -1,7 +1,7 @@
 namespace Gossip.Nodes.Engines.Peers;
 
 /// <summary>
-/// Replaces a peer's model by a copy: a newcomer's start, or the final mean from peers that have it. Each fragment comes from the donor
+/// Fetches a copy of a model: a newcomer's start, or the final mean from peers that have it. Each fragment comes from the donor
 /// that has least to do, so all donors' links are used.
 /// </summary>
 /// <param name="mirror">The peer's mirror.</param>
@@ -13,9 +13,9 @@ internal sealed class Download(Mirror mirror, Requests requests)
     /// <summary>The fragments whose own numbers are in the mirror, and which nobody is asked for.</summary>
     private readonly Queue<int> _unasked = [];
     private int _next;
-    private int _done;
 
-    public bool IsDone => _done == mirror.Fragments.Count;
+    /// <summary>What has arrived. The peer's own model stays as it is.</summary>
+    public StagedModel Model { get; } = new(mirror);
 
     /// <summary>Whether no donor with finite numbers is left.</summary>
     public bool HasFailed { get; private set; }
@@ -29,7 +29,7 @@ internal sealed class Download(Mirror mirror, Requests requests)
         HasFailed = donors.Length == 0 && (_unasked.Count > 0 || _next < mirror.Fragments.Count);
         while (
             _next < mirror.Fragments.Count
-            && _next - _done < (donors.Length + 1) * Requests.Window
+            && _next - Model.Count < (donors.Length + 1) * Requests.Window
             && mirror.TryRead(_next, _unasked.Enqueue)
         )
             _next++;
@@ -47,10 +47,8 @@ internal sealed class Download(Mirror mirror, Requests requests)
             _unsound.Add(donor);
             _unasked.Enqueue(answer.Fragment);
         }
-        else if (answer.Kind == PeerMessageKind.Same)
-            _done++;
         else
-            mirror.Write(answer.Fragment, numbers, () => _done++);
+            Model.Put(answer.Fragment, numbers);
     }
 
     private int Load(string donor) => requests.CountAt(donor, PeerMessageKind.Fetch);

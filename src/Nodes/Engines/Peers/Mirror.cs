@@ -59,8 +59,8 @@ internal sealed class Mirror(Fragments fragments, IPeerDriver driver)
         }
     }
 
-    /// <summary>Replaces the model's numbers of a fragment that has been read, and goes on with <paramref name="then"/>.</summary>
-    public void Write(int fragment, ReadOnlySpan<float> numbers, Action then)
+    /// <summary>Replaces the model's numbers of a free fragment, and goes on with <paramref name="then"/>.</summary>
+    public void Write(int fragment, ReadOnlySpan<float> numbers, byte[] hash, Action then)
     {
         TryHold(fragment);
         numbers.CopyTo(this[fragment]);
@@ -69,16 +69,11 @@ internal sealed class Mirror(Fragments fragments, IPeerDriver driver)
             Release(fragment);
             then();
         });
-        // Hashing all fragments at the end would keep the node from greeting.
-        if (IsStill)
-            HashOf(fragment);
+        _hashes[fragment] = hash;
     }
 
     /// <summary>The SHA-256 of a fragment that has been read or written.</summary>
     public byte[] HashOf(int fragment) => _hashes[fragment] ??= SHA256.HashData(MemoryMarshal.AsBytes(this[fragment]));
-
-    /// <summary>The hash of all fragments' hashes.</summary>
-    public string HashOfAll() => Convert.ToHexString(SHA256.HashData([.. Enumerable.Range(0, fragments.Count).SelectMany(HashOf)]));
 
     /// <summary>Whether others may take a fragment. Statistics may hold masks of infinities on purpose.</summary>
     public bool IsSound(int fragment) =>

@@ -30,9 +30,12 @@ internal enum PeerMessageKind
     /// <summary>Stands for <see cref="Weights"/> where the asker has the same numbers.</summary>
     Same,
 
-    /// <summary>As <see cref="Fetch"/>, for the fragment's final mean.</summary>
+    /// <summary>As <see cref="Fetch"/>, for the fragment's final mean over the group that the request names.</summary>
     FetchMean,
 
     /// <summary>The sender's loop has taken as many steps as the message's id says.</summary>
     Steps,
+
+    /// <summary>As <see cref="Fetch"/>, for the weights with which the loop has ended. A mean never answers it.</summary>
+    FetchOwn,
 }

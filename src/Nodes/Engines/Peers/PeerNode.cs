@@ -24,6 +24,7 @@ internal sealed class PeerNode
     private readonly Uploads _uploads;
     private readonly Pace _pace;
     private readonly Advice _advice;
+    private readonly RateHistory _rates = new();
     private Download? _download;
     private Ending? _ending;
 
@@ -33,7 +34,7 @@ internal sealed class PeerNode
     private long _lineage;
     private long _requests;
     private double _allowed = double.PositiveInfinity;
-    private string _gradients = "";
+    private string _inputs = "";
     private string _unshared = "";
     private double _greetedAt = double.NegativeInfinity;
     private double _steppedAt = double.NaN;
@@ -87,7 +88,7 @@ internal sealed class PeerNode
     public double Clock => _exchanges.Clock;
 
     /// <summary>Whether its weights are not finite, and have not been replaced by the final mean.</summary>
-    public bool IsBroken => _exchanges.IsBroken && Phase < PeerPhase.Final;
+    public bool IsBroken => (_exchanges.IsBroken || _ending?.IsUnsound == true) && _ending?.Mean.IsApplied != true;
 
     /// <summary>The names of all present peers, this one first.</summary>
     public IEnumerable<string> Members => _roster.Present.Select(peer => peer.Standing.Name).Prepend(_settings.Name);
@@ -120,9 +121,10 @@ internal sealed class PeerNode
             Steps = Steps,
             StepSeconds = (float)_stepSeconds,
             Index = Index,
-            Gradients = _gradients,
+            Inputs = _inputs,
+            Rate = _rates.Rate,
             Unshared = _unshared,
-            Mean = _ending?.Mean ?? "",
+            Mean = _ending?.Mean ?? MeanStanding.None,
             Agrees = _ending?.Agrees == true,
         };
 
@@ -152,13 +154,20 @@ internal sealed class PeerNode
         Advance();
     }
 
-    /// <summary>The loop's first gradients have this fingerprint.</summary>
-    public void FirstGradients(string fingerprint)
+    /// <summary>The loop's first inputs have this fingerprint.</summary>
+    public void FirstInputs(string fingerprint)
     {
-        _gradients = fingerprint;
+        _inputs = fingerprint;
         foreach ((_, PeerStanding other) in _roster.Present)
-            _advice.OnGradients(fingerprint, other);
+            _advice.OnInputs(fingerprint, other);
         Advance();
+    }
+
+    /// <summary>The loop's steps have this learning rate from now on.</summary>
+    public void UseRate(double rate)
+    {
+        if (double.IsFinite(rate) && rate != _rates.Rate)
+            _rates.Change(rate, Clock);
     }
 
     /// <summary>Other weights were loaded into the model. Before anybody has trained, they found the model anew; later, they would set it back.</summary>
@@ -221,7 +230,7 @@ internal sealed class PeerNode
             case PeerMessageKind.Steps:
                 _pace.HearSteps(from, message.Id, Now);
                 break;
-            case PeerMessageKind.Fetch or PeerMessageKind.FetchMean when Phase >= PeerPhase.Ready:
+            case PeerMessageKind.Fetch or PeerMessageKind.FetchMean or PeerMessageKind.FetchOwn when Phase >= PeerPhase.Ready:
                 _uploads.Add(from, message, bytes);
                 break;
             case PeerMessageKind.Weights or PeerMessageKind.Same:
@@ -252,6 +261,8 @@ internal sealed class PeerNode
     {
         foreach ((_, PeerStanding other) in _roster.Present.Where(peer => peer.Standing is { Phase: PeerPhase.Finished, IsBroken: false }))
             _advice.OnTrainingOn(Steps, other, IsAnchor(other));
+        foreach ((_, PeerStanding other) in _roster.Present.Where(peer => peer.Standing.Phase == PeerPhase.Training))
+            _advice.OnRates(_rates, other);
         if (IsMixing && _roster.Present.Count > 0 && _roster.Present.All(peer => _pace.IsMoving(peer.Address, Now)))
             _advice.OnMixing(Exchanges);
     }
@@ -271,7 +282,7 @@ internal sealed class PeerNode
         if (standing.IsBroken && before?.IsBroken != true)
             _driver.Notice($"the weights of {standing.Name} are not finite; the model learns no more from its data");
         _pace.Hear(from, standing, Now);
-        _advice.OnGradients(_gradients, standing);
+        _advice.OnInputs(_inputs, standing);
     }
 
     /// <summary>Does whatever has become possible.</summary>
@@ -287,7 +298,7 @@ internal sealed class PeerNode
             before = Phase;
             Phase = NextPhase();
         } while (Phase != before && Phase != PeerPhase.Left);
-        _uploads.Advance(fragment => _ending?.HasMean(fragment) == true);
+        _uploads.Advance();
         Allow();
         Greet();
     }
@@ -353,7 +364,8 @@ internal sealed class PeerNode
                 _exchanges.Abandon(_ => true);
                 return _mirror.IsIdle ? PeerPhase.Frozen : Phase;
             case PeerPhase.Frozen or PeerPhase.Final:
-                return (_ending ??= new(_mirror, _uploads, _driver, NewRequests)).Advance((Address, Standing), others);
+                _uploads.Ending = _ending ??= new(_mirror, _uploads, _driver, NewRequests);
+                return _ending.Advance((Address, Standing), others);
             default:
                 return Phase;
         }
@@ -420,7 +432,7 @@ internal sealed class PeerNode
     {
         _exchanges.Abandon(_ => true);
         _uploads.Forget(_ => true);
-        (_download, _donor) = (new(_mirror, NewRequests()), donor);
+        (_download, _donor) = (new(_mirror, NewRequests(group: 0)), donor);
         return PeerPhase.Adopting;
     }
 
@@ -438,11 +450,15 @@ internal sealed class PeerNode
         (string Address, PeerStanding Standing)[] donors = running.Length > 0 ? running : all;
         PeerStanding donor = _donor = donors.Length > 0 ? donors[0].Standing : _donor!;
         _download!.Advance(donors.Select(peer => peer.Address));
-        if (!_download.IsDone && !_download.HasFailed)
+        bool hasModel = _download.Model.IsWhole;
+        if (hasModel)
+            _download.Model.Apply();
+        if (!_download.Model.IsApplied && !_download.HasFailed)
             return PeerPhase.Adopting;
-        bool hasModel = _download.IsDone;
         _download = null;
         EndPause();
+        if (!hasModel && _hasStarted)
+            _driver.Notice($"{donor.Name} has gone before it could give its model, so this peer goes on from its own weights");
         if (!hasModel)
             return _hasStarted ? PeerPhase.Training : PeerPhase.Waiting;
         _exchanges.Restart(donor.Lineage == _lineage ? Math.Max(Clock, donor.Clock) : donor.Clock);
@@ -452,7 +468,7 @@ internal sealed class PeerNode
         return _hasStarted ? PeerPhase.Training : PeerPhase.Ready;
     }
 
-    private Requests NewRequests() => new(_mirror, _links, ++_requests);
+    private Requests NewRequests(long group) => new(_mirror, _links, ++_requests, group);
 
     private void Greet()
     {
@@ -463,7 +479,7 @@ internal sealed class PeerNode
         if (
             Now < _greetedAt + GreetEvery
             && _told is { } told
-            && told == standing with { Clock = told.Clock, Steps = told.Steps, StepSeconds = told.StepSeconds }
+            && told == standing with { Clock = told.Clock, Steps = told.Steps, StepSeconds = told.StepSeconds, Rate = told.Rate }
             && told.Steps > 0 == Steps > 0
         )
             return;

@@ -25,16 +25,19 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
     /// <summary>Its number among the peers, from 0; null until its loop begins.</summary>
     public int? Index { get; init; }
 
-    /// <summary>A fingerprint of its first gradients; empty for none.</summary>
-    public string Gradients { get; init; } = "";
+    /// <summary>A fingerprint of the inputs of its first step; empty for none.</summary>
+    public string Inputs { get; init; } = "";
+
+    /// <summary>Its learning rate; null where the loop tells none.</summary>
+    public double? Rate { get; init; }
 
     /// <summary>A hash of what has changed in the part of its model that never travels; empty for nothing.</summary>
     public string Unshared { get; init; } = "";
 
-    /// <summary>The hash of the final mean that it has; empty before.</summary>
-    public string Mean { get; init; } = "";
+    /// <summary>The final mean that it has, or works on.</summary>
+    public MeanStanding Mean { get; init; } = MeanStanding.None;
 
-    /// <summary>Whether all peers that it waits for have the same mean.</summary>
+    /// <summary>Whether its loop has the mean, and all peers that it waits for have the same one.</summary>
     public bool Agrees { get; init; }
 
     /// <summary>Reads what <see cref="ToBytes"/> wrote; null for other bytes.</summary>
@@ -42,7 +45,7 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
     {
         try
         {
-            return bytes.Length <= MostBytes && JsonSerializer.Deserialize<PeerStanding>(bytes) is { Name: { } name } read
+            return bytes.Length <= MostBytes && JsonSerializer.Deserialize<PeerStanding>(bytes) is { Name: { } name, Mean.Hash: not null } read
                 ? read with
                 {
                     Name = ControlCharacters.Show(name),
@@ -67,4 +70,14 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
         string json = JsonSerializer.Serialize(this);
         return Encoding.ASCII.GetBytes(json.PadRight((json.Length + 7) & -8));
     }
+}
+
+/// <summary>What a peer says of a final mean.</summary>
+/// <param name="Group">The <see cref="MeanGroup.Id"/> of its peers; 0 for none.</param>
+/// <param name="Contributors">How many peers' weights are in it.</param>
+/// <param name="Hash">The hash of its numbers; empty until the peer has all of them.</param>
+/// <param name="IsApplied">Whether a mean has replaced the weights of the peer's loop.</param>
+internal sealed record MeanStanding(long Group, int Contributors, string Hash = "", bool IsApplied = false)
+{
+    public static MeanStanding None { get; } = new(0, 0);
 }

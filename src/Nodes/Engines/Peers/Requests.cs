@@ -9,7 +9,8 @@ namespace Gossip.Nodes.Engines.Peers;
 /// <param name="mirror">The peer's mirror.</param>
 /// <param name="links">Carries the requests.</param>
 /// <param name="id">Tells the answers from those to earlier requests.</param>
-internal sealed class Requests(Mirror mirror, IPeerLinks links, long id)
+/// <param name="group">The group whose final mean is asked for; 0 for none.</param>
+internal sealed class Requests(Mirror mirror, IPeerLinks links, long id, long group)
 {
     /// <summary>Requests of one kind that a source gets at a time. Their answers fit its queue.</summary>
     public const int Window = 3;
@@ -38,8 +39,9 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id)
     public bool TryClose(string source, in PeerMessage answer, ReadOnlySpan<byte> bytes, out ReadOnlySpan<float> numbers)
     {
         numbers = default;
-        if (answer.Id != id || !_open.Remove((source, answer.Fragment)))
+        if (!_open.TryGetValue((source, answer.Fragment), out PeerMessageKind kind) || answer.Id != IdOf(kind))
             return false;
+        _open.Remove((source, answer.Fragment));
         Watch(source, FirstPatience);
         Span<float> own = mirror[answer.Fragment];
         if (answer.Kind == PeerMessageKind.Same)
@@ -77,6 +79,12 @@ internal sealed class Requests(Mirror mirror, IPeerLinks links, long id)
 
     private void Watch(string source, double patience) => _watches[source] = (mirror.Now + patience, patience, links.BytesFrom(source));
 
-    private void Send(string source, int fragment) =>
-        links.TrySend(source, new(_open[(source, fragment)], fragment, id), mirror.HashOf(fragment));
+    /// <summary>A late answer with a fragment's mean must not pass for the source's own weights.</summary>
+    private long IdOf(PeerMessageKind kind) => 2 * id + (kind == PeerMessageKind.FetchMean ? 1 : 0);
+
+    private void Send(string source, int fragment)
+    {
+        PeerMessageKind kind = _open[(source, fragment)];
+        links.TrySend(source, new(kind, fragment, IdOf(kind)), [.. BitConverter.GetBytes(group), .. mirror.HashOf(fragment)]);
+    }
 }
