@@ -312,8 +312,6 @@ def _reason(error):
     """What went wrong and where, in one line."""
     places = [place for place in traceback.extract_tb(error.__traceback__) if place.filename != __file__ and "-packages" not in place.filename]
     where = f" ({os.path.basename(places[-1].filename)}, line {places[-1].lineno})" if places else ""
-    if type(error).__name__ == "OutOfMemoryError":
-        return f"{device} is out of memory{where}; take smaller batches, or from_torch(..., together=1), or more devices. 'gossip doctor' checks the devices"
     return " ".join(f"{type(error).__name__}: {error}{where}".split())
 
 
@@ -367,12 +365,13 @@ def differences(loss, x):
     return slopes
 
 
-def from_torch(module, loss, loader, optimizer=None, together=None, training: bool = False):
+def from_torch(module, loss, loader, optimizer=None, together=None, training: bool = False, test: Any = None):
     """Models of a PyTorch module with loss(outputs, targets). The rows that a DataLoader's sampler allows are dealt out to the nodes; a list has a loader
     for each node. A batch is a pair, or a dict that is given to the module by name. Its targets are then its "labels", and loss may be None for outputs.loss.
 
-    A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics for measuring and saving
-    are then computed from the node's rows. The run's folder gets model.pt, the module's state_dict.
+    A batch follows from seed, node and draw. With `training`, so does dropout, and BatchNorm uses the batch; its statistics are then computed from
+    batches of all nodes, the same for measuring and for saving. Layers that you keep in evaluation mode stay untouched. The run's folder gets model.pt,
+    the module's state_dict. The rows of the loader `test` give test_loss and test_accuracy.
 
     With an optimizer, such as lambda parameters: torch.optim.SGD(parameters, lr=0.1), nodes take all steps of a local round on their device, and begin
     each round with a new one (method.local.optimizer: program), which continues the last with method.local.state: keep. `together` is how many nodes take their steps in one batch, by torch.func.vmap; without
@@ -381,9 +380,14 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     from torch.utils.data import TensorDataset, default_collate
     if isinstance(optimizer, torch.optim.Optimizer):
         raise TypeError("optimizer: found an optimizer, expected a function that makes one from parameters; gossip.join takes the optimizer of your own loop")
+    if test is not None and not hasattr(test, "dataset"):
+        raise TypeError(f"test: found a {type(test).__name__}, expected a DataLoader")
+    modes = _modes_of(module)
     module.to(device).eval()
     if device.startswith("cuda"):
         _prepare_cuda(module, training)
+    if device != "cpu":
+        _check_device()
     if hasattr(torch.backends, "mha"):
         torch.backends.mha.set_fastpath_enabled(False)    # it has no slopes where nodes are trained together
     parameters = {name: value for name, value in module.named_parameters() if value.requires_grad}
@@ -407,7 +411,8 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     def descend(node: int, draw: int, inputs: Any, targets: Any) -> None:
         """Adds the gradient of a batch to .grad. Checkpointing acts only in parts that are in training mode."""
         torch.manual_seed(int(np.random.default_rng([seed, node, draw % 2 ** 63, 1]).integers(2 ** 63)))
-        module.train(training)
+        if training:
+            modes.train()
         for part in checkpointed:
             part.training = True
         loss_of(outputs_of(inputs), targets).backward()
@@ -430,7 +435,56 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         for value, new in zip(parameters.values(), sent(x)):
             value.data = new
 
-    made: list = []
+    statistics = _Statistics(modes.adapting() if training else [])
+    tested: dict = {}
+
+    def batch_of(source: Any, rows: Any) -> Any:
+        data = _rows_of(source)[0]
+        if type(data) is TensorDataset and source.collate_fn is default_collate:    # the same, without a look at each row
+            inputs, targets = (tensor[torch.from_numpy(rows).to(tensor.device)] for tensor in data.tensors)
+        else:
+            batch = source.collate_fn([data[int(row)] for row in rows])
+            inputs, targets = (batch, batch.get("labels")) if hasattr(batch, "items") else batch
+        return on_device(inputs), on_device(targets)
+
+    def sums_of(source: Any, rows: Any) -> Tuple[float, float]:
+        """The summed loss of some rows, and how many of them are classified rightly."""
+        inputs, targets = batch_of(source, rows)
+        outputs = outputs_of(inputs)
+        scores = getattr(outputs, "logits", outputs)
+        is_classifier = torch.is_tensor(scores) and torch.is_tensor(targets) and scores.dim() == 2 and targets.dim() == 1 and not targets.is_floating_point()
+        return float(loss_of(outputs, targets)) * len(rows), int((scores.argmax(1) == targets).sum()) if is_classifier else math.nan
+
+    passes: dict = {}
+
+    def score(source: Any, rows: Any) -> Tuple[float, float]:
+        """The loss and the accuracy of some rows of a loader. A pass takes a few batches, and half as many rows whenever the GPU is full."""
+        batch, row_bytes = _rows_of(source)[3], _bytes_in(batch_of(source, rows[:1])[0])
+        passes.setdefault(source, min(512, 16 * batch, max(2 * batch, (2 ** 21 if device == "cpu" else 2 ** 17) // max(1, row_bytes))))
+        while True:
+            try:
+                with torch.no_grad():
+                    sums = [sums_of(source, some) for some in np.array_split(rows, -(-len(rows) // passes[source]))]
+                return sum(total for total, _ in sums) / len(rows), sum(right for _, right in sums) / len(rows)
+            except RuntimeError as error:
+                if "out of memory" not in str(error) or passes[source] == 1:
+                    raise
+                passes[source] //= 2
+
+    @functools.cache
+    def all_nodes() -> list:
+        """A site may lack the loaders of the others."""
+        return [Network(node) for node in range(nodes) if not isinstance(loader, (list, tuple)) or node < len(loader) and loader[node] is not None]
+
+    def prepare(x: Any) -> bytes:
+        """Gives the module the weights x and their statistics, which depend on nothing else. Returns a hash of x, where anything needs it."""
+        put(x)
+        key = hashlib.sha256(np.ascontiguousarray(_joined(x))).digest() if statistics.layers or test is not None else b""
+        if statistics.layers:
+            draws = range(min(32, max(2, 128 // len(all_nodes()))))
+            statistics.fit(key, (functools.partial(outputs_of, model.drawn(draw)[0]) for draw in draws for model in all_nodes()))
+        module.eval()
+        return key
 
     class Network:
         dtype = "float32" if is_single else "float64"
@@ -438,11 +492,10 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
         def __init__(self, node):
             is_own = isinstance(loader, (list, tuple))
             self.node, self.loader = node, loader[node] if is_own else loader
-            self.data, rows, weights, self.batch = _rows_of(self.loader)
+            _, rows, weights, self.batch = _rows_of(self.loader)
             share = slice(None) if is_own else slice(node, None, nodes)
             self.own, self.weights = rows[share], None if weights is None else weights[share] / weights[share].sum()
             self.rows = len(self.own)
-            made.append(self)
             if self.rows == 0:
                 raise ValueError(f"the loader has {len(rows)} rows, and none is left for this node")
 
@@ -450,19 +503,13 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             return begin
 
         def take(self, rows):
-            data = self.data
-            if type(data) is TensorDataset and self.loader.collate_fn is default_collate:    # the same, without a look at each row
-                inputs, targets = (tensor[torch.from_numpy(rows).to(tensor.device)] for tensor in data.tensors)
-            else:
-                batch = self.loader.collate_fn([data[int(row)] for row in rows])
-                inputs, targets = (batch, batch.get("labels")) if hasattr(batch, "items") else batch
-            return on_device(inputs), on_device(targets)
+            return batch_of(self.loader, rows)
 
         def drawn(self, draw):
             return self.take(np.random.default_rng([seed, self.node, draw]).choice(self.own, self.batch, p=self.weights))
 
         def loss(self, x, draw):
-            self.prepare(x)
+            prepare(x)
             with torch.no_grad():
                 inputs, targets = self.drawn(draw)
                 return loss_of(outputs_of(inputs), targets)
@@ -485,34 +532,17 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
             slopes = torch.autograd.grad(vmap(one)(copies, *self.take(self.own[rows])).sum(), copies, allow_unused=True)
             return {name: (torch.zeros_like(copy) if slope is None else slope).cpu().numpy() for name, copy, slope in zip(parameters, copies, slopes)}
 
-        def prepare(self, x: Any, models: Any = None) -> None:
-            """Gives the module the weights x. Where BatchNorm trains, its statistics become those of some batches of these models' rows."""
-            put(x)
-            for norm in norms if training else []:
-                norm.reset_running_stats()
-                norm.momentum, norm.training = None, True
-            with torch.no_grad():
-                for draw in range(32 if training and norms else 0):
-                    for model in models or [self]:
-                        outputs_of(model.drawn(draw)[0])
-            module.eval()
-
         def measure(self, x):
-            self.prepare(x)
+            key = prepare(x)
             rows = self.own if self.weights is None else np.random.default_rng([seed, self.node]).choice(self.own, self.rows, p=self.weights)
-            total, right = 0.0, 0
-            with torch.no_grad():
-                for some in np.array_split(rows, -(-self.rows // min(512, 16 * self.batch))):
-                    inputs, targets = self.take(some)
-                    outputs = outputs_of(inputs)
-                    total += float(loss_of(outputs, targets)) * len(some)
-                    scores = getattr(outputs, "logits", outputs)
-                    is_classifier = torch.is_tensor(scores) and torch.is_tensor(targets) and scores.dim() == 2 and targets.dim() == 1 and not targets.is_floating_point()
-                    right += int((scores.argmax(1) == targets).sum()) if is_classifier else math.nan
-            return {"loss": total / self.rows, "accuracy": right / self.rows}
+            measured = dict(zip(("loss", "accuracy"), score(self.loader, rows)))
+            if test is not None and key not in tested:    # all nodes are asked at the same x
+                tested.clear()
+                tested[key] = dict(zip(("test_loss", "test_accuracy"), score(test, _rows_of(test)[1])))
+            return {**measured, **tested.get(key, {})}
 
         def save(self, x: Any, folder: str) -> None:
-            self.prepare(x, made)
+            prepare(x)
             torch.save({name: value.cpu().clone() if torch.is_tensor(value) else value for name, value in module.state_dict().items()}, os.path.join(folder, "model.pt"))
 
     if optimizer is None:
@@ -577,6 +607,86 @@ def _prepare_cuda(module: Any, training: bool) -> None:
     torch.backends.cudnn.deterministic = not torch.backends.cudnn.benchmark
     if not training and any(isinstance(part, torch.nn.RNNBase) for part in module.modules()):
         torch.backends.cudnn.enabled = False    # it refuses to go back through a recurrent layer in evaluation mode
+
+
+@functools.cache
+def _check_device() -> None:
+    """Compares the gradient of a small network on the device with the host's."""
+    import torch
+
+    def gradient_on(place: str) -> Any:
+        weights = torch.linspace(-1, 1, 64).view(8, 8).to(place).requires_grad_()
+        (torch.eye(8).to(place) @ weights).tanh().sum().backward()
+        return weights.grad.cpu()
+
+    if not torch.allclose(gradient_on(device), gradient_on("cpu"), atol=0.05):
+        raise RuntimeError(f"{device} computes another gradient than the host")
+
+
+def _bytes_in(batch: Any) -> int:
+    return sum(map(_bytes_in, batch.values())) if hasattr(batch, "items") else int(getattr(batch, "nbytes", 0))
+
+
+class _Modes:
+    """Which layers of a module train. The user keeps a layer in evaluation mode by layer.eval() in a module that trains, or by a method `train` of their own."""
+
+    def __init__(self, module: Any) -> None:
+        self.module = module
+        self.kept = [part for part in module.modules() if module.training and not part.training]
+
+    def train(self) -> None:
+        self.module.train()
+        for part in self.kept:
+            part.training = False
+
+    def adapting(self) -> List[Any]:
+        """The layers whose buffers may change in training mode. A momentum of 0 freezes those of BatchNorm."""
+        self.train()
+        found = [part for part in self.module.modules() if part.training and getattr(part, "momentum", None) != 0 and list(part.buffers(recurse=False))]
+        self.module.eval()
+        return found
+
+
+_modes_of = functools.cache(_Modes)    # from_torch leaves a module in evaluation mode, and may be called again for it
+
+
+class _Statistics:
+    """The buffers that training changes, such as those of BatchNorm. They are fitted anew for each x, so every copy of the program gets the same ones."""
+
+    def __init__(self, layers: List[Any]) -> None:
+        self.layers = layers
+        self.first = self.read()
+        self.key, self.fitted = b"", self.first
+
+    def read(self) -> List[Dict[str, Any]]:
+        return [{name: value.clone() for name, value in layer.named_buffers(recurse=False)} for layer in self.layers]
+
+    def write(self, buffers: List[Dict[str, Any]]) -> None:
+        for layer, own in zip(self.layers, buffers):
+            for name, value in own.items():
+                setattr(layer, name, value.clone())
+
+    def fit(self, key: bytes, passes: Any) -> None:
+        """Gives the layers the statistics of some passes, which are functions. Those of the last key are kept."""
+        import torch
+        if key == self.key:
+            return self.write(self.fitted)
+        self.write(self.first)
+        norms = {layer: layer.momentum for layer in self.layers if isinstance(layer, torch.nn.modules.batchnorm._BatchNorm)}
+        for layer in self.layers:
+            layer.training = True
+        for norm in norms:
+            norm.reset_running_stats()
+            norm.momentum = None    # all batches count alike
+        torch.manual_seed(seed)
+        with torch.no_grad():
+            for count, run in enumerate(passes):
+                run()
+                if count == 0 and not norms and all(torch.equal(own[name], now[name]) for own, now in zip(self.first, self.read()) for name in own):
+                    break    # the buffers are constants
+        for norm, momentum in norms.items():
+            norm.momentum = momentum
+        self.key, self.fitted = key, self.read()
 
 
 class _OptimizerState:
@@ -751,6 +861,7 @@ def join(model: Any, optimizer: Any = None, *, seeds: Union[str, List[str], Tupl
         if error.name != "gossip_join":
             raise
         raise Error("gossip.join needs the folder gossip_join beside gossip.py; copy it too, or install the package gossip-optimizer") from None
+    gossip_join.host.Error, gossip_join.host.start, gossip_join.host.open_shared = Error, _start, _open_shared
     seeds = ",".join(seeds) if isinstance(seeds, (list, tuple)) else seeds
     return gossip_join.Peer(model, optimizer, dict(seeds=seeds, port=port, peers=peers, every=every, invitation=invitation, secret=secret, name=name,
                                                       lead=lead, steps=steps, outboundOnly=None if outbound_only is None else bool(outbound_only)))
@@ -875,12 +986,16 @@ def _program() -> str:
     return program
 
 
+def _start(words: List[str], **options: Any) -> Any:
+    """Starts the command, which hears no Ctrl-C of the terminal."""
+    return subprocess.Popen([_program(), *words], **options, **_APART)
+
+
 def _call(*words):
     """Runs the command, passes on what it says to people, and returns the JSON that it prints."""
-    program = _program()
     with tempfile.TemporaryFile("w+", encoding="utf-8") as output, _interruption() as (variables, interrupt):
         # it hears Ctrl-C from here alone, once
-        process = subprocess.Popen([program, *words], env=variables, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace", **_APART)
+        process = _start(list(words), env=variables, stdout=output, stderr=subprocess.PIPE, encoding="utf-8", errors="replace")
         lines = queue.SimpleQueue()
         threading.Thread(target=_queue_lines, args=(process, lines), daemon=True).start()
         mistake, is_stopped, code = "", False, None

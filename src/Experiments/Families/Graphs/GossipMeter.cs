@@ -20,6 +20,7 @@ internal sealed class GossipMeter : ClusterMeter
     private readonly MembershipTracker _census;
     private readonly double[] _nodeErrors;
     private Recorder _last;
+    private Measurement? _reading;
     private (NodeStates State, int[] Nodes)? _rows;
     private bool _hasOtherRates;
 
@@ -67,7 +68,7 @@ internal sealed class GossipMeter : ClusterMeter
         double[] errors = recorder.NodeDistances(nodes.Length, estimate);
         for (int k = 0; k < nodes.Length; k++) _nodeErrors[nodes[k].Node] = errors[k];
         double ofAll = recorder == _all ? point["relative_squared_distance"] : _all.NodeDistances(nodes.Length, estimate).Average() / _all.Origin;
-        return new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole)
+        return _reading = new(point, count.State with { ErrorOfAll = ofAll }, members, count.Epoch, count.IsWhole)
         {
             Events = counters.Gradients + counters.Communications,
             Largest = Divergence.Of([.. nodes.Select(node => Divergence.Of(node.Rows))]),
@@ -79,7 +80,12 @@ internal sealed class GossipMeter : ClusterMeter
     public override Measurement? End(IReadOnlyList<ProcessReport> reports, RunCounters counters)
     {
         _rows = FinalRows.Of(_setup, reports);
-        return null;
+        // nodes have trained on since their last report, and a network's figures are to be those of the model that is saved
+        if (_rows is not var (state, nodes) || _setup.Experiment.Problem is { Network: null, Program: null } || _reading is null) return null;
+        int[] honest = [.. Enumerable.Range(0, nodes.Length).Where(k => _setup.Experiment.Nodes.Attack?.Has(nodes[k]) != true)];
+        if (honest.Length == 0) return null;
+        Row point = _last.Measure(honest.Length, (k, x) => state.Estimate(honest[k], x), counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
+        return _reading with { Point = point };
     }
 
     public override void Leave(RunFolder folder)
