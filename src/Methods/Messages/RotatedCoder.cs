@@ -17,7 +17,10 @@ namespace Gossip.Methods.Messages;
 [SkipLocalsInit]
 public sealed record RotatedCoder(int Bits) : Coder
 {
-    private const int Longest = 4096, Shortest = 128, Lanes = 8;
+    /// <summary>The numbers of the longest block.</summary>
+    internal const int Longest = 4096;
+
+    private const int Shortest = 128, Lanes = 8;
 
     /// <summary>Bits for each number.</summary>
     public int Bits { get; } = Bits is 2 or 4 or 8 ? Bits : throw new ArgumentOutOfRangeException(nameof(Bits), Bits, "expected 2, 4 or 8");
@@ -34,7 +37,13 @@ public sealed record RotatedCoder(int Bits) : Coder
     }
 
     /// <inheritdoc/>
-    public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws)
+    public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws) => Encode(v, code, draws, 0);
+
+    /// <inheritdoc/>
+    public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws) => Decode(code, v, draws, 0);
+
+    /// <summary>The same for the part of a vector that begins at an offset, a multiple of <see cref="Longest"/>.</summary>
+    internal void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws, int offset)
     {
         Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
         for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
@@ -42,7 +51,7 @@ public sealed record RotatedCoder(int Bits) : Coder
             n = Block(v.Length - first);
             Span<Vector256<float>> a = room[..(n / Lanes)];
             double unit = Narrow(v[first..Math.Min(first + n, v.Length)], a);
-            Rotation.Flip(a, draws, first);
+            Rotation.Flip(a, draws, offset + first);
             Rotation.Hadamard(a);
             code[..BytesOf(n)].Clear();
             double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..], v[Math.Min(first + n, v.Length)..]) : unit;
@@ -50,8 +59,8 @@ public sealed record RotatedCoder(int Bits) : Coder
         }
     }
 
-    /// <inheritdoc/>
-    public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws)
+    /// <summary>Reads the code of such a part.</summary>
+    internal void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws, int offset)
     {
         Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
         for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
@@ -60,7 +69,7 @@ public sealed record RotatedCoder(int Bits) : Coder
             Span<Vector256<float>> c = room[..(n / Lanes)];
             Read(code[sizeof(uint)..], c, v[first..]);
             Rotation.Hadamard(c);
-            Rotation.Flip(c, draws, first);
+            Rotation.Flip(c, draws, offset + first);
             Widen(c, BitConverter.UInt64BitsToDouble((ulong)BinaryPrimitives.ReadUInt32LittleEndian(code) << 32), v[first..Math.Min(first + n, v.Length)]);
         }
     }

@@ -15,18 +15,15 @@ internal sealed unsafe class CodedJumps(Compression compression, NodeStates stat
     public void AtOne(LinearKernel kernel, in Event e, int node, double* own, double* peers)
     {
         bool offers = node == ends[e.Clock].I;
-        Span<double> r = state.References!.At(node, e.Clock), w = _w.Slice(0, _padded);
-        CodedExchange exchange = compression.Of(e.Clock, BitConverter.DoubleToInt64Bits(e.Time), state.Dimension);
-        exchange.Offer(new(offers ? own : peers, _padded), r, _code, w);
-        exchange.Answer(new(offers ? peers : own, _padded), r, _code, w);
+        Play(e, offers ? own : peers, offers ? peers : own, state.References!.At(node, e.Clock), twin: []);
         Jump(kernel, node, offers);
     }
 
     public void AtBoth(LinearKernel kernel, in Event e, double* ofI, double* ofJ)
     {
         (int i, int j) = ends[e.Clock];
-        AtOne(kernel, e, i, ofI, ofJ);
-        state.References!.At(i, e.Clock).CopyTo(state.References.At(j, e.Clock));
+        Play(e, ofI, ofJ, state.References!.At(i, e.Clock), state.References.At(j, e.Clock));
+        Jump(kernel, i, offers: true);
         Jump(kernel, j, offers: false);
     }
 
@@ -35,6 +32,9 @@ internal sealed unsafe class CodedJumps(Compression compression, NodeStates stat
         _w.Dispose();
         _zero.Dispose();
     }
+
+    private void Play(in Event e, double* ofI, double* ofJ, Span<double> r, Span<double> twin) =>
+        compression.Of(e.Clock, BitConverter.DoubleToInt64Bits(e.Time), state.Dimension).Play(new(ofI, _padded), new(ofJ, _padded), r, twin, _code, _w.Slice(0, _padded));
 
     private void Jump(LinearKernel kernel, int node, bool offers) => kernel.Jump(state.Rows(node), (offers ? _w : _zero).Pointer, (offers ? _zero : _w).Pointer);
 }
