@@ -1,87 +1,140 @@
-using Gossip.Objectives;
+using System.Runtime.InteropServices;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch.LinearLosses;
 
-/// <summary>Compressed rows as three lists with a number for each entry. Products cost in proportion to the entries.</summary>
-/// <param name="m">The number of rows.</param>
-/// <param name="p">The number of features.</param>
-/// <param name="rowOf">The row of each entry, ascending.</param>
-/// <param name="columnOf">The column of each entry.</param>
-/// <param name="values">The value of each entry.</param>
-internal sealed class SparseBlock(int m, int p, torch.Tensor rowOf, torch.Tensor columnOf, torch.Tensor values) : RowBlock
+/// <summary>
+/// Compressed rows, whose entries are stored by rows and by columns. So each product sums whole lines in one kernel, in a fixed order
+/// and without sorting. Products cost in proportion to the entries.
+/// </summary>
+internal sealed class SparseBlock : RowBlock
 {
-    /// <summary>Where each row's entries begin, on the host and on the device. Only the block of all rows has them, and can be divided.</summary>
-    private (int[] Host, torch.Tensor Device) Starts { get; init; }
+    /// <summary>TorchSharp has this operator only as a layer that draws new weights.</summary>
+    private static readonly Lazy<torch.jit.CompilationUnit> s_sums = new(() =>
+        torch.jit.compile(
+            """
+            def sums(matrix, indices, starts, values):
+                return torch.embedding_bag(matrix, indices, starts, False, 0, False, values, True)[0]
 
+            """
+        )
+    );
+
+    private readonly SparseRows _host;
+    private readonly Lines _rows;
+    private readonly Lines _columns;
+
+    /// <summary>The rows of <see cref="_host"/> that this block stands for.</summary>
+    private readonly (int First, int Count) _range;
+
+    private SparseBlock(SparseRows host, Lines rows, Lines columns, (int, int) range) =>
+        (_host, _rows, _columns, _range) = (host, rows, columns, range);
+
+    private bool IsWhole => _range.Count == _host.Rows;
+
+    /// <summary>Uploads rows, which stay on the device beyond the present scope.</summary>
     public static SparseBlock Of(SparseRows rows, torch.ScalarType type, torch.Device device)
     {
-        torch.Tensor column = torch.empty([rows.Values.Length], torch.ScalarType.Int64, device);
-        torch.Tensor value = torch.empty([rows.Values.Length], type, device);
-        foreach ((int first, int count) in DeviceMemory.Stretches(rows.Values.Length, 1))
-        {
-            using DisposeScope scope = torch.NewDisposeScope();
-            column.narrow(0, first, count).copy_(DeviceMemory.Upload(rows.Columns.AsSpan(first, count), torch.CPU));
-            value.narrow(0, first, count).copy_(DeviceMemory.Upload(rows.Values.AsSpan(first, count), type, torch.CPU));
-        }
-        torch.Tensor starts = DeviceMemory.Upload(rows.Starts, device);
-        torch.Tensor row = RowsOfEntries(starts.narrow(0, 1, rows.Rows) - starts.narrow(0, 0, rows.Rows), rows.Values.Length);
-        return new(rows.Rows, rows.Width, row.DetachFromDisposeScope(), column.DetachFromDisposeScope(), value.DetachFromDisposeScope())
-        {
-            Starts = (rows.Starts, starts.DetachFromDisposeScope()),
-        };
+        SparseBlock block = Upload(rows, type, device);
+        foreach (torch.Tensor tensor in block._rows.Tensors.Concat(block._columns.Tensors))
+            tensor.DetachFromDisposeScope();
+        return block;
     }
 
-    public override RowBlock Range(int first, int count)
+    public override RowBlock Range(int first, int count) => new SparseBlock(_host, _rows, _columns, (first, count));
+
+    /// <summary>The host orders the batch's entries, which takes a device many more calls.</summary>
+    public override RowBlock Take(ReadOnlySpan<int> rows, torch.Tensor index) =>
+        Upload(_host.Take(rows, _host.Width), _rows.Values.dtype, index.device);
+
+    public override RowBlock Squared() => new SparseBlock(_host, _rows.Squared(), _columns.Squared(), _range);
+
+    public override torch.Tensor Predict(torch.Tensor x) => OwnRows().Times(x.t());
+
+    public override torch.Tensor Combine(torch.Tensor c)
     {
-        (int from, int entries) = (Starts.Host[first], Starts.Host[first + count] - Starts.Host[first]);
-        using Scalar shift = first;
-        torch.Tensor row = first == 0 ? rowOf.narrow(0, from, entries) : rowOf.narrow(0, from, entries).sub(shift);
-        return new SparseBlock(count, p, row, columnOf.narrow(0, from, entries), values.narrow(0, from, entries));
+        long after = _host.Rows - _range.First - _range.Count;
+        return _columns.Times(IsWhole ? c : torch.nn.functional.pad(c, [0L, 0L, _range.First, after])).t();
     }
-
-    public override RowBlock Take(ReadOnlySpan<int> rows, torch.Tensor index)
-    {
-        // The host counts the entries, so that it need not wait for the device.
-        long entries = 0;
-        foreach (int each in rows)
-            entries += Starts.Host[each + 1] - Starts.Host[each];
-        torch.Tensor ends = Starts.Device.narrow(0, 1, m).index_select(0, index);
-        torch.Tensor lengths = ends - Starts.Device.index_select(0, index);
-        torch.Tensor row = RowsOfEntries(lengths, entries);
-        torch.Tensor entry = Count(entries, index.device).Plus((ends - lengths.cumsum(0)).index_select(0, row));
-        return new SparseBlock(rows.Length, p, row, columnOf.index_select(0, entry), values.index_select(0, entry));
-    }
-
-    public override RowBlock Squared() => new SparseBlock(m, p, rowOf, columnOf, values * values);
-
-    public override torch.Tensor Predict(torch.Tensor x) => Gather(x.t(), columnOf, rowOf, m);
-
-    public override torch.Tensor Combine(torch.Tensor c) => Gather(c, rowOf, columnOf, p).t();
 
     public override torch.Tensor Dense()
     {
-        using Scalar stride = p;
-        torch.Tensor zeros = torch.zeros([(long)m * p], values.dtype, values.device);
-        return zeros.index_add_(0, columnOf.add(rowOf, stride), values, Sums.One).view(m, p);
+        (torch.Tensor starts, torch.Tensor columns, torch.Tensor values) = OwnRows();
+        torch.Tensor lengths = (starts.narrow(0, 1, _range.Count) - starts.narrow(0, 0, _range.Count)).to(torch.ScalarType.Int64);
+        using Scalar end = (long)_range.Count * _host.Width;
+        using Scalar stride = _host.Width;
+        torch.Tensor beginnings = torch.arange(Sums.Zero, end, stride, torch.ScalarType.Int64, values.device);
+        torch.Tensor places = beginnings.repeat_interleave(lengths, 0, values.shape[0]).Plus(columns);
+        torch.Tensor zeros = torch.zeros([(long)_range.Count * _host.Width], values.dtype, values.device);
+        return zeros.index_add_(0, places, values, Sums.One).view(_range.Count, _host.Width);
     }
 
-    private static torch.Tensor RowsOfEntries(torch.Tensor lengths, long entries) =>
-        Count(lengths.shape[0], lengths.device).repeat_interleave(lengths, 0, entries);
+    private static SparseBlock Upload(SparseRows rows, torch.ScalarType type, torch.Device device) =>
+        new(rows, Lines.Of(rows, type, device), Lines.Of(Transposed(rows), type, device), (0, rows.Rows));
 
-    /// <summary>0, 1, … up to a number.</summary>
-    private static torch.Tensor Count(long end, torch.Device device)
+    /// <summary>A counting sort of the entries by their columns.</summary>
+    private static SparseRows Transposed(SparseRows rows)
     {
-        using Scalar stop = end;
-        return torch.arange(Sums.Zero, stop, Sums.One, torch.ScalarType.Int64, device);
+        int[] starts = new int[rows.Width + 1];
+        foreach (int column in rows.Columns)
+            starts[column + 1]++;
+        for (int column = 0; column < rows.Width; column++)
+            starts[column + 1] += starts[column];
+        (int[] next, int[] rowOf, double[] values) = ([.. starts], new int[rows.Values.Length], new double[rows.Values.Length]);
+        for (int row = 0; row < rows.Rows; row++)
+        for (int entry = rows.Starts[row]; entry < rows.Starts[row + 1]; entry++)
+        {
+            int place = next[rows.Columns[entry]]++;
+            (rowOf[place], values[place]) = (row, rows.Values[entry]);
+        }
+        return new(rows.Rows, starts, rowOf, values);
     }
 
-    /// <summary>Each entry adds its value times one line of a matrix to one line of the result.</summary>
-    private torch.Tensor Gather(torch.Tensor matrix, torch.Tensor from, torch.Tensor to, int lines)
+    private Lines OwnRows()
     {
-        torch.Tensor terms = matrix.index_select(0, from) * values.unsqueeze(1);
-        return torch.zeros([lines, matrix.shape[1]], values.dtype, values.device).index_add_(0, to, terms, Sums.One);
+        if (IsWhole)
+            return _rows;
+        (int from, int to) = (_host.Starts[_range.First], _host.Starts[_range.First + _range.Count]);
+        using Scalar shift = from;
+        torch.Tensor starts = _rows.Starts.narrow(0, _range.First, _range.Count + 1).sub(shift);
+        return new(starts, _rows.Indices.narrow(0, from, to - from), _rows.Values.narrow(0, from, to - from));
+    }
+
+    /// <summary>The rows or the columns of a matrix: where each begins, followed by the end, and each entry's place and value.</summary>
+    private sealed record Lines(torch.Tensor Starts, torch.Tensor Indices, torch.Tensor Values)
+    {
+        public torch.Tensor[] Tensors => [Starts, Indices, Values];
+
+        public static Lines Of(SparseRows rows, torch.ScalarType type, torch.Device device) =>
+            new(
+                Upload<int>(rows.Starts, torch.ScalarType.Int32, torch.ScalarType.Int32, device),
+                Upload<int>(rows.Columns, torch.ScalarType.Int32, torch.ScalarType.Int32, device),
+                Upload<double>(rows.Values, torch.ScalarType.Float64, type, device)
+            );
+
+        public Lines Squared() => this with { Values = Values * Values };
+
+        /// <summary>For each line, the sum of its values times the rows of a matrix at their places.</summary>
+        public torch.Tensor Times(torch.Tensor matrix)
+        {
+            Libtorch.RunScriptsAsWritten();
+            return s_sums.Value.invoke<torch.Tensor>("sums", matrix.contiguous(), Indices, Starts, Values);
+        }
+
+        private static torch.Tensor Upload<T>(T[] numbers, torch.ScalarType given, torch.ScalarType type, torch.Device device)
+            where T : struct
+        {
+            torch.Tensor all = torch.empty([numbers.Length], type, device);
+            foreach ((int first, int count) in DeviceMemory.Stretches(numbers.Length, 1))
+            {
+                using DisposeScope scope = torch.NewDisposeScope();
+                torch.Tensor host = torch.empty([count], given);
+                MemoryMarshal.AsBytes(numbers.AsSpan(first, count)).CopyTo(host.bytes);
+                all.narrow(0, first, count).copy_(host.to(type));
+            }
+            return all;
+        }
     }
 }
