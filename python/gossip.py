@@ -458,9 +458,9 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
     passes: dict = {}
 
     def score(source: Any, rows: Any) -> Tuple[float, float]:
-        """The loss and the accuracy of some rows of a loader. A pass takes a few batches, and half as many rows whenever the GPU is full."""
+        """The loss and the accuracy of some rows of a loader. On a GPU, a pass takes a batch or 128 kB, and half as many rows whenever it is full."""
         batch, row_bytes = _rows_of(source)[3], _bytes_in(batch_of(source, rows[:1])[0])
-        passes.setdefault(source, min(512, 16 * batch, max(2 * batch, (2 ** 21 if device == "cpu" else 2 ** 17) // max(1, row_bytes))))
+        passes.setdefault(source, min(512, 16 * batch, 512 if device == "cpu" else max(batch, 2 ** 17 // max(1, row_bytes))))
         while True:
             try:
                 with torch.no_grad():

@@ -55,7 +55,7 @@ class Optimizers:
         return steps
 
     def rate(self) -> float | None:
-        """The largest learning rate of the optimizer that counts. A rate that lies on a GPU is not read, since the loop would wait for it."""
+        """The largest learning rate of the optimizer that counts. A rate on a GPU is not read, since the loop would wait for it."""
         rates = [group.get("lr") for group in getattr(self._counting, "param_groups", [])]
         return max((float(rate) for rate in rates if rate is not None and not getattr(rate, "is_cuda", False)), default=None)
 

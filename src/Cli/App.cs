@@ -38,6 +38,7 @@ internal static class App
             JoinCommand.Create(),
             LaunchCommand.Create(),
             PeerCommand.Create(),
+            DevicesCommand.Create(),
             ClusterCommand.Create(),
             NodeCommand.Create(),
             StatusCommand.Create(),
@@ -88,6 +89,10 @@ internal static class App
         catch (RunFailedException failure)
         {
             return Tell(failure.Message, ExitCode.Failed);
+        }
+        catch (System.Runtime.InteropServices.ExternalException error) when (Objectives.Programs.DeviceFault.In(error.Message) is { } fault)
+        {
+            return Tell(fault.On("the GPU").Message, fault.MayPass ? ExitCode.Failed : ExitCode.BadInput);
         }
         catch (OperationCanceledException)
         {

@@ -47,7 +47,9 @@ public static class Libtorch
         if (IsToBeFetched)
             throw new InputException($"{place}: '{word}' needs libtorch, which is not installed; run 'gossip install torch' ({LibtorchPackage.Here!.Megabytes} MB)") { Installable = "torch" };
         if (Failure is not { } failure) return;
-        (string fault, string cure) = SystemLibraries.Lacking ?? SystemLibraries.OfCppLibrary(failure) ?? new(failure, Cure());
+        (string fault, string cure) = SystemLibraries.Lacking
+            ?? (Outside is { } folder && LibtorchFolder.IsOfConda(folder.Path) ? new(failure, $"the libraries of its conda environment: run 'export LD_LIBRARY_PATH={folder.Path}'") : SystemLibraries.OfCppLibrary(failure))
+            ?? new(failure, Cure());
         throw InputException.At(place, $"'{word}', but libtorch does not load here: {fault}", $"{cure}; 'gossip doctor' checks it");
     }
 

@@ -75,8 +75,18 @@ internal sealed partial record LibtorchFolder(string Path, string? Version)
         found = System.IO.Path.GetFullPath(found);
         string? file = s_versionFiles.Select(name => System.IO.Path.Combine(found, "..", name)).FirstOrDefault(File.Exists);
         Match version = VersionNumber().Match(file is null ? "" : InputFile.Text(file, "a file with the version of libtorch", 1 << 16));
-        return new(found, version.Success ? version.Value : null);
+        return new(OfConda(found) ?? found, version.Success ? version.Value : null);
     }
+
+    /// <summary>Conda's package torch has only links. Its libraries find theirs only from the environment's lib, which this returns.</summary>
+    private static string? OfConda(string folder)
+    {
+        FileSystemInfo? target = File.ResolveLinkTarget(System.IO.Path.Combine(folder, FileName("torch_cpu")), returnFinalTarget: true);
+        string? lib = System.IO.Path.GetDirectoryName(target?.FullName);
+        return lib is not null && IsOfConda(lib) ? lib : null;
+    }
+
+    public static bool IsOfConda(string lib) => Directory.Exists(System.IO.Path.Combine(lib, "..", "conda-meta"));
 
     /// <summary>The folder that the variable names; null where it is not set.</summary>
     /// <exception cref="InputException">It has no libtorch, or another version.</exception>

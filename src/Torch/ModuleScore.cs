@@ -14,32 +14,24 @@ internal sealed record ModuleScore(double Loss, double Accuracy, double[] Confus
     /// <summary>Scores a module. Rows on another device visit the module's, part by part.</summary>
     public static ModuleScore Of(TrainingModule module, TorchRows rows, CancellationToken stop)
     {
-        ThreadModule replica = module.Evaluating();
-        using IDisposable noGradients = torch.no_grad();
         double[] confusion = NoConfusion(rows);
         (double loss, double right) = (0, rows is TorchObjective ? 0 : double.NaN);
-        for (long first = 0; first < rows.Rows; first += rows.RowsOfPass)
+        rows.Look(module.Evaluating(), Add);
+        return new(loss / rows.Rows + Penalty(module, rows.L2), right / rows.Rows, confusion);
+
+        void Add(torch.Tensor outputs, torch.Tensor targets)
         {
             stop.ThrowIfCancellationRequested();
-            using DisposeScope scope = torch.NewDisposeScope();
-            long count = Math.Min(rows.RowsOfPass, rows.Rows - first);
-            torch.Tensor inputs = rows.Data.Rows.narrow(0, first, count).to(replica.Device);
-            torch.Tensor targets = rows.Data.Targets.narrow(0, first, count).to(replica.Device);
+            loss += rows.Sum(outputs, targets).item<float>();
             if (rows is not TorchObjective)
-            {
-                loss += rows.LossOf(replica, inputs, targets).item<float>();
-                continue;
-            }
-            torch.Tensor scores = replica.Scores(inputs);
-            loss += torch.nn.functional.cross_entropy(scores, targets, reduction: torch.nn.Reduction.Sum).item<float>();
-            foreach ((long known, long predicted) in Numbers(targets).Zip(Numbers(scores.argmax(1))))
+                return;
+            foreach ((long known, long predicted) in Numbers(targets).Zip(Numbers(outputs.argmax(1))))
             {
                 right += known == predicted ? 1 : 0;
                 if (confusion.Length > 0)
                     confusion[known * rows.Network.Classes + predicted]++;
             }
         }
-        return new(loss / rows.Rows + Penalty(module, rows.L2), right / rows.Rows, confusion);
     }
 
     /// <summary>A <see cref="Confusion"/> that has counted no rows.</summary>

@@ -12,7 +12,7 @@ namespace Gossip.Torch;
 
 /// <summary>
 /// A neural network for rows of so many features and classes: the parameters that training starts from, and objectives whose x
-/// is the vector of all parameters. The network keeps one module for each thread that computes, not one for each node.
+/// is the vector of all parameters. The network keeps one module for each thread that computes and for each GPU, not one for each node.
 /// </summary>
 public sealed class Network : IModel
 {
@@ -21,6 +21,8 @@ public sealed class Network : IModel
     private readonly List<string> _notes = [];
     private readonly Placement _placement;
     private readonly ConcurrentDictionary<string, ConcurrentBag<ThreadModule>> _replicas = new();
+    private readonly NetworkTrials _trials;
+    private readonly PassSize _hostPass, _devicePass;
     private string? _statistics;
 
     /// <summary>Makes it, once; mistakes in options and files are <see cref="InputException"/>s.</summary>
@@ -33,15 +35,23 @@ public sealed class Network : IModel
         (_make, string content) = Maker(options, Shape, classes);
         Description = string.Create(CultureInfo.InvariantCulture,
             $"{content}, samples {string.Join('x', Shape)}, {classes} classes, hidden {string.Join(',', options.Hidden)}, {(options.MixesPrecision ? "bfloat16" : IsSingle ? "float32" : "float64")}, seed {options.Seed}");
+        (_hostPass, _devicePass, _trials) = (PassSize.For(features, options.Batch, isOnHost: true), PassSize.For(features, options.Batch, isOnHost: false), new(this, options, features));
+        if (options.Processes is { } processes && !_placement.IsCpu) (Remote, _placement) = (new(processes, options, features, classes), Placement.Parse("cpu", ""));
         // on the CPU, since only the nodes tell which devices this process uses
         ThreadModule first = MakeOn(torch.CPU);
-        LosesByRow = Check(first) is [2];
+        LosesByRow = Check(first, asInSteps: false) is [2];
         (Parameters, Constants, Dimension) = (first.Parameters, first.Constants(), first.Dimension);
         Start = options.Model is null ? first.Get() : FirstParameters.Of(Parameters, IsConvex, options.Seed);
         Return(first);
-        _notes.AddRange(_placement.Notes);
+        if (options.IsPrepared) Return(Borrow(_placement.Of(0), Start));
+        if (options.IsPrepared || Remote is not null) return;
+        IReadOnlyList<string> found = _placement.IsCpu ? [] : _trials.Prepare(_placement.Of(options.FirstNode));
+        _placement = _placement.Faster(options.Auto ?? new(), options.FirstNode, () => _trials.Time(_placement.Of(options.FirstNode)));
+        _notes.AddRange([.. _placement.Notes, .. _placement.IsCpu ? [] : found]);
         if (_placement.IsCpu && options.AllowsTf32) _notes.Add("problem.device: the CPU has no TF32, so it computes in float32");
-        if (!_placement.IsCpu) Prepare(_placement.Of(options.FirstNode), features);
+        if (!_placement.IsCpu || !MixesPrecision) return;
+        first.MixesPrecision = true;
+        Check(first, asInSteps: true);
     }
 
     /// <inheritdoc/>
@@ -92,7 +102,31 @@ public sealed class Network : IModel
     internal torch.ScalarType Type => IsSingle ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
 
     /// <inheritdoc/>
-    public IFiniteSum Objective(Table rows, double l2, int node) => _options.ReturnsLoss ? new TorchLoss(this, rows, l2, _placement.Of(node)) : new TorchObjective(this, rows, l2, _placement.Of(node));
+    public IFiniteSum Objective(Table rows, double l2, int node)
+    {
+        TorchRows made = RowsOn(_placement.Of(node), rows, l2);
+        made.Node = node;
+        if (_placement.IsCpu) return made;
+        DeviceMemory.CountRows(made.Bytes);
+        made.CheckDevice = () => _trials.Compare(made.Device);
+        return made;
+    }
+
+    /// <summary>The processes that compute in the place of this one; null where it computes itself.</summary>
+    internal RemoteNetwork? Remote { get; }
+
+    /// <summary>An objective on any device.</summary>
+    internal TorchRows RowsOn(torch.Device device, Table rows, double l2) => _options.ReturnsLoss ? new TorchLoss(this, rows, l2, device) : new TorchObjective(this, rows, l2, device);
+
+    /// <summary>An objective of rows that stay on the host, and visit this process's device pass by pass.</summary>
+    internal TorchRows RowsOf(torch.Tensor rows, torch.Tensor targets)
+    {
+        int outputs = _options.ReturnsLoss ? Classes : 1, features = (int)Shape.Aggregate((product, size) => product * size);
+        return RowsOn(_placement.Of(0), new("rows of the launcher", new NumberedNames(features), new double[features], new double[outputs], outputs: outputs), 0).With(rows, targets);
+    }
+
+    /// <summary>The size of its passes over all rows.</summary>
+    internal PassSize PassOn(torch.Device device) => _options.ReturnsLoss && !LosesByRow ? PassSize.All : device.type == DeviceType.CPU ? _hostPass : _devicePass;
 
     /// <summary>
     /// The rows of several objectives of one network as one objective; evenly thinned to about <paramref name="most"/> where there are more.
@@ -108,6 +142,7 @@ public sealed class Network : IModel
     {
         Libtorch.StayOnThisThread();
         if (!Bag(device).TryTake(out ThreadModule? replica)) replica = MakeOn(device);
+        replica.MixesPrecision = MixesPrecision;
         replica.Set(x);
         replica.ClearGradient();
         return replica;
@@ -123,10 +158,12 @@ public sealed class Network : IModel
         _replicas.Clear();
     }
 
-    /// <summary>Frees the start and the idle modules, for a run that trains modules of its own.</summary>
-    internal void Shed()
+    /// <summary>Frees the start and the idle modules, for a run that trains modules of its own on some devices. These are checked first.</summary>
+    internal void Shed(IEnumerable<torch.Device> devices)
     {
+        foreach (torch.Device device in devices.Where(device => device.type != DeviceType.CPU)) _trials.Compare(device);
         Start = [];
+        foreach (ThreadModule idle in _replicas.Values.SelectMany(bag => bag).Where(idle => idle.Device.type != DeviceType.CPU)) idle.Dispose();
         _replicas.Clear();
     }
 
@@ -142,34 +179,10 @@ public sealed class Network : IModel
             if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
             return made;
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, device) is { } fault)
         {
-            throw DeviceMemory.Full(device);
+            throw fault;
         }
-    }
-
-    /// <summary>Sets how GPUs compute, and tries the module on one of them: forward, backward, and whether the bits repeat.</summary>
-    private void Prepare(torch.Device device, int features)
-    {
-        const int Rows = 16;
-        Switches.SetArithmetic(_options.AllowsTf32, _options.IsDeterministic);
-        // cuDNN refuses to go back through a recurrent layer in evaluation mode, which all modules are in
-        if (Parameters.Any(array => array.Name.Contains("weight_hh", StringComparison.Ordinal))) Switches.AvoidCudnn();
-        try
-        {
-            ThreadModule replica = Borrow(device, Start);
-            Check(replica);
-            Return(replica);
-        }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
-        {
-            throw DeviceMemory.Full(device);
-        }
-        // a module of the user's may read its features as indices
-        double[] rows = Architecture is null ? new double[Rows * features] : DeviceCheck.Normals(Rows * features);
-        int outputs = _options.ReturnsLoss ? Classes : 1;
-        Table table = new("a check of the device", new NumberedNames(features), rows, new double[Rows * outputs], outputs: outputs);
-        if (!DeviceCheck.Repeats(Objective(table, 0, _options.FirstNode), Start)) _notes.Add(DeviceCheck.DoesNotRepeat(device));
     }
 
     private static (Func<torch.Device, torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
@@ -192,21 +205,24 @@ public sealed class Network : IModel
         torch.nn.Module Load(torch.Device device) => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes, device) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes, device);
     }
 
-    /// <summary>Tries the module on two samples; the shape of what it returns.</summary>
-    private long[] Check(ThreadModule replica)
+    /// <summary>Tries the module on two samples; the shape of what it returns. Only a pass as in steps mixes precision, so the host need not have a GPU's kernels.</summary>
+    internal long[] Check(ThreadModule replica, bool asInSteps)
     {
         string place = _options.Script ?? _options.Place(_options.Model is null ? "module" : "model"), shape = string.Join(", ", Shape);
         if (replica.Dimension == 0) throw InputException.At(place, "no parameters to train", "a module with parameters that require a gradient");
         using DisposeScope scope = torch.NewDisposeScope();
-        using IDisposable off = torch.no_grad();
-        torch.Tensor rows = torch.zeros([2, .. Shape], Type, replica.Device);
+        using IDisposable gradients = torch.set_grad_enabled(asInSteps);
         long[] found;
         try
         {
+            torch.Tensor rows = torch.zeros([2, .. Shape], Type, replica.Device);
             found = (_options.ReturnsLoss ? replica.Losses(rows, torch.zeros(Classes == 1 ? [2] : [2, Classes], Type, replica.Device)) : replica.Scores(rows)).shape;
         }
-        catch (Exception error) when (error is ExternalException or InvalidCastException or ArgumentException && !DeviceMemory.IsFull(error))
+        catch (Exception error) when (error is ExternalException or InvalidCastException or ArgumentException)
         {
+            if (DeviceFaults.Of(error, replica.Device) is { } fault) throw fault;
+            if (replica.Device.type != DeviceType.CPU && _options.Script is null) throw new RunFailedException($"{replica.Device} fails on this model ({Words(error)}); 'gossip doctor FILE' checks it");
+            if (replica.Device.type == DeviceType.CPU && asInSteps) throw InputException.At(_options.Place("mixed-precision"), $"'bfloat16', in which this processor cannot compute the module ({Words(error)})", "null, or a GPU");
             // it has passed on the CPU
             if (replica.Device.type != DeviceType.CPU)
                 throw InputException.At(place, $"a module that fails on {replica.Device} ({Words(error)})", "one that makes its tensors on the device of its input: tracing fixes the device, torch.jit.script does not. 'gossip doctor FILE' checks it");

@@ -27,7 +27,7 @@ public sealed record NetworkOptions
     /// <summary>The shape of one sample, such as 1, 28, 28; null: channels of square images for cnn, resnet18 and transformer, a plain vector for others.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
-    /// <summary><c>cpu</c>, <c>cuda</c>, <c>cuda:1</c>, <c>round-robin</c> over all CUDA devices, <c>mps</c>, or <c>auto</c> for GPUs where there are some.</summary>
+    /// <summary><c>cpu</c>, <c>cuda</c>, <c>cuda:1</c>, <c>round-robin</c> over all CUDA devices, <c>mps</c>, or <c>auto</c> for GPUs where there are some, unless a short trial finds the CPU faster.</summary>
     public string Device { get; init; } = "cpu";
 
     /// <summary>Whether the model computes in 32-bit floats; else 64-bit.</summary>
@@ -44,6 +44,18 @@ public sealed record NetworkOptions
 
     /// <summary>A node of this process, whose device is checked.</summary>
     internal int FirstNode { get; init; }
+
+    /// <summary>The rows of a step; null for all.</summary>
+    internal int? Batch { get; init; }
+
+    /// <summary>What <c>auto</c> stands for in the run; null lets this network choose.</summary>
+    internal Objectives.Programs.AutoChoice? Auto { get; init; }
+
+    /// <summary>The processes that compute on the devices in the place of this one; null where it computes itself.</summary>
+    internal Objectives.Programs.IDeviceProcesses? Processes { get; init; }
+
+    /// <summary>Whether this process has set up and checked its device for an equal network.</summary>
+    internal bool IsPrepared { get; init; }
 
     /// <summary>The root seed, for the first parameters of built-in architectures.</summary>
     public ulong Seed { get; init; } = 1;

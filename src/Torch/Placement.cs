@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Objectives.Programs;
+using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch;
@@ -9,8 +10,8 @@ namespace Gossip.Torch;
 /// <summary>Which device each node computes on. Choosing opens no device.</summary>
 internal sealed class Placement
 {
-    /// <summary>The word for all GPUs, or for the CPU where there is none.</summary>
-    public const string Auto = "auto";
+    /// <summary>The word for all GPUs, or for the CPU where there is none or it is faster.</summary>
+    public const string Auto = AutoChoice.Word;
 
     /// <summary>The GPUs, on which nodes take turns; none for the CPU, which needs no libtorch.</summary>
     private readonly IReadOnlyList<torch.Device> _gpus;
@@ -29,6 +30,21 @@ internal sealed class Placement
     /// <summary>The device of a node.</summary>
     public torch.Device Of(int node) => IsCpu ? torch.CPU : _gpus[node % _gpus.Count];
 
+    /// <summary>What <see cref="Auto"/> stands for in a run, which a trial decides if there are GPUs; the same placement for other words.</summary>
+    public Placement Faster(AutoChoice choice, int node, Func<SpeedTrial> trial)
+    {
+        if (Notes is not [var seen]) return this;
+        choice.Made ??= IsCpu || choice.PrefersGpus ? (Word, seen) : Judge(trial());
+        return new(choice.Made.Value.Device == "cpu" ? [] : _gpus) { Notes = [choice.Made.Value.Note] };
+
+        (string, string) Judge(SpeedTrial times) => times.HostWins
+            ? ("cpu", $"problem.device: auto computes on the CPU: {times.Words(Names[node % Names.Count])}")
+            : (Word, $"{seen}: {times.Words(Names[node % Names.Count])}");
+    }
+
+    /// <summary>The value of <c>problem.device</c> that names these devices.</summary>
+    public string Word => Names is [var only] ? only : "round-robin";
+
     /// <summary>
     /// Reads <c>cpu</c>, <c>auto</c>, <c>cuda</c>, <c>cuda:1</c>, <c>round-robin</c> or <c>mps</c>; refuses devices that are not there.
     /// A process with a <see cref="LocalRank"/> takes one device, wherever the word leaves a choice.
@@ -38,6 +54,7 @@ internal sealed class Placement
         if (text == "cpu") return new();
         Libtorch.WantsGpu = true;
         if (text == Auto && (Libtorch.IsToBeFetched || !Libtorch.HasBinding || SystemLibraries.Lacking is not null)) return new() { Notes = ["problem.device: auto computes on the CPU, since no libtorch for CUDA is installed; see 'gossip doctor'"] };
+        if (text == Auto && Libtorch.Failure is not null) return new() { Notes = ["problem.device: auto computes on the CPU, since libtorch for CUDA does not load; 'gossip doctor' has the cure"] };
         Libtorch.Require(place, text);
         return AmongLoaded(text, place, needsFloat64);
     }
@@ -65,6 +82,7 @@ internal sealed class Placement
     /// <summary>The devices that are there. Where there is none, it tells a build for the CPU from a missing driver.</summary>
     internal static string Seen(int count) => "libtorch sees " + count switch
     {
+        0 when Libtorch.HasCuda && CudaRuntime.HasOldDriver => $"no CUDA device, as the driver, for CUDA {CudaRuntime.Driver}, is too old: {DeviceFault.OldDriver.Cure}",
         0 when Libtorch.HasCuda => "no CUDA device, although it is built for CUDA: check the driver with nvidia-smi, and CUDA_VISIBLE_DEVICES",
         0 when !Libtorch.IsReplaceable => "no CUDA device, as this program is built with libtorch for the CPU: build it with -p:TorchBackend=cuda, or use an installed gossip",
         0 => "no CUDA device, as it is built for the CPU: run 'gossip install torch --cuda', or set GOSSIP_LIBTORCH",

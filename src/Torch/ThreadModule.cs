@@ -11,7 +11,7 @@ namespace Gossip.Torch;
 /// A module whose parameters are views of one flat tensor, and their gradients of another: x goes in and ∇f comes out by one
 /// copy each. For one thread at a time.
 /// </summary>
-internal sealed class ThreadModule
+internal sealed class ThreadModule : IDisposable
 {
     private readonly torch.nn.Module _module;
     private readonly torch.Tensor _x, _gradient;
@@ -59,7 +59,7 @@ internal sealed class ThreadModule
     public (torch.nn.Module Module, torch.Tensor X, torch.Tensor Gradient) Parts => (_module, _x, _gradient);
 
     /// <summary>See <see cref="NetworkOptions.MixesPrecision"/>.</summary>
-    public bool MixesPrecision { get; init; }
+    public bool MixesPrecision { get; set; }
 
     /// <summary>Parameters that are frozen, and buffers: with x they are all that a module of the same kind needs.</summary>
     public IReadOnlyList<NamedValues> Constants()
@@ -124,6 +124,13 @@ internal sealed class ThreadModule
         return Forward(() => ((torch.nn.IModule<torch.Tensor, torch.Tensor>)_module).call(batch));
     }
 
+    /// <summary>Frees its memory at once.</summary>
+    public void Dispose()
+    {
+        _module.Dispose();
+        foreach (torch.Tensor? tensor in (torch.Tensor?[])[.. _trained, _x, _gradient, _host]) tensor?.Dispose();
+    }
+
     /// <summary>Listens to the next pass.</summary>
     public RowNorms Listen() => new(_module);
 
@@ -134,10 +141,10 @@ internal sealed class ThreadModule
         return Forward(() => ((torch.nn.IModule<torch.Tensor, torch.Tensor, torch.Tensor>)_module).call(batch, targets));
     }
 
-    /// <summary>A pass through the module, whose result has the parameters' type also with mixed precision.</summary>
+    /// <summary>A pass through the module, whose result has the parameters' type also with mixed precision. Measurements mix none, as whoever loads the saved model does not.</summary>
     private torch.Tensor Forward(Func<torch.Tensor> pass)
     {
-        if (!MixesPrecision) return pass();
+        if (!MixesPrecision || !torch.is_grad_enabled()) return pass();
         Switches.MixPrecision(Device.type, isOn: true);
         try
         {

@@ -10,10 +10,12 @@ internal sealed class TorchLoss(Network network, Table data, double l2, torch.De
     internal override int RowsOfPass => Network.LosesByRow ? base.RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
-    private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets)
+    private protected override torch.Tensor Outputs(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => replica.Losses(rows, targets);
+
+    /// <inheritdoc/>
+    internal override torch.Tensor Sum(torch.Tensor losses, torch.Tensor targets)
     {
-        torch.Tensor losses = replica.Losses(rows, targets);
-        using Scalar count = rows.shape[0];
+        using Scalar count = targets.shape[0];
         return Network.LosesByRow ? losses.sum() : losses.sum().mul(count);
     }
 }

@@ -22,16 +22,13 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
         Layers.Count > 0 ? Parts(x, (replica, rows) => DenseLayers.See(replica, rows, withGradients)) : throw new InvalidOperationException("this network does not show its layers");
 
     /// <inheritdoc/>
-    public override double Value(ReadOnlySpan<double> x) => Measure(x).Value;
-
-    /// <inheritdoc/>
     public double Accuracy(ReadOnlySpan<double> x) => Measure(x).Accuracy;
 
     /// <inheritdoc/>
     public IEnumerable<(int Known, int Predicted)> Classify(ReadOnlySpan<double> x)
     {
         List<(int, int)> found = [];
-        Look(x, (replica, rows, labels) => found.AddRange(Numbers(labels).Zip(Numbers(replica.Scores(rows).argmax(1)), (known, predicted) => ((int)known, (int)predicted))));
+        Look(x, (scores, labels) => found.AddRange(Numbers(labels).Zip(Numbers(scores.argmax(1)), (known, predicted) => ((int)known, (int)predicted))));
         return found;
 
         static long[] Numbers(torch.Tensor classes) => MemoryMarshal.Cast<byte, long>(classes.cpu().bytes).ToArray();
@@ -41,11 +38,7 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
     public double[][] Scores(ReadOnlySpan<double> x)
     {
         List<double[]> found = [];
-        Look(x, (replica, rows, _) =>
-        {
-            torch.Tensor scores = replica.Scores(rows).cpu().to(torch.ScalarType.Float64).contiguous();
-            found.AddRange(MemoryMarshal.Cast<byte, double>(scores.bytes).ToArray().Chunk(Classes));
-        });
+        Look(x, (scores, _) => found.AddRange(scores.Download().ToArray().Chunk(Classes)));
         return [.. found];
     }
 
@@ -54,13 +47,12 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
     {
         double sum = 0;
         long right = 0;
-        Look(x, (replica, rows, labels) =>
+        Look(x, (scores, labels) =>
         {
-            torch.Tensor scores = replica.Scores(rows);
-            sum += (IsMoved ? Sum(replica, rows, labels) : Sum(scores, labels)).Download()[0];
+            sum += Sum(scores, labels).Download()[0];
             right += scores.argmax(1).eq(labels).sum().item<long>();
         });
-        return (sum / Rows + Penalty(x), (double)right / Rows);
+        return (IsMoved ? Value(x) : sum / Rows + Penalty(x), (double)right / Rows);
     }
 
     /// <inheritdoc/>
@@ -77,15 +69,28 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
     {
         if (_move is null) return double.NaN;
         long right = 0;
-        Look(x, (replica, rows, labels) => right += replica.Scores(Move(replica, rows, labels)).argmax(1).eq(labels).sum().item<long>());
+        Look(x, (scores, labels) => right += scores.argmax(1).eq(labels).sum().item<long>(), moves: true);
         return (double)right / Rows;
     }
 
     /// <inheritdoc/>
-    private protected override torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica.Scores(IsMoved ? Move(replica, rows, targets) : rows), targets);
+    internal override torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);
 
-    /// <summary>a + δ. The gradients of the parameters stay as they are.</summary>
-    private torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor labels)
+    /// <summary>The gradient of the loss of some rows of the host in these rows.</summary>
+    internal torch.Tensor InputGradient(ReadOnlySpan<double> x, torch.Tensor rows, torch.Tensor labels)
+    {
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
+        ThreadModule replica = Borrow(x);
+        torch.Tensor slope = DeviceFaults.Guarded(Device, () => InputGradient(replica, rows.to(Device), labels.to(Device)).cpu());
+        Network.Return(replica);
+        return slope;
+    }
+
+    /// <inheritdoc/>
+    private protected override torch.Tensor Outputs(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => replica.Scores(rows);
+
+    /// <summary>The gradients of the parameters stay as they are.</summary>
+    private protected override torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor labels)
     {
         using IDisposable on = torch.enable_grad();
         torch.Tensor found = torch.zeros(rows.shape, torch.ScalarType.Float64);
@@ -94,14 +99,14 @@ internal sealed class TorchObjective(Network network, Table data, double l2, tor
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor shift = torch.empty(rows.shape, torch.ScalarType.Float64);
             delta.CopyTo(MemoryMarshal.Cast<byte, double>(shift.bytes));
-            torch.Tensor moved = rows.Plus(shift.to(rows.dtype).to(Device)).requires_grad_();
-            torch.Tensor slope = torch.autograd.grad([Sum(replica.Scores(moved), labels)], [moved])[0];
+            torch.Tensor moved = rows.Plus(shift.to(rows.dtype).to(rows.device));
+            torch.Tensor slope = Ask(NetworkWork.InputGradient, replica, moved, labels) ?? InputGradient(replica, moved, labels);
             MemoryMarshal.Cast<byte, double>(slope.cpu().to(torch.ScalarType.Float64).contiguous().bytes).CopyTo(gradient);
         });
-        return rows.Plus(found.to(rows.dtype).to(Device));
+        return rows.Plus(found.to(rows.dtype).to(rows.device));
     }
 
-    private static torch.Tensor Sum(torch.Tensor scores, torch.Tensor labels) => torch.nn.functional.cross_entropy(scores, labels, reduction: torch.nn.Reduction.Sum);
+    private torch.Tensor InputGradient(ThreadModule replica, torch.Tensor rows, torch.Tensor labels) => torch.autograd.grad([Sum(replica.Scores(rows.requires_grad_()), labels)], [rows])[0];
 
     private static torch.Tensor Labels(Table data)
     {

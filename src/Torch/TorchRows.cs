@@ -34,7 +34,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
         }
         hash.AppendData(targets.bytes);
         ContentHash = Convert.ToHexStringLower(hash.GetHashAndReset());
-        if (device.type != DeviceType.CPU) DeviceMemory.CountRows(rows.numel() * rows.element_size() + targets.numel() * targets.element_size());
+        Bytes = rows.numel() * rows.element_size() + targets.numel() * targets.element_size();
         _held = new(() => (Moved(rows), Moved(targets)));
 
         torch.Tensor Moved(torch.Tensor host) => device.type == DeviceType.CPU ? host : host.to(device, disposeAfter: true).DetachFromDisposeScope();
@@ -47,7 +47,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     public int Rows { get; private set; }
 
     /// <summary>A GPU takes a whole batch for each copy of the model, and divides it into passes itself.</summary>
-    public int RowsAtOnce => Device.type == DeviceType.CPU ? RowsOfPass : int.MaxValue;
+    public int RowsAtOnce => Device.type == DeviceType.CPU && Network.Remote is null ? RowsOfPass : int.MaxValue;
 
     /// <inheritdoc/>
     public double L2 { get; }
@@ -70,8 +70,23 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     /// <inheritdoc/>
     public string ContentHash { get; private protected set; }
 
-    /// <summary>Rows of one pass over all of them; more would only take memory.</summary>
-    internal virtual int RowsOfPass => 512;
+    /// <summary>The most rows of a batch in one pass.</summary>
+    internal virtual int RowsOfPass => PassSize.Most;
+
+    /// <summary>The bytes of the rows and their targets.</summary>
+    internal long Bytes { get; }
+
+    /// <summary>The node whose rows these are.</summary>
+    internal int Node { get; set; }
+
+    /// <summary>Checks the device before it first computes for these rows.</summary>
+    internal Action? CheckDevice { get; set; }
+
+    /// <summary>Whether its gradients mix no precision, whatever the network does.</summary>
+    internal bool HasFullPrecision { get; set; }
+
+    /// <summary>The rows that travel together with one copy of the model to another process.</summary>
+    private int RowsOfRequest => DeviceMemory.Stretches(Rows, Features.numel() / Rows + Network.Classes).First().Count;
 
     private torch.Tensor Features => _held.Value.Rows;
 
@@ -87,10 +102,10 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     internal torch.Device Device { get; }
 
     /// <inheritdoc/>
-    public virtual double Value(ReadOnlySpan<double> x)
+    public double Value(ReadOnlySpan<double> x)
     {
         double sum = 0;
-        Look(x, (replica, rows, targets) => sum += Sum(replica, rows, targets).Download()[0]);
+        Look(x, (outputs, targets) => sum += Sum(outputs, targets).Download()[0], IsMoved);
         return sum / Rows + Penalty(x);
     }
 
@@ -124,34 +139,31 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     public void RowLosses(ReadOnlySpan<double> x, Span<double> losses)
     {
         List<double> all = new(Rows);
-        Look(x, (replica, rows, targets) =>
-        {
-            for (int r = 0; r < rows.shape[0]; r++) all.Add(Sum(replica, rows.narrow(0, r, 1), targets.narrow(0, r, 1)).Download()[0]);
-        });
+        Look(x, (outputs, targets) => all.Add(Sum(outputs, targets).Download()[0]), IsMoved, new PassSize(1));
         all.CopyTo(losses);
     }
 
     /// <inheritdoc/>
     public bool TryAddHessianProduct(ReadOnlySpan<double> x, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow(x);
         using DisposeScope all = torch.NewDisposeScope();
-        torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
         try
         {
-            for (int first = 0; first < Rows; first += RowsOfPass)
+            torch.Tensor along = To(torch.tensor(v[..Dimension].ToArray()).to(Network.Type));
+            Accumulate(replica, null, (rows, targets) =>
             {
-                using DisposeScope scope = torch.NewDisposeScope();
-                int count = Math.Min(RowsOfPass, Rows - first);
-                replica.BackTwice(Sum(replica, Features.narrow(0, first, count), Targets.narrow(0, first, count)), along);
-            }
+                if (Ask(NetworkWork.HessianProduct, replica, rows, targets, along) is not { } product) replica.BackTwice(LossOf(replica, rows, targets), along);
+                else replica.Parts.Gradient.Add(rows.shape[0], product.numel() > 0 ? product : throw new NotSupportedException());
+            });
             replica.AddGradient(scale / Rows, result);
             Conversion.Add(scale * L2, v[..Dimension], result);
             return true;
         }
-        catch (ExternalException error)
+        catch (Exception error) when (error is ExternalException or NotSupportedException)
         {
-            if (DeviceMemory.IsFull(error)) throw DeviceMemory.Full(Device);
+            if (DeviceFaults.Of(error, Device) is { } fault) throw fault;
             // libtorch differentiates some operators only once, such as its attention
             return false;
         }
@@ -171,11 +183,11 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
         try
         {
             for (; !rows.IsEmpty; rows = rows[Math.Min(Together, rows.Length)..])
-                if (rows[..Math.Min(Together, rows.Length)] is var some && (Network.Architecture is null || IsMoved || Network.MixesPrecision || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
+                if (rows[..Math.Min(Together, rows.Length)] is var some && (IsMoved || Network.Remote is null && (Network.Architecture is null || Network.MixesPrecision) || !TryAddClipped(x, some, clip, sum))) new RowByRow(this).AddClipped(x, some, clip, sum);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
         {
-            throw DeviceMemory.Full(Device);
+            throw fault;
         }
     }
 
@@ -184,19 +196,10 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     {
         if (all[0] is TorchLoss { Network.LosesByRow: false }) return null;
         long every = 1 + (all.Sum(each => (long)each.Rows) - 1) / most;
-        TorchRows pool = (TorchRows)all[0].MemberwiseClone();
-        try
-        {
-            pool._held = new((Joined(each => each.Features), Joined(each => each.Targets)));
-        }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
-        {
-            throw DeviceMemory.Full(pool.Device);
-        }
-        pool.Rows = (int)pool.Features.shape[0];
-        return pool;
+        return DeviceFaults.Guarded(all[0].Device, () => all[0].With(Joined(each => each.Features), Joined(each => each.Targets)));
 
-        torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => (every == 1 ? of(each) : of(each).index_select(0, each.To(Sample(each.Rows)))).to(pool.Device))]);
+        // on the host, so that no card holds rows twice
+        torch.Tensor Joined(Func<TorchRows, torch.Tensor> of) => torch.cat([.. all.Select(each => of(each).cpu() is var rows && every == 1 ? rows : rows.index_select(0, Sample(each.Rows)))]);
 
         // any row of each stretch: labels may alternate
         torch.Tensor Sample(int rows) => torch.tensor(Enumerable.Range(0, (int)((rows + every - 1) / every)).Select(k => (k * every + (long)(CounterStream.Mix((ulong)k) % (ulong)every)) % rows).ToArray());
@@ -205,36 +208,85 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     /// <summary>All rows and their targets, on the device.</summary>
     internal (torch.Tensor Rows, torch.Tensor Targets) Data => _held.Value;
 
-    /// <inheritdoc cref="Sum"/>
-    internal torch.Tensor LossOf(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(replica, rows, targets);
+    /// <summary>The same loss of other rows, which may stay on the host.</summary>
+    internal TorchRows With(torch.Tensor rows, torch.Tensor targets)
+    {
+        TorchRows other = (TorchRows)MemberwiseClone();
+        (other._held, other.Rows) = (new((rows, targets)), (int)rows.shape[0]);
+        return other;
+    }
 
     /// <summary>Σφ over some rows, as a tensor that knows its gradient.</summary>
-    private protected abstract torch.Tensor Sum(ThreadModule replica, torch.Tensor rows, torch.Tensor targets);
+    internal torch.Tensor LossOf(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => Sum(Outputs(replica, rows, targets), targets);
 
-    /// <summary>Looks at all rows with the parameters x, part by part and without gradients.</summary>
-    private protected void Look(ReadOnlySpan<double> x, Action<ThreadModule, torch.Tensor, torch.Tensor> look)
+    /// <summary>Σφ of what the module has returned for some rows.</summary>
+    internal abstract torch.Tensor Sum(torch.Tensor outputs, torch.Tensor targets);
+
+    /// <summary>What the module returns for all rows, on the host.</summary>
+    internal torch.Tensor AllOutputs(ReadOnlySpan<double> x)
+    {
+        List<torch.Tensor> parts = [];
+        Look(x, (outputs, _) => parts.Add(outputs.MoveToOuterDisposeScope()));
+        return parts is [var only] ? only : torch.cat(parts);
+    }
+
+    /// <summary>Shows what a module returns for all rows, pass by pass and on the host, beside their targets. Rows of another device visit the module's.</summary>
+    internal void Look(ThreadModule replica, Action<torch.Tensor, torch.Tensor> look, bool moves = false, PassSize? pass = null)
+    {
+        pass ??= Network.PassOn(replica.Device);
+        using IDisposable off = torch.no_grad();
+        for (int first = 0; first < Rows;)
+        {
+            using DeviceMemory.Turn turn = DeviceMemory.TurnOn(replica.Device);
+            using DisposeScope scope = torch.NewDisposeScope();
+            int count = Math.Min(RowsOf(pass), Rows - first);
+            torch.Tensor targets = Targets.narrow(0, first, count), outputs;
+            try
+            {
+                (torch.Tensor rows, torch.Tensor there) = (Features.narrow(0, first, count).to(replica.Device), targets.to(replica.Device));
+                if (moves) rows = Move(replica, rows, there);
+                outputs = Ask(NetworkWork.Outputs, replica, rows, there) ?? Outputs(replica, rows, there).cpu();
+            }
+            catch (ExternalException error) when (pass.Shrinks(error, count))
+            {
+                continue;
+            }
+            look(outputs, targets.cpu());
+            first += count;
+        }
+
+        int RowsOf(PassSize size) => Network.Remote is null || moves || size.Rows == 1 ? size.Rows : Math.Max(size.Rows, RowsOfRequest);
+    }
+
+    /// <summary>What the module returns for some rows: scores, or losses.</summary>
+    private protected abstract torch.Tensor Outputs(ThreadModule replica, torch.Tensor rows, torch.Tensor targets);
+
+    /// <summary>a + δ, for a loss of moved rows.</summary>
+    private protected virtual torch.Tensor Move(ThreadModule replica, torch.Tensor rows, torch.Tensor targets) => rows;
+
+    /// <summary>Has a process with a GPU do some work with a module's parameters; null where this process computes itself.</summary>
+    private protected torch.Tensor? Ask(NetworkWork work, ThreadModule replica, params torch.Tensor[] given) => Network.Remote?.Ask(work, Node, [replica.Parts.X, .. given]);
+
+    /// <summary>The same with the parameters x.</summary>
+    private protected void Look(ReadOnlySpan<double> x, Action<torch.Tensor, torch.Tensor> look, bool moves = false, PassSize? pass = null)
     {
         try
         {
+            using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
             ThreadModule replica = Borrow(x);
-            using IDisposable off = torch.no_grad();
-            for (int first = 0; first < Rows; first += RowsOfPass)
-            {
-                using DisposeScope scope = torch.NewDisposeScope();
-                int count = Math.Min(RowsOfPass, Rows - first);
-                look(replica, Features.narrow(0, first, count), Targets.narrow(0, first, count));
-            }
+            Look(replica, look, moves, pass);
             Network.Return(replica);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
         {
-            throw DeviceMemory.Full(Device);
+            throw fault;
         }
     }
 
     /// <summary>What <paramref name="see"/> makes of each part of the rows with the parameters x, when it is asked for.</summary>
     private protected IEnumerable<T> Parts<T>(double[] x, Func<ThreadModule, torch.Tensor, T> see) => Enumerable.Range(0, 1 + (Rows - 1) / RowsOfPass).Select(part =>
     {
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
         T seen = see(replica, Features.narrow(0, part * RowsOfPass, Math.Min(RowsOfPass, Rows - part * RowsOfPass)));
@@ -254,11 +306,19 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     /// <summary>False where a row overflows, which would spoil the sum of all.</summary>
     private bool TryAddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
     {
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
         ThreadModule replica = Borrow(x);
         using DisposeScope scope = torch.NewDisposeScope();
         torch.Tensor index = Index(rows), losses, lengths;
+        (torch.Tensor some, torch.Tensor targets) = (To(Features.index_select(0, index)), To(Targets.index_select(0, index)));
+        if (Ask(NetworkWork.ClippedGradient, replica, some, targets, torch.tensor([clip], torch.ScalarType.Float64)) is { } clipped)
+        {
+            Conversion.Add(1, clipped.Download(), sum);
+            Network.Return(replica);
+            return true;
+        }
         using (RowNorms norms = replica.Listen())
-            lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(Features.index_select(0, index)), Targets.index_select(0, index), reduction: torch.nn.Reduction.None));
+            lengths = norms.Of(losses = torch.nn.functional.cross_entropy(replica.Scores(some), targets, reduction: torch.nn.Reduction.None));
         bool isFinite = lengths.isfinite().all().item<bool>();
         using Scalar longest = clip;
         if (isFinite) (losses * lengths.reciprocal().mul(longest).clamp_max(Sums.One)).sum().backward();
@@ -272,6 +332,7 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     {
         try
         {
+            using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
             // borrowed first: a module that is made for it outlives what is made for these rows
             ThreadModule replica = Borrow(x);
             using DisposeScope scope = torch.NewDisposeScope();
@@ -280,9 +341,9 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
             else replica.WriteGradient(scale, gradient);
             Network.Return(replica);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
         {
-            throw DeviceMemory.Full(Device);
+            throw fault;
         }
     }
 
@@ -290,19 +351,48 @@ internal abstract partial class TorchRows : IRowLosses, INamedParameters, IConte
     private void Backward(ThreadModule replica, torch.Tensor? index, bool asMean)
     {
         long all = index?.shape[0] ?? Rows;
-        for (long first = 0; first < all; first += RowsOfPass)
+        Accumulate(replica, index, (rows, targets) =>
+        {
+            if (Ask(NetworkWork.Gradient, replica, rows, targets) is { } gradient) replica.Parts.Gradient.Add(asMean ? 1.0 / all : 1, gradient);
+            else if (asMean) LossOf(replica, rows, targets).Times(1.0 / all).backward();
+            else LossOf(replica, rows, targets).backward();
+        });
+    }
+
+    /// <summary>Lets passes add to a module's gradients, which are zero. All rows of a GPU go in passes that follow the bytes, and begin anew with half as many when it is full.</summary>
+    private void Accumulate(ThreadModule replica, torch.Tensor? index, Action<torch.Tensor, torch.Tensor> add)
+    {
+        PassSize? pass = index is null && Device.type != DeviceType.CPU ? Network.PassOn(Device) : null;
+        long all = index?.shape[0] ?? Rows;
+        for (long first = 0; first < all;)
         {
             using DisposeScope scope = torch.NewDisposeScope();
-            long count = Math.Min(RowsOfPass, all - first);
-            torch.Tensor Part(torch.Tensor of) => index is null ? of.narrow(0, first, count) : of.index_select(0, index.narrow(0, first, count));
-            torch.Tensor sum = Sum(replica, Part(Features), Part(Targets));
-            (asMean ? sum.Times(1.0 / all) : sum).backward();
+            int count = (int)Math.Min(pass?.Rows ?? RowsOfPass, all - first);
+            torch.Tensor Part(torch.Tensor of) => To(index is null ? of.narrow(0, first, count) : of.index_select(0, index.narrow(0, first, count)));
+            try
+            {
+                (torch.Tensor rows, torch.Tensor targets) = (Part(Features), Part(Targets));
+                add(IsMoved ? Move(replica, rows, targets) : rows, targets);
+                first += count;
+            }
+            catch (ExternalException error) when (pass?.Shrinks(error, count) == true)
+            {
+                replica.ClearGradient();
+                first = 0;
+            }
         }
     }
 
-    private ThreadModule Borrow(ReadOnlySpan<double> x) => Network.Borrow(Device, x);
+    private protected ThreadModule Borrow(ReadOnlySpan<double> x)
+    {
+        CheckDevice?.Invoke();
+        CheckDevice = null;
+        ThreadModule replica = Network.Borrow(Device, x);
+        replica.MixesPrecision &= !HasFullPrecision;
+        return replica;
+    }
 
-    private torch.Tensor Index(ReadOnlySpan<int> rows) => DeviceMemory.Upload(rows, Device);
+    private torch.Tensor Index(ReadOnlySpan<int> rows) => DeviceMemory.Upload(rows, Features.device);
 
     private torch.Tensor To(torch.Tensor tensor) => Device.type == DeviceType.CPU ? tensor : tensor.to(Device);
 }

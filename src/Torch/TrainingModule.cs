@@ -51,9 +51,9 @@ internal sealed class TrainingModule : IDisposable
             using BusyClock.Stretch busy = BusyClock.Measure(_replica.Device);
             return Descend(rows, batch, rate, weightDecay, seed);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, _replica.Device) is { } fault)
         {
-            throw DeviceMemory.Full(_replica.Device);
+            throw fault;
         }
     }
 
@@ -99,13 +99,12 @@ internal sealed class TrainingModule : IDisposable
     public void Dispose()
     {
         _optimizer?.Dispose();
-        _replica.Parts.Module.Dispose();
-        Weights.Dispose();
-        _gradient.Dispose();
+        _replica.Dispose();
     }
 
     private double AddGradient(TorchRows rows, long[] some, int all, long? seed)
     {
+        using DeviceMemory.Turn turn = DeviceMemory.TurnOn(rows.Device);
         using DisposeScope scope = torch.NewDisposeScope();
         using Scalar share = 1.0 / all;
         torch.Tensor index = torch.tensor(some).to(rows.Device);
@@ -117,7 +116,7 @@ internal sealed class TrainingModule : IDisposable
             loss.backward();
             return loss.item<float>();
         }
-        catch (ExternalException error) when (!DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Behind(error) is null)
         {
             throw new RunFailedException($"the module fails in training mode on a batch of {some.Length}: {Network.Words(error)}");
         }

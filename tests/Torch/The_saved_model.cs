@@ -9,9 +9,11 @@ public sealed class The_saved_model : IDisposable
     private const string Rows = "data: rows.csv, test: test.csv, loss: torch, scale: 1, batch: 8";
     private const string Mlp = $"{Rows}, model: mlp, hidden: [16]";
     private const string OnGraph = "graph: ring:4\nmethod: { name: ad-psgd, step-size: 0.05 }\nstop: { time: 20 }";
-    private const string WithServer = "clients: { count: 4 }\nmethod: { name: async-fedavg, local: { steps: 4, step-size: 0.05 } }\nstop: { time: 6 }";
+    private const string WithServer =
+        "clients: { count: 4 }\nmethod: { name: async-fedavg, local: { steps: 4, step-size: 0.05 } }\nstop: { time: 6 }";
     private const string AsPeers = "graph: ring:4\nmethod: { name: peers, step-size: 0.01 }\nstop: { time: 20 }";
     private const string OnCluster = "\nruntime: { kind: cluster, processes: 2 }";
+    private const string AtSite = "\n# measured by sums, as at the sites of a study";
 
     private static readonly string s_script = Repository.PathOf("tests/Torch/data/saved_models.py");
 
@@ -29,7 +31,11 @@ public sealed class The_saved_model : IDisposable
         foreach ((string yaml, string folder) in ways.Zip(folders))
             Train(yaml, folder);
 
-        ProcessStartInfo start = new(python, [s_script, "measure", .. folders]) { WorkingDirectory = _lab.Folder, RedirectStandardOutput = true };
+        ProcessStartInfo start = new(python, [s_script, "measure", .. folders])
+        {
+            WorkingDirectory = _lab.Folder,
+            RedirectStandardOutput = true,
+        };
         using Process measuring = Process.Start(start)!;
         JsonNode measured = JsonNode.Parse(measuring.StandardOutput.ReadToEnd())!;
 
@@ -47,7 +53,7 @@ public sealed class The_saved_model : IDisposable
         string program = $"problem: {{ loss: process, command: ['{python}', '{s_script}', serve] }}";
         yield return $"problem: {{ {Mlp} }}\ngraph: ring:4\nmethod: {{ step-size: 0.05 }}\nstop: {{ time: 20 }}\nrecord: {{ one-process: false }}";
         yield return $"problem: {{ {Mlp}, mixed-precision: bfloat16 }}\n{WithServer}";
-        yield return $"problem: {{ {Mlp} }}\n{WithServer}\nrecord: {{ average-from: 2 }}";
+        yield return $"problem: {{ {Mlp} }}\n{WithServer}\nrecord: {{ average-from: 0.5 }}";
         yield return $"{script}\n{AsPeers}";
         yield return $"{program}\n{WithServer}";
         if (!Effort.IsFull)
@@ -56,17 +62,20 @@ public sealed class The_saved_model : IDisposable
         yield return $"problem: {{ {Mlp} }}\n{WithServer}{OnCluster}";
         yield return $"{script}\n{AsPeers}{OnCluster}";
         yield return $"{program}\n{OnGraph}{OnCluster}";
+        yield return $"problem: {{ {Mlp} }}\n{OnGraph}{AtSite}";
     }
 
     private void Train(string yaml, string folder)
     {
-        if (!yaml.EndsWith(OnCluster, StringComparison.Ordinal))
+        bool isAtSite = yaml.EndsWith(AtSite, StringComparison.Ordinal);
+        if (!isAtSite && !yaml.EndsWith(OnCluster, StringComparison.Ordinal))
         {
             _lab.Run(yaml, folder);
             return;
         }
         File.WriteAllText(_lab["run.yaml"], yaml);
-        (int code, _, string error) = new Processes(_lab).Gossip("run", "run.yaml", "--out", folder);
+        string[] command = isAtSite ? ["node", "--nodes", "0-3", "--port", "0"] : ["run"];
+        (int code, _, string error) = new Processes(_lab).Gossip([.. command, "run.yaml", "--out", folder]);
         code.ShouldBe(0, error);
     }
 }

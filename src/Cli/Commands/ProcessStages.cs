@@ -69,6 +69,8 @@ internal sealed class ProcessStages(
             (NodeSetup? setup, LobbyHost? lobby, HostExit? failure) = await Build(site);
             if (setup is null)
                 return (Report(failure), null);
+            if (isFirst && process.WithParent)
+                Experiments.Cluster.Node.DeviceServer.Offer(setup);
             // A parent has printed all notes, but it opens no device.
             foreach (string note in isFirst ? setup.Warnings.Where(note => experiment.DeviceNotes?.Contains(note) ?? true) : [])
                 process.Tell($"note: {note}");

@@ -58,6 +58,8 @@ internal static class PyTorchInstaller
             "pip",
             "install",
             "--only-binary=:all:",
+            // Nothing is imported, so any Python can fetch the libraries, also one for which PyTorch has no wheel.
+            "--python-version=3.12",
             "--target",
             folder,
             .. index,
@@ -73,7 +75,7 @@ internal static class PyTorchInstaller
         }
         catch (Win32Exception)
         {
-            throw InputException.At(Place, $"--cuda without {ChildProcess.Python}", "Python 3.10 or later with pip, which fetches PyTorch");
+            throw InputException.At(Place, $"--cuda without {ChildProcess.Python}", "Python 3 with pip, which fetches PyTorch");
         }
     }
 

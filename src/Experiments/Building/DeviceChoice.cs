@@ -12,6 +12,22 @@ internal static class DeviceChoice
 {
     public const string Cpu = "cpu";
 
+    /// <summary>The value of <c>problem.device</c>, for networks and linear losses.</summary>
+    public static string Of(Experiment experiment) => experiment.Problem.Network?.Device ?? experiment.Problem.Device ?? Cpu;
+
+    /// <summary>The rows of a gradient; null for all.</summary>
+    public static int? BatchOf(Experiment experiment) =>
+        experiment.Problem.Stream?.Batches.Max() ?? experiment.Profile.Local?.Batch ?? experiment.Problem.Batch;
+
+    /// <summary>Why <c>auto</c> finds no GPU; null where it finds one. This opens no device.</summary>
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static string? WhyNoGpu(Experiment experiment)
+    {
+        bool needsFloat64 = experiment.Problem.Network is not { Type: "float32" };
+        Torch.Placement seen = Torch.Placement.Parse(Torch.Placement.Auto, experiment.Place("problem", "device"), needsFloat64);
+        return seen.IsCpu ? seen.Notes[0] : null;
+    }
+
     /// <summary>The devices; null for the CPU.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="firstNode">A node of this process, whose device is checked.</param>
@@ -23,13 +39,11 @@ internal static class DeviceChoice
     {
         if (table is null || OfLinear(experiment, firstNode) is not { } devices)
             return table;
-        return table.Loss is HalvedLoss
-            ? throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved")
-            : table with
-            {
-                Devices = devices,
-                Notes = [.. table.Notes, .. devices.Notes],
-            };
+        if (table.Loss is HalvedLoss)
+            throw experiment.Refusal("problem.device", "cpu: this file is of the first release, whose loss was halved");
+        // The first rows make the choice and the notes. They would be uploaded only if they were used.
+        devices.Hold(new(table.Table, experiment.Problem.Stream!.OfRows!, table.Loss.DimensionFor(1)), firstNode);
+        return table with { Devices = devices, Notes = [.. table.Notes, .. devices.Notes] };
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]
@@ -37,9 +51,11 @@ internal static class DeviceChoice
     private static ILinearDevices Open(Experiment experiment, int firstNode)
     {
         string place = experiment.Place("problem", "device");
-        LinearDevices devices = new(experiment.Problem.Device!, place, experiment.Problem.Deterministic ?? true, firstNode);
-        foreach (string note in devices.Notes)
-            experiment.DeviceNotes?.Add(note);
-        return devices;
+        return new LinearDevices(experiment.Problem.Device!, place, experiment.Problem.Deterministic ?? true, firstNode)
+        {
+            Auto = experiment.Auto ?? new(),
+            Batch = BatchOf(experiment),
+            Noted = note => experiment.DeviceNotes?.Add(note),
+        };
     }
 }

@@ -30,7 +30,7 @@ internal static class NetworkModels
     {
         if (experiment.Problem.Network is null) throw InputException.At(experiment.Place("problem", "loss"), $"'{experiment.Problem.Loss}'", $"{ProblemOptions.Network}, as in {RunFolder.Model}");
         if (experiment.Problem.Network.ReturnsLoss) throw InputException.At(experiment.Place("problem", "returns"), "'loss'", "a module that returns scores: this one makes no predictions");
-        Network network = new(Options(experiment) with { Device = "cpu" }, features.Width, features.Classes.Count);
+        Network network = new(Options(experiment) with { Device = "cpu", MixesPrecision = false }, features.Width, features.Classes.Count);
         if (experiment.Profile.IsOfPeers) network.ReadStatistics(parameters);
         return new TrainedNetwork(network, features, Safetensors.Read(parameters, network.Parameters));
     }
@@ -42,6 +42,7 @@ internal static class NetworkModels
     private static NetworkOptions Options(Experiment experiment)
     {
         NetworkSettings settings = experiment.Problem.Network!;
+        bool isOnCpu = experiment is { OnlyMeasures: true, Processes: null };
         return new()
         {
             Model = settings.Model,
@@ -49,10 +50,13 @@ internal static class NetworkModels
             ReturnsLoss = settings.ReturnsLoss,
             Hidden = settings.Hidden ?? [128],
             Shape = settings.Shape,
-            Device = experiment.OnlyMeasures ? DeviceChoice.Cpu : settings.Device,
+            Device = isOnCpu ? DeviceChoice.Cpu : settings.Device,
+            Batch = DeviceChoice.BatchOf(experiment),
+            Auto = experiment.Auto,
+            Processes = experiment.Processes,
             IsSingle = settings.Type == "float32",
-            AllowsTf32 = settings.MixedPrecision == "tf32" && !experiment.OnlyMeasures,
-            MixesPrecision = settings.MixedPrecision == "bfloat16",
+            AllowsTf32 = settings.MixedPrecision == "tf32" && !isOnCpu,
+            MixesPrecision = settings.MixedPrecision == "bfloat16" && !(isOnCpu && settings.Device != DeviceChoice.Cpu),
             IsDeterministic = experiment.Problem.Deterministic ?? true,
             Seed = experiment.Seed,
             Trains = experiment.Profile.IsOfPeers,

@@ -72,6 +72,7 @@ internal static partial class ProgramProblems
             KeepsState = experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer, State: Methods.Federated.OptimizerState.Keep },
             Devices = [.. (devices ?? Enumerable.Repeat("cpu", nodes)).Take(Math.Min(threads, nodes))],
             Shares = all?.Count ?? 1,
+            Remote = !isOnline && experiment is { OnlyMeasures: true, Processes: { } processes } && all?.FirstOrDefault(device => device != DeviceChoice.Cpu) is { } gpu ? new(processes, gpu) : null,
             Patience = TimeSpan.FromSeconds(settings.Timeout),
             Log = setup.Log,
             Place = place,

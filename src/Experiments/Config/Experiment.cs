@@ -153,8 +153,14 @@ public sealed record Experiment
     /// <summary>How the run is audited; null for not at all.</summary>
     internal AuditOptions? Audit { get; init; }
 
-    /// <summary>Whether other processes run the nodes. This one then computes on the CPU, and leaves the devices to them.</summary>
+    /// <summary>Whether other processes run the nodes. This one then opens no device: it asks <see cref="Processes"/>, or computes on the CPU.</summary>
     internal bool OnlyMeasures { get; init; }
+
+    /// <summary>The processes that compute on GPUs for the launcher of a cluster; null elsewhere.</summary>
+    internal Objectives.Programs.IDeviceProcesses? Processes { get; init; }
+
+    /// <summary>What <c>problem.device: auto</c> stands for in this run; null before it is set up.</summary>
+    internal Objectives.Programs.AutoChoice? Auto { get; init; }
 
     /// <summary>Collects the notes of the devices that are opened for the experiment; null where nobody asks for them apart.</summary>
     internal System.Collections.Concurrent.ConcurrentBag<string>? DeviceNotes { get; init; }
@@ -216,7 +222,7 @@ public sealed record Experiment
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi };
+    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes, Auto = Auto, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi };
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give

@@ -21,6 +21,9 @@ public sealed record ClusterLaunch
     /// <summary>Told every line that is for people, with the name of whose it is in front.</summary>
     public Action<string> Told { get; init; } = _ => { };
 
+    /// <summary>Who computes on the GPUs for the launcher; null where the run has none.</summary>
+    internal Objectives.Programs.IDeviceProcesses? Devices { get; init; }
+
     /// <summary>Shown the cluster several times a second; null shows it to nobody.</summary>
     public Action<ClusterSnapshot>? Seen { get; init; }
 }

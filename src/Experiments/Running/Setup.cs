@@ -31,7 +31,7 @@ public abstract class Setup : IDisposable
     }
 
     /// <summary>The experiment; a network's with the step size that was found for it.</summary>
-    public Experiment Experiment { get; }
+    public Experiment Experiment { get; private set; }
 
     /// <summary>What is measured.</summary>
     public Columns Columns { get; }
@@ -109,8 +109,13 @@ public abstract class Setup : IDisposable
     internal Action<string>? Notice { get; set; }
 
     /// <summary>Reads and checks all that an experiment names. Throws <see cref="Core.InputException"/> for the user's mistakes.</summary>
-    public static Setup Of(Experiment experiment, SetupOptions? options = null) =>
-        experiment.Problem.Network is null ? AsGiven(experiment, options) : Tuning.Of(experiment, options ?? new(), AsGiven);
+    public static Setup Of(Experiment experiment, SetupOptions? options = null)
+    {
+        experiment = AutoDevice.Before(experiment, options);
+        Setup setup = experiment.Problem.Network is null ? AsGiven(AutoDevice.ForProcesses(experiment), options) : Tuning.Of(experiment, options ?? new(), AsGiven);
+        setup.Experiment = AutoDevice.After(setup.Experiment);
+        return setup;
+    }
 
     /// <summary>The same of an experiment that leaves nothing open.</summary>
     internal static Setup AsGiven(Experiment experiment, SetupOptions? options) => experiment.Method switch

@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Running;
 using Gossip.Methods;
@@ -26,14 +27,15 @@ internal static class Tuning
         if (experiment.Defaults.Any(usual => usual.Path == "graph") && Problems.Options(experiment, null).NodesInData(options.Reading) is { } sites) experiment = experiment.With("graph", $"complete:{sites}");
         experiment = WithNotes(experiment);
         if (LeavesScaleOpen(experiment)) experiment = Scaled(experiment, RangeOfImages(Tables(experiment, options)));
-        if (OpenKey(experiment) is not { } key) return make(experiment, options);
+        if (OpenKey(experiment) is not { } key) return make(AutoDevice.ForProcesses(experiment), options);
         (double γ, int trials, Problem? problem) = Search(experiment, key, options, make);
         string told = $"{key}: {Key.Text(γ)}, found by {trials} trials; set it to skip them";
-        return make(experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, options with { Problem = problem });
+        Experiment complete = experiment.With(key, γ) with { Choices = [.. experiment.Choices, told] }, placed = AutoDevice.ForProcesses(complete);
+        return make(placed, options with { Problem = DeviceChoice.Of(placed) == DeviceChoice.Of(complete) ? problem : null });
     }
 
     /// <summary>The experiment with notes on its defaults.</summary>
-    public static Experiment WithNotes(Experiment experiment) => experiment with { Choices = [.. experiment.Source.Notes, .. Notes(experiment)] };
+    public static Experiment WithNotes(Experiment experiment) => experiment with { Choices = [.. experiment.Choices.Union(experiment.Source.Notes).Union(Notes(experiment))] };
 
     /// <summary>Whether the data are to decide how features are scaled.</summary>
     public static bool LeavesScaleOpen(Experiment experiment) => (experiment.Defaults.Count > 0 || experiment.Profile.IsOfPeers) && IsUnscaled(experiment);
@@ -42,11 +44,19 @@ internal static class Tuning
     public static (double Step, int Trials, Problem? Problem) Search(Experiment experiment, string key, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
     {
         using Setup any = make(experiment.With(key, 1).InOneProcess(), options);
+        (double? γ, int trials) = experiment.Processes is { } processes && DeviceChoice.Of(experiment) != DeviceChoice.Cpu
+            ? RemoteTuning.Search(processes, experiment, key)
+            : Try(experiment, key, any, options, make);
+        string until = NumberFormat.Number(Math.Min(experiment.Stop.Time ?? double.PositiveInfinity, any.TrialTime));
+        return (γ ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {until}", "a step size, or a longer stop.time"), trials, any.Data);
+    }
+
+    /// <summary>The step size that trials find, or null, and their number.</summary>
+    public static (double? Step, int Trials) Try(Experiment experiment, string key, Setup any, SetupOptions options, Func<Experiment, SetupOptions, Setup> make)
+    {
         double end = experiment.Stop.Time ?? double.PositiveInfinity, time = Math.Min(end, any.TrialTime);
         StepSearch search = new(any, any.UnheardNodes);
-        double γ = search.Find(Trial, time, end, experiment.Profile.Local is { Optimizer.IsNormalised: true })
-            ?? throw InputException.At(experiment.Source.PlaceOf(key), $"no size that lowers the loss until time {NumberFormat.Number(time)}", "a step size, or a longer stop.time");
-        return (γ, search.Trials, any.Data);
+        return (search.Find(Trial, time, end, experiment.Profile.Local is { Optimizer.IsNormalised: true }), search.Trials);
 
         IEnumerable<double[]> Trial(double step, double length, double until)
         {

@@ -24,7 +24,10 @@ public static class Runner
         if (experiment.EachModel.Count > 0) return RunEach(experiment, options);
         SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: !options.Resume && (!experiment.Runtime.IsReal || (options.Cluster?.Checkpoint ?? experiment.Cluster.Checkpoint) is null));
         RunExports.Check(experiment);
-        experiment = experiment with { OnlyMeasures = experiment.Runtime.Kind == RuntimeSettings.Cluster };
+        bool isCluster = experiment.Runtime.Kind == RuntimeSettings.Cluster;
+        using DeviceProcesses? devices = isCluster && options.Cluster is { } launch && DeviceProcesses.AreWanted(experiment) ? new(launch, options.Planning) : null;
+        experiment = experiment with { OnlyMeasures = isCluster, Processes = devices };
+        if (devices is not null) options = options with { Cluster = options.Cluster! with { Devices = devices } };
         if (options.Compares && experiment.Privacy is not null) options = options with { Parsed = new() };
         using FolderLock held = FolderLock.Take(options.Folder);
         RunFolder.KeepApart(options.Folder, RunFolder.Sweep, "a sweep");

@@ -3,8 +3,11 @@ namespace Gossip.Objectives.Likelihoods;
 /// <summary>The devices of all nodes, for linear losses. The project Torch implements it.</summary>
 internal interface ILinearDevices
 {
-    /// <summary>What the user should know of them, a sentence each.</summary>
+    /// <summary>What the user should know of them, a sentence each. They are known once rows are held.</summary>
     IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Whether the CPU was chosen after all. That is known once rows are held.</summary>
+    bool IsCpu { get; }
 
     /// <summary>Puts rows on a node's device; null where that is the CPU.</summary>
     IRowsOnDevice? Hold(LinearData data, int node);

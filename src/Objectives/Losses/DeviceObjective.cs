@@ -44,6 +44,15 @@ internal sealed class DeviceObjective(IRowHessians host, IGradientsOnDevice devi
     public static DeviceObjective? Behind(IObjective objective) =>
         (Minibatch.WholeOf(objective) is var whole && whole is WeightedRows weighted ? weighted.Plain : whole) as DeviceObjective;
 
+    /// <summary>The same objective with the host's gradients.</summary>
+    public static IObjective OnHost(IObjective objective) =>
+        objective switch
+        {
+            DeviceObjective onDevice => onDevice.Host,
+            WeightedRows { Plain: DeviceObjective onDevice } weighted => new WeightedRows(onDevice.Host, weighted.Weight),
+            _ => objective,
+        };
+
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
         for (int k = 0; k < gradient.Length; k++)

@@ -133,7 +133,7 @@ public sealed class Problem
         return sum;
     }
 
-    /// <summary>Writes ∇F(x), exact also where the nodes use minibatches.</summary>
+    /// <summary>Writes ∇F(x), exact also where the nodes use minibatches. A linear loss takes it on the host, so no device is its own reference.</summary>
     public void Gradient(ReadOnlySpan<double> x, Span<double> gradient)
     {
         var one = new double[Padding.Of(Dimension)];
@@ -142,7 +142,7 @@ public sealed class Problem
         {
             double weight = Weight(i);
             if (weight == 0) continue;
-            Minibatch.WholeOf(Objectives[i]).Gradient(x, 0, one);
+            Losses.DeviceObjective.OnHost(Minibatch.WholeOf(Objectives[i])).Gradient(x, 0, one);
             for (int k = 0; k < one.Length; k++) gradient[k] += weight * one[k];
         }
     }

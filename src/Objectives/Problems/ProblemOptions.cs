@@ -297,8 +297,9 @@ public sealed record ProblemOptions
         IModel? model = loss != Network ? null
             : (Model ?? throw new ArgumentException("the loss of a network needs a model")).Invoke(data.Nodes[0].Width, data.Classes);
         notes.AddRange(data.Notes);
+        IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
-        return ([.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))], data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
+        return (objectives, data.Test is null ? null : Objective(data.Test, 0, 0), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
 
         int Node(int k) => own?[k] ?? k;
 

@@ -35,6 +35,7 @@ public sealed class ObjectiveProgram : IDisposable
             for (int k = 1; k < said.Length; k++)
                 if (said[k].Dimension != _said.Dimension) throw _copies[0].Failure($" has {said[k].Dimension} numbers at node {nodes[k]} and {_said.Dimension} at node {nodes[0]}; all nodes need the same model");
             Objectives = [.. nodes.Zip(said, (node, description) => new ProgramObjective(this, node, description))];
+            foreach (ProgramCopy copy in _copies.Reverse()) _idle.Push(copy);
             IsRepeatable = Compare(nodes[0]);
             if (options.IsOnline) _copies[0].Ask(new(Operation.Loss, nodes[0]));
             else MeasureNames = NamesOf(nodes[0]);
@@ -42,9 +43,9 @@ public sealed class ObjectiveProgram : IDisposable
         catch (Exception error) when (error is RunFailedException or InputException)
         {
             foreach (ProgramCopy? copy in _copies) copy?.Dispose();
-            throw error is InputException ? error : new InputException($"{options.Place}: {error.Message}");
+            if (error is InputException || DeviceFault.In(error.Message) is { MayPass: true }) throw;
+            throw new InputException($"{options.Place}: {error.Message}");
         }
-        foreach (ProgramCopy copy in _copies.Reverse()) _idle.Push(copy);
     }
 
     /// <summary>The objectives of the nodes asked for.</summary>
@@ -84,6 +85,26 @@ public sealed class ObjectiveProgram : IDisposable
         }
     }
 
+    /// <summary>Whether copies in other processes answer <see cref="Ask"/>.</summary>
+    internal bool IsRemote => _options.Remote is not null;
+
+    /// <summary>The value and the text of an answer at x; NaN where x is no point. A gradient goes into y.</summary>
+    internal (double Value, string Text) Ask(Request request, string text, ReadOnlySpan<double> x, Span<double> y = default)
+    {
+        if (_options.Remote is { } remote)
+        {
+            double[] vector = x.ToArray();
+            (double, string) answer = remote.Ask(_options, request, text, vector);
+            if (request.Operation == Operation.Gradient) vector.CopyTo(y);
+            return answer;
+        }
+        using ProgramLoan loan = Borrow();
+        if (!loan.Copy.Vectors.TryPut(x)) return (double.NaN, "");
+        double value = loan.Copy.Ask(request, text);
+        if (request.Operation == Operation.Gradient) loan.Copy.Vectors.TryTake(y);
+        return (value, loan.Copy.Text);
+    }
+
     /// <summary>The next copy that has time.</summary>
     internal ProgramLoan Borrow()
     {
@@ -119,39 +140,39 @@ public sealed class ObjectiveProgram : IDisposable
     {
         double[] first = Gradient(_copies[0]);
         if (!Gradient(_copies[0]).AsSpan().SequenceEqual(first)) return false;
-        foreach (ProgramCopy copy in _copies.Skip(1))
+        foreach (ProgramCopy copy in _copies.Skip(IsRemote ? _copies.Length : 1))
             if (!Gradient(copy).AsSpan().SequenceEqual(first)) throw copy.Failure(" answers another gradient in each copy; draw its random numbers from a fixed seed, such as gossip.seed");
         return true;
 
         double[] Gradient(ProgramCopy copy)
         {
             long began = Stopwatch.GetTimestamp();
-            copy.Vectors.TryPut(Start);
-            copy.Ask(new(Operation.Gradient, node));
+            double[]? remote = IsRemote ? new double[Start.Length] : null;
+            if (remote is not null) Ask(new(Operation.Gradient, node), "", Start, remote);
+            else if (copy.Vectors.TryPut(Start)) copy.Ask(new(Operation.Gradient, node));
             // a copy's first gradient may include compiling or loading
             if (copy == _copies[0]) GradientSeconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
-            return copy.Vectors.Answer();
+            return remote ?? copy.Vectors.Answer();
         }
     }
 
     private string[] NamesOf(int node)
     {
-        ProgramCopy copy = _copies[0];
-        copy.Vectors.TryPut(Start);
-        if (!double.IsFinite(copy.Ask(new(Operation.Measure, node)))) throw copy.Failure(" measures no loss that is finite at its start; measure(x) returns the loss, or a dict with 'loss'");
-        return [.. Measures(copy).Keys];
+        (double loss, string text) = Ask(new(Operation.Measure, node), "", Start);
+        if (!double.IsFinite(loss)) throw _copies[0].Failure(" measures no loss that is finite at its start; measure(x) returns the loss, or a dict with 'loss'");
+        return [.. Measures(text).Keys];
     }
 
-    /// <summary>The numbers beside the loss that a copy has just answered.</summary>
-    internal static Dictionary<string, double?> Measures(ProgramCopy copy)
+    /// <summary>The numbers beside the loss in the text of an answer.</summary>
+    internal Dictionary<string, double?> Measures(string text)
     {
         try
         {
-            return copy.Text.Length == 0 ? [] : JsonSerializer.Deserialize<Dictionary<string, double?>>(copy.Text) ?? [];
+            return text.Length == 0 ? [] : JsonSerializer.Deserialize<Dictionary<string, double?>>(text) ?? [];
         }
         catch (JsonException)
         {
-            throw copy.Failure($" measured '{copy.Text}', which is not a JSON object of numbers");
+            throw _copies[0].Failure($" measured '{text}', which is not a JSON object of numbers");
         }
     }
 }

@@ -13,6 +13,7 @@ internal sealed class ProgramCopy : IDisposable
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(2);
 
     private readonly ProgramOptions _options;
+    private readonly string _device;
     private readonly Process _process;
     private readonly Stream _requests, _answers;
     private readonly Task _listening;
@@ -24,7 +25,7 @@ internal sealed class ProgramCopy : IDisposable
 
     public ProgramCopy(ProgramOptions options, string device)
     {
-        _options = options;
+        (_options, _device) = (options, device);
         Consent.Require(options.Place, string.Join(' ', options.Command));
         try
         {
@@ -86,7 +87,7 @@ internal sealed class ProgramCopy : IDisposable
     {
         // it may have said why just before
         if (_process.HasExited) Task.WaitAny([_listening], s_farewell);
-        return new($"{_asked}: {string.Join(' ', _options.Command)}{what}{(_lastLine.Length > 0 ? $"; it last said: {_lastLine.Replace($"node {_asked.Node}: ", "", StringComparison.Ordinal)}" : "")}");
+        return new($"{_asked}: {string.Join(' ', _options.Command)}{what}{(_lastLine.Length > 0 ? $"; it last said: {_lastLine.Replace($"node {_asked.Node}: ", "", StringComparison.Ordinal)}{(_process.HasExited ? CureOf(_lastLine) : "")}" : "")}");
     }
 
     /// <summary>Ends it although somebody waits for an answer, who hears of it.</summary>
@@ -114,8 +115,11 @@ internal sealed class ProgramCopy : IDisposable
     private RunFailedException Reported(string[] lines)
     {
         foreach (string line in lines.Skip(1).Where(line => line.Length > 0)) _options.Log?.Invoke($"node {_asked.Node}: {line}");
-        return Failure($": {lines[0]}");
+        return Failure($": {lines[0]}{CureOf(lines[0])}");
     }
+
+    /// <summary>The fault of its GPU behind a line of the program, with the cure; empty for none.</summary>
+    private string CureOf(string line) => _device != "cpu" && DeviceFault.In(line) is { } fault ? $"; {_device} {fault.Problem}; {fault.CureOfProgram ?? fault.Cure}" : "";
 
     private static ProcessStartInfo StartInfo(ProgramOptions options, string device)
     {
@@ -170,7 +174,8 @@ internal sealed class ProgramCopy : IDisposable
         while (await _process.StandardError.ReadLineAsync().ConfigureAwait(false) is { } line)
         {
             if (line.Length == 0) continue;
-            _lastLine = line.Trim();
+            // CUDA's errors are followed by lines of general advice
+            if (CureOf(_lastLine).Length == 0 || CureOf(line).Length > 0) _lastLine = line.Trim();
             _options.Log?.Invoke(line.StartsWith("node ", StringComparison.Ordinal) ? line : $"{_options.Command[^1]}: {line}");
         }
     }

@@ -13,6 +13,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     /// <summary>A method whose x is as large diverges, and a gradient that overflows there is no fault of the program.</summary>
     private const double FarOut = 1e50;
 
+    public ObjectiveProgram Program => program;
+
     private int Node => node;
 
     public int Dimension => said.Dimension;
@@ -50,10 +52,8 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
     public double Measure(ReadOnlySpan<double> x, Span<double> values)
     {
         values.Fill(double.NaN);
-        using ProgramLoan loan = program.Borrow();
-        if (!loan.Copy.Vectors.TryPut(x)) return double.NaN;
-        double value = loan.Copy.Ask(new(Operation.Measure, node));
-        Dictionary<string, double?> measured = ObjectiveProgram.Measures(loan.Copy);
+        (double value, string text) = program.Ask(new(Operation.Measure, node), "", x);
+        Dictionary<string, double?> measured = program.Measures(text);
         foreach ((int k, string name) in MeasureNames.Index()) values[k] = measured.GetValueOrDefault(name) ?? double.NaN;
         return value;
     }
@@ -65,7 +65,11 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
         return loan.Copy.Vectors.TryPut(x) ? loan.Copy.Ask(new(Operation.Loss, node, draw)) : double.NaN;
     }
 
-    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) => Answer(new(Operation.Gradient, node, draw), x, gradient);
+    public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    {
+        if (program.IsRemote) program.Ask(new(Operation.Gradient, node, draw), "", x, gradient);
+        else Answer(new(Operation.Gradient, node, draw), x, gradient);
+    }
 
     public void AddClipped(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double clip, Span<double> sum)
     {
@@ -124,9 +128,7 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public void Save(ReadOnlySpan<double> x, string folder)
     {
-        if (!said.Saves) return;
-        using ProgramLoan loan = program.Borrow();
-        if (loan.Copy.Vectors.TryPut(x)) loan.Copy.Ask(new(Operation.Save, node), folder);
+        if (said.Saves) program.Ask(new(Operation.Save, node), folder, x);
     }
 
     public void Dispose() => program.Dispose();

@@ -31,7 +31,7 @@ internal sealed class ResNet18 : Module<Tensor, Tensor>
 
     public override Tensor forward(Tensor input)
     {
-        Tensor x = functional.relu(norm1.call(conv1.call(input)));
+        Tensor x = norm1.call(conv1.call(input)).relu_();
         x = layer4.call(layer3.call(layer2.call(layer1.call(x))));
         return fc.call(functional.adaptive_avg_pool2d(x, 1).flatten(1));
     }

@@ -27,8 +27,10 @@ internal sealed class ResidualBlock : Module<Tensor, Tensor>
 
     public override Tensor forward(Tensor input)
     {
-        Tensor x = functional.relu(norm1.call(conv1.call(input)));
+        // only what the gradient needs outlives the block
+        using DisposeScope scope = NewDisposeScope();
+        Tensor x = norm1.call(conv1.call(input)).relu_();
         x = norm2.call(conv2.call(x));
-        return functional.relu(x.Plus(downsample is null ? input : downsample.call(input)));
+        return x.Plus(downsample is null ? input : downsample.call(input)).relu_().MoveToOuterDisposeScope();
     }
 }

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Programs;
 using TorchSharp;
 
 namespace Gossip.Torch.Devices;
@@ -7,15 +8,38 @@ namespace Gossip.Torch.Devices;
 /// <summary>What users are told of a device before a run.</summary>
 internal static class DeviceCheck
 {
-    /// <summary>Whether a gradient that is taken twice has the same bits.</summary>
-    public static bool Repeats(IObjective objective, ReadOnlySpan<double> start)
+    /// <summary>With the value 1, a device whose gradients are wrong gets a note instead of an error. A runtime that computes nothing needs that.</summary>
+    public const string TrustVariable = "GOSSIP_TRUST_DEVICE";
+
+    public static double[] Gradient(IObjective objective, ReadOnlySpan<double> at)
     {
-        double[] x = Core.Padding.Copy(start);
-        (double[] first, double[] second) = (new double[x.Length], new double[x.Length]);
-        objective.Gradient(x, 0, first);
-        objective.Gradient(x, 0, second);
-        return first.AsSpan().SequenceEqual(second);
+        double[] x = Core.Padding.Copy(at);
+        double[] gradient = new double[x.Length];
+        objective.Gradient(x, 0, gradient);
+        return gradient;
     }
+
+    /// <summary>Whether a gradient that is taken twice has the same bits.</summary>
+    public static bool Repeats(IObjective objective, ReadOnlySpan<double> start) =>
+        Gradient(objective, start).AsSpan().SequenceEqual(Gradient(objective, start));
+
+    /// <summary>Whether two gradients differ by at most a share of the host's. One of the host that is 0 or not finite tells nothing.</summary>
+    public static bool Agree(double[] found, double[] expected, double tolerance)
+    {
+        (double square, double distance) = (0, 0);
+        for (int k = 0; k < expected.Length; k++)
+        {
+            square += expected[k] * expected[k];
+            distance += (found[k] - expected[k]) * (found[k] - expected[k]);
+        }
+        return !double.IsNormal(square) || distance <= tolerance * tolerance * square;
+    }
+
+    /// <summary>Ends the run on a device whose gradient is wrong; returns a note instead if the user trusts the device.</summary>
+    public static string RefuseUnlessTrusted(torch.Device device) =>
+        Environment.GetEnvironmentVariable(TrustVariable) == "1"
+            ? $"{device} {DeviceFault.WrongGradient.Problem}, and runs only because of {TrustVariable}"
+            : throw DeviceFault.WrongGradient.On(device.ToString());
 
     public static string DoesNotRepeat(torch.Device device) =>
         $"{device} answers the same gradient with different last bits: this run cannot be repeated or replayed exactly";

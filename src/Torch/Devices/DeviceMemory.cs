@@ -1,15 +1,16 @@
+using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
-using Gossip.Core;
 using TorchSharp;
 
 namespace Gossip.Torch.Devices;
 
-/// <summary>Moves numbers to a device and back, and words the failure of a device that is full.</summary>
+/// <summary>Moves numbers to a device and back, and keeps its memory small.</summary>
 internal static class DeviceMemory
 {
     /// <summary>The most numbers in one copy of rows, and in one temporary matrix. A span cannot address more than 2 GB.</summary>
     public const int MostAtOnce = 1 << 24;
 
+    private static readonly ConcurrentDictionary<string, Lock> s_turns = new();
     private static long s_bytesOfRows;
 
     /// <summary>The bytes of all rows that this process has prepared for GPUs, for <c>gossip doctor</c>.</summary>
@@ -17,29 +18,12 @@ internal static class DeviceMemory
 
     public static void CountRows(long bytes) => Interlocked.Add(ref s_bytesOfRows, bytes);
 
-    /// <summary>Whether libtorch has run out of a device's memory.</summary>
-    public static bool IsFull(Exception error) =>
-        error is ExternalException && error.Message.Contains("out of memory", StringComparison.OrdinalIgnoreCase);
-
-    /// <summary>The line for a device that is full.</summary>
-    public static RunFailedException Full(torch.Device device) =>
-        new(
-            $"{device} is out of memory; lower problem.batch or runtime.threads, spread the nodes over more devices, or set problem.device: cpu. "
-                + "'gossip doctor FILE' shows the memory needed"
-        );
-
-    /// <summary>Does work on a device, and words its failure if the device is full.</summary>
-    public static T Guarded<T>(torch.Device device, Func<T> work)
-    {
-        try
-        {
-            return work();
-        }
-        catch (ExternalException error) when (IsFull(error))
-        {
-            throw Full(device);
-        }
-    }
+    /// <summary>
+    /// Lets one thread at a time work on a GPU, until the result is disposed of. The GPU would take their passes in turn anyway, and
+    /// so it holds the module and the activations of only one.
+    /// </summary>
+    public static Turn TurnOn(torch.Device device) =>
+        new(device.type == DeviceType.CPU ? null : s_turns.GetOrAdd(device.ToString(), _ => new()));
 
     /// <summary>A vector on a device.</summary>
     public static torch.Tensor Upload(ReadOnlySpan<double> numbers, torch.ScalarType type, torch.Device device)
@@ -69,5 +53,14 @@ internal static class DeviceMemory
         int most = (int)Math.Max(1, MostAtOnce / Math.Max(1, numbersEach));
         for (long first = 0; first < rows; first += most)
             yield return ((int)first, (int)Math.Min(most, rows - first));
+    }
+
+    internal readonly struct Turn : IDisposable
+    {
+        private readonly Lock? _gate;
+
+        public Turn(Lock? gate) => (_gate = gate)?.Enter();
+
+        public void Dispose() => _gate?.Exit();
     }
 }

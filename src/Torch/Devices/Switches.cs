@@ -19,10 +19,11 @@ internal static unsafe class Switches
         torch.backends.cuda.matmul.allow_tf32 = allowsTf32;
         Set("_ZN2at7Context21setDeterministicCuDNNEb", isDeterministic);
         Set("_ZN2at7Context39setDeterministicFillUninitializedMemoryEb", false);
-        // The second argument lets operators run that have no deterministic kernel.
-        if (Find("_ZN2at7Context26setDeterministicAlgorithmsEbb") is not 0 and var setter)
-            ((delegate* unmanaged<nint, byte, byte, void>)setter)(Context(), Byte(isDeterministic), 1);
+        SetAlgorithms(isDeterministic, onlyWarns: false);
     }
+
+    /// <summary>Lets operators run that have no repeatable kernel. Attention then takes its faster kernel too, whose bits vary.</summary>
+    public static void AllowUnrepeatableKernels() => SetAlgorithms(isDeterministic: true, onlyWarns: true);
 
     /// <summary>Makes this process use libtorch's own kernels instead of cuDNN's.</summary>
     public static void AvoidCudnn() => Set("_ZN2at7Context19setUserEnabledCuDNNEb", false);
@@ -34,6 +35,12 @@ internal static unsafe class Switches
         ((delegate* unmanaged<byte, void>)s_autocastCache)(0);
         ((delegate* unmanaged<sbyte, sbyte, void>)s_autocastType)((sbyte)device, (sbyte)torch.ScalarType.BFloat16);
         ((delegate* unmanaged<sbyte, byte, void>)s_autocast)((sbyte)device, Byte(isOn));
+    }
+
+    private static void SetAlgorithms(bool isDeterministic, bool onlyWarns)
+    {
+        if (Find("_ZN2at7Context26setDeterministicAlgorithmsEbb") is not 0 and var setter)
+            ((delegate* unmanaged<nint, byte, byte, void>)setter)(Context(), Byte(isDeterministic), Byte(onlyWarns));
     }
 
     private static void Set(string name, bool value)

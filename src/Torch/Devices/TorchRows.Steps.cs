@@ -18,6 +18,7 @@ internal abstract partial class TorchRows : IStepsOnDevice
     {
         try
         {
+            using DeviceMemory.Turn turn = DeviceMemory.TurnOn(Device);
             ThreadModule replica = Borrow(x);
             using DisposeScope scope = torch.NewDisposeScope();
             torch.Tensor? index = batches is null ? null : DeviceMemory.Upload(RowsOf(plan, batches), Device).view(plan.Rates.Count, -1);
@@ -44,9 +45,9 @@ internal abstract partial class TorchRows : IStepsOnDevice
                 rows[r].Download().CopyTo(state[(r * x.Length)..]);
             Network.Return(replica);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, Device) is { } fault)
         {
-            throw DeviceMemory.Full(Device);
+            throw fault;
         }
     }
 

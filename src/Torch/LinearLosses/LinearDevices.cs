@@ -1,64 +1,130 @@
+using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Losses;
+using Gossip.Objectives.Programs;
 using Gossip.Torch.Devices;
 using TorchSharp;
 
 namespace Gossip.Torch.LinearLosses;
 
-/// <summary>The devices on which the nodes keep the rows of a linear loss.</summary>
-internal sealed class LinearDevices : ILinearDevices
+/// <summary>The devices on which the nodes keep the rows of a linear loss. The first rows that it is given decide what <c>auto</c> takes.</summary>
+/// <param name="text">The value of <c>problem.device</c>.</param>
+/// <param name="place">Where it stands.</param>
+/// <param name="isDeterministic">Whether kernels are chosen whose bits repeat.</param>
+/// <param name="firstNode">A node of this process, whose device is checked at once. Other devices are checked at their first use.</param>
+internal sealed class LinearDevices(string text, string place, bool isDeterministic, int firstNode) : ILinearDevices
 {
-    private readonly Placement _placement;
-    private readonly string _text;
-    private readonly string _place;
+    /// <summary>Even float32 stays far below this difference.</summary>
+    private const double Tolerance = 1e-3;
 
-    /// <param name="text">The value of <c>problem.device</c>.</param>
-    /// <param name="place">Where it stands.</param>
-    /// <param name="isDeterministic">Whether kernels are chosen whose bits repeat.</param>
-    /// <param name="firstNode">A node of this process, whose device is checked.</param>
-    public LinearDevices(string text, string place, bool isDeterministic, int firstNode)
-    {
-        (_placement, _text, _place) = (Placement.Parse(text, place, needsFloat64: text == Placement.Auto), text, place);
-        Notes = [.. _placement.Notes];
-        if (_placement.IsCpu)
-            return;
-        Switches.SetArithmetic(allowsTf32: false, isDeterministic);
-        torch.Device device = _placement.Of(firstNode);
-        if (device.type == DeviceType.MPS)
-            Notes = [.. Notes, "mps has no float64: gradients have about seven digits, and the error ends near 1e-12"];
-        if (!Repeats(device))
-            Notes = [.. Notes, DeviceCheck.DoesNotRepeat(device)];
-    }
+    private readonly ConcurrentDictionary<string, Lazy<string[]>> _checked = new();
+    private Placement _placement = Placement.Parse(text, place, needsFloat64: text == Placement.Auto);
+    private bool _isPrepared;
 
-    public IReadOnlyList<string> Notes { get; }
+    /// <summary>The choice of the run.</summary>
+    public AutoChoice Auto { get; init; } = new();
+
+    /// <summary>The rows of a gradient; null for all.</summary>
+    public int? Batch { get; init; }
+
+    /// <summary>Hears each note.</summary>
+    public Action<string> Noted { get; init; } = _ => { };
+
+    public bool IsCpu => _placement.IsCpu;
+
+    public IReadOnlyList<string> Notes { get; private set; } = [];
 
     public IRowsOnDevice? Hold(LinearData data, int node)
     {
-        if (_placement.IsCpu)
+        if (!_isPrepared)
+            Prepare(data);
+        if (IsCpu)
             return null;
-        bool hasProportions = data.Loss is LogisticLoss && Array.Exists(data.Table.Targets, b => Math.Abs(b) < 1);
-        LossFormulas formulas = (hasProportions ? LossFormulas.OfProportions : LossFormulas.Of(data.Loss))
-            ?? throw InputException.At(_place, $"'{_text}'", $"cpu: only built-in linear losses run on devices, not {data.Loss.Name}");
-        // An entry of compressed rows has its value, its row and its column.
+        // An entry of compressed rows is stored twice, as its value and a place of half that size.
         long numbers = 3L * data.Table.Sparse?.Values.Length ?? (long)data.Table.Rows * (data.Columns?.Length ?? data.Table.Width);
         DeviceMemory.CountRows(sizeof(double) * (numbers + (long)data.Table.Rows * data.Outputs));
-        return new LinearRows(data, formulas, _placement.Of(node));
+        torch.Device device = _placement.Of(node);
+        return new LinearRows(data, FormulasOf(data), device) { BeforeUpload = () => Check(device) };
     }
 
-    /// <summary>Tries compressed rows, whose sums are the likeliest to vary in their order.</summary>
-    private static bool Repeats(torch.Device device)
+    private static bool HasProportions(LinearData data) =>
+        data.Loss is LogisticLoss && Array.Exists(data.Table.Targets, b => Math.Abs(b) < 1);
+
+    private LossFormulas FormulasOf(LinearData data) =>
+        (HasProportions(data) ? LossFormulas.OfProportions : LossFormulas.Of(data.Loss))
+        ?? throw InputException.At(place, $"'{text}'", $"cpu: only built-in linear losses run on devices, not {data.Loss.Name}");
+
+    private void Prepare(LinearData data)
+    {
+        _isPrepared = true;
+        string[] found = IsCpu ? [] : Open();
+        _placement = _placement.Faster(Auto, firstNode, () => Time(data));
+        Notes = [.. _placement.Notes, .. IsCpu ? [] : found];
+        foreach (string note in Notes)
+            Noted(note);
+    }
+
+    private string[] Open()
+    {
+        Switches.SetArithmetic(allowsTf32: false, isDeterministic);
+        // The kernels of these losses are known, and the few that libtorch calls unrepeatable only count whole numbers.
+        if (isDeterministic)
+            Switches.AllowUnrepeatableKernels();
+        return Check(_placement.Of(firstNode));
+    }
+
+    /// <summary>Times a gradient on the first of some rows.</summary>
+    private SpeedTrial Time(LinearData data)
+    {
+        long each = data.Table.Sparse is { } sparse ? 1 + sparse.Values.Length / data.Table.Rows : data.Table.Width;
+        int rows = (int)Math.Clamp(DeviceMemory.MostAtOnce / each, 1, Math.Min(Batch ?? int.MaxValue, data.Table.Rows));
+        int[] all = [.. Enumerable.Range(0, rows)];
+        LinearData some = new(data.Table.Take(all), HasProportions(data) ? new SquareLoss() : data.Loss, data.Classes);
+        LinearRows device = new(some, FormulasOf(some), _placement.Of(firstNode));
+        IFiniteSum host = some.Loss.Of(some.Table, 0, some.Classes);
+        (double[] x, double[] gradient) = (new double[Core.Padding.Of(host.Dimension)], new double[Core.Padding.Of(host.Dimension)]);
+        return SpeedTrial.Of(rows, OnHost, _ => device.AddGradients(x, Batch is null ? [] : all, 1, gradient));
+
+        void OnHost(int count)
+        {
+            if (count == rows)
+                host.Gradient(x, 0, gradient);
+            else
+                host.AddRowGradients(x, all.AsSpan(0, count), 1, gradient);
+        }
+    }
+
+    private string[] Check(torch.Device device) => _checked.GetOrAdd(device.ToString(), _ => new(() => [.. Compare(device)])).Value;
+
+    /// <summary>Compares gradients of dense and of compressed rows with the host's, and takes the second twice.</summary>
+    private static IEnumerable<string> Compare(torch.Device device)
     {
         const int Rows = 64;
         const int Width = 512;
         int[] starts = [.. Enumerable.Range(0, Rows + 1).Select(row => row * Width)];
         int[] columns = [.. Enumerable.Range(0, Rows * Width).Select(entry => entry % Width)];
-        SparseRows rows = new(Width, starts, columns, DeviceCheck.Normals(Rows * Width));
-        Table table = new("a check of the device", new NumberedNames(Width), rows, DeviceCheck.Normals(Rows));
-        SquareLoss loss = new();
-        LinearRows held = new(new(table, loss, 1), LossFormulas.Of(loss)!, device);
-        return DeviceCheck.Repeats(DeviceObjective.Of(loss.Of(table, 0, 1), held), DeviceCheck.Normals(Width));
+        (double[] numbers, double[] x) = (DeviceCheck.Normals(Rows * Width), DeviceCheck.Normals(Width));
+        (IFiniteSum host, IFiniteSum dense) = Objectives(new Numbers<double>(numbers));
+        IFiniteSum sparse = Objectives(new SparseRows(Width, starts, columns, numbers)).Device;
+        double[] expected = DeviceCheck.Gradient(host, x);
+        if (!Agrees(dense) || !Agrees(sparse))
+            yield return DeviceCheck.RefuseUnlessTrusted(device);
+        if (device.type == DeviceType.MPS)
+            yield return "mps has no float64: gradients have about seven digits, and the error ends near 1e-12";
+        if (!DeviceCheck.Repeats(sparse, x))
+            yield return DeviceCheck.DoesNotRepeat(device);
+
+        bool Agrees(IFiniteSum tried) => DeviceCheck.Agree(DeviceCheck.Gradient(tried, x), expected, Tolerance);
+
+        (IFiniteSum Host, IFiniteSum Device) Objectives(Numbers rows)
+        {
+            Table table = new("a check of the device", new NumberedNames(Width), rows, DeviceCheck.Normals(Rows));
+            SquareLoss loss = new();
+            IFiniteSum plain = loss.Of(table, 0, 1);
+            return (plain, DeviceObjective.Of(plain, new LinearRows(new(table, loss, 1), LossFormulas.Of(loss)!, device)));
+        }
     }
 }

@@ -31,9 +31,9 @@ internal sealed partial class LinearRows
             }
             sums.Download().CopyTo(totals.Numbers);
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, _device) is { } fault)
         {
-            throw DeviceMemory.Full(_device);
+            throw fault;
         }
     }
 

@@ -25,6 +25,9 @@ internal sealed partial class LinearRows : IRowsOnDevice
         _held = new(Upload);
     }
 
+    /// <summary>Checks the device before the rows go there.</summary>
+    public Action? BeforeUpload { get; init; }
+
     private int Rows => _data.Table.Rows;
 
     private int Width => _data.Columns?.Length ?? _data.Table.Width;
@@ -32,8 +35,7 @@ internal sealed partial class LinearRows : IRowsOnDevice
     private torch.ScalarType Type => _device.type == DeviceType.MPS ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
 
     /// <summary>About the numbers that a pass needs for each row, beside the rows themselves.</summary>
-    private long NumbersEach =>
-        _data.Table.Sparse is { } sparse ? (1L + sparse.Values.Length / Rows) * _data.Outputs : Width + _data.Outputs;
+    private long NumbersEach => (_data.Table.Sparse is null ? Width : 0) + _data.Outputs;
 
     public double AddGradients(
         ReadOnlySpan<double> x,
@@ -66,9 +68,9 @@ internal sealed partial class LinearRows : IRowsOnDevice
             Conversion.Add(scale, gradient.Download(), sum);
             return options.WantsLoss ? loss.Download()[0] : double.NaN;
         }
-        catch (ExternalException error) when (DeviceMemory.IsFull(error))
+        catch (ExternalException error) when (DeviceFaults.Of(error, _device) is { } fault)
         {
-            throw DeviceMemory.Full(_device);
+            throw fault;
         }
     }
 
@@ -91,6 +93,7 @@ internal sealed partial class LinearRows : IRowsOnDevice
 
     private Held Upload()
     {
+        BeforeUpload?.Invoke();
         using DisposeScope scope = torch.NewDisposeScope();
         (Table table, int[]? columns) = (_data.Table, _data.Columns?.Length == _data.Table.Width ? null : _data.Columns);
         RowBlock a = table.Sparse is { } sparse

@@ -126,7 +126,12 @@ public class The_start_and_the_end_of_peers
     {
         for (ulong seed = 0; seed < (Effort.IsLong ? 3000ul : 60); seed++)
         {
-            SimulatedPeers world = new(seed) { Latency = 0.05, Rate = Model / 2, Losses = seed % 4 == 0 ? 0.03 : 0 };
+            SimulatedPeers world = new(seed)
+            {
+                Latency = 0.05,
+                Rate = Model / 2,
+                Losses = seed % 4 == 0 ? 0.03 : 0,
+            };
             Loop[] loops = [.. Enumerable.Range(0, 4).Select(_ => world.Add(0, 4, 5, every: 1e9))];
             foreach ((int k, Loop loop) in loops.Index())
                 loop.Train = x => Array.Fill(x, 1 << k);

@@ -5,7 +5,7 @@ namespace Gossip.Torch.Tests;
 /// <summary>Real processes on the stand-in, each of which leaves its counters.</summary>
 public sealed partial class Each_process_owns_one_device : IDisposable
 {
-    private const string Network = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, device: auto }";
+    private const string Network = "problem: { data: rows.csv, loss: torch, model: mlp, hidden: [32], batch: 8, device: round-robin }";
     private const string Linear = "problem: { data: rows.csv, loss: softmax, l2: 1, device: round-robin }";
 
     private const string Model = """
@@ -53,8 +53,62 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         Dictionary<int, Counters> counted = _processes.Counted;
         int[] ids = [.. Started().Matches(told).Select(line => int.Parse(line.Groups[1].Value, null))];
         ids.Select(id => counted[id].Touched).ShouldBe(["0", "1"]);
-        told.Contains("auto computes on cuda:1").ShouldBe(yaml.Contains("device: auto"), told);
-        counted.Where(process => !ids.Contains(process.Key)).ShouldAllBe(process => process.Value.Touched == "");
+        counted.GetValueOrDefault(_processes.LastId).Touched.ShouldBe("");
+    }
+
+    [FullFact]
+    public void And_searches_and_measures_for_the_launcher_as_one_process_would()
+    {
+        const string Yaml =
+            $"{Network}\ngraph: complete:2\nstop: {{ time: 30 }}\nrecord: {{ measures: [gradient-norm], one-process: false }}";
+        Run(Yaml, "run");
+        (string[] alone, string stored) = (File.ReadAllLines(_lab["out/metrics.csv"]), StepSize());
+        long operators = _processes.Counted.Values.Sum(process => process.TouchedFirst + process.TouchedSecond);
+
+        Run(Yaml, "cluster", "--processes", "2", "--set", "runtime.time=virtual");
+
+        StepSize().ShouldBe(stored);
+        File.ReadAllLines(_lab["out/metrics.csv"]).Zip(alone).Skip(1).ToList().ForEach(ShouldBeAlike);
+        _processes.Counted[_processes.LastId].Touched.ShouldBe("");
+        _processes.Counted.Values.Sum(process => process.TouchedFirst + process.TouchedSecond).ShouldBeGreaterThan(2 * operators);
+
+        string StepSize() => File.ReadLines(_lab["out/experiment.yaml"]).First(line => line.Contains("step-size"));
+
+        static void ShouldBeAlike((string Found, string Expected) rows) => Numbers(rows.Found).ShouldBe(Numbers(rows.Expected), 1e-4);
+
+        static double[] Numbers(string row) => [.. row.Split(',').Select(cell => cell.Length == 0 ? 0 : double.Parse(cell, null))];
+    }
+
+    /// <summary>The stand-in has the CPU's kernels, and many more calls for these few rows.</summary>
+    [FullTheory]
+    [InlineData("run")]
+    [InlineData("cluster", "--processes", "2")]
+    public void Unless_auto_finds_the_CPU_faster_which_the_stored_experiment_then_names(string command, params string[] options)
+    {
+        const string Yaml = "problem: { data: rows.csv, loss: softmax, l2: 1, batch: 2, device: auto }\ngraph: ring:4\nstop: { time: 5 }";
+        Run(Yaml, command, options).ShouldContain("problem.device: auto computes on the CPU: a gradient takes ");
+        File.ReadAllText(_lab["out/experiment.yaml"]).ShouldContain("device: cpu");
+        if (command == "run")
+            _processes.Gossip("replay", "out").Code.ShouldBe(0);
+    }
+
+    [FullTheory]
+    [InlineData("CUDA error: CUDA-capable device(s) is/are busy or unavailable", 1, "cuda:0 is busy: another process holds it")]
+    [InlineData("CUDA error: CUBLAS_STATUS_ALLOC_FAILED when calling `cublasCreate(handle)`", 1, "cuda:0 is out of memory")]
+    [InlineData("CUDA error: no kernel image is available for execution on the device", 2, "the one for CUDA 12.6")]
+    public void Whose_faults_get_their_cure_and_code_1_if_they_may_pass(string error, int code, string line)
+    {
+        StandIn.SkipIfMissing();
+        _processes.Variables["STANDIN_ERROR"] = error;
+        foreach (
+            (string problem, string[] command) in ((string, string[])[])[(Network, ["run"]), (Linear, ["cluster", "--processes", "1"])]
+        )
+        {
+            File.WriteAllText(_lab["experiment.yaml"], $"{problem}\ngraph: ring:4\nstop: {{ time: 5 }}");
+            (int found, _, string said) = _processes.Gossip([.. command, "experiment.yaml", "--out", "out"]);
+            found.ShouldBe(code, said);
+            said.TrimEnd().Split('\n')[^1].ShouldContain(line);
+        }
     }
 
     [FullFact]
@@ -68,7 +122,7 @@ public sealed partial class Each_process_owns_one_device : IDisposable
             "2"
         );
         using System.Text.Json.JsonDocument summary = System.Text.Json.JsonDocument.Parse(File.ReadAllText(_lab["out/summary.json"]));
-        _processes.Counted.Values.Select(process => process.Touched).Order().ShouldBe(["", "0", "1"]);
+        _processes.Counted.Values.Select(process => process.Touched).Distinct().Order().ShouldBe(["", "0", "1"]);
         (3 * _processes.Counted.Values.Sum(process => process.Downloads)).ShouldBeLessThan(
             summary.RootElement.GetProperty("gradients").GetInt64()
         );
@@ -105,7 +159,8 @@ public sealed partial class Each_process_owns_one_device : IDisposable
 
         Run(yaml, "cluster", "--processes", "2");
         Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "").OrderBy(process => process.Touched)];
-        used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).ShouldBe([("0", 0, 1), ("1", 0, 1)]);
+        // Before and after the nodes' copies, the launcher's helper has one on the first device.
+        used.Select(process => (process.Touched, process.Tf32, process.Deterministic)).Distinct().ShouldBe([("0", 0, 1), ("1", 0, 1)]);
 
         // Only in virtual time do the counts not follow the machine's pace. Ten times the steps make no further copy.
         (long Downloads, long Uploads) few = Copies(steps: 2);

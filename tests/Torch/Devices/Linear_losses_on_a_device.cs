@@ -122,7 +122,7 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
     public void Keep_the_error_column_of_DADAO()
     {
         const string Yaml = "problem: { data: rows.csv, loss: least-squares, l2: 20 }\ngraph: complete:4\nstop: { error: 1e-12 }";
-        Lab.Run(Yaml, "device", "problem.device=auto");
+        Lab.Run(Yaml, "device", "problem.device=round-robin");
         Lab.Run(Yaml, "host");
         (string[] device, string[] host) = (File.ReadAllLines(Lab["device/metrics.csv"]), File.ReadAllLines(Lab["host/metrics.csv"]));
         (device[0], device.Length).ShouldBe((host[0], host.Length));
@@ -138,6 +138,28 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
         string line = Lab.Refusal($"{yaml}\nstop: {{ time: 5 }}");
         line.ShouldContain(reason);
         line.ShouldContain("gossip doctor");
+    }
+
+    [Fact]
+    public void Never_take_their_optimum_from_the_device()
+    {
+        (IFiniteSum host, IFiniteSum device) = Objectives("logistic", isSparse: false);
+        StandIn.Counters.Zeros = 1;
+        IObjective[] weighted = [device, new WeightedRows((IRowHessians)device, 1)];
+        new Gossip.Objectives.Problem(weighted).Optimum.Point.ShouldBe(new Gossip.Objectives.Problem([host]).Optimum.Point, 1e-9);
+    }
+
+    [Fact]
+    public void Sum_a_range_of_compressed_rows_as_dense_ones()
+    {
+        using TorchSharp.DisposeScope scope = TorchSharp.torch.NewDisposeScope();
+        (Table table, TorchSharp.torch.Device device) = (TableOf(new SquareLoss(), isSparse: true), new("cuda:0"));
+        const TorchSharp.torch.ScalarType Type = TorchSharp.torch.ScalarType.Float64;
+        RowBlock sparse = SparseBlock.Of(table.Sparse!, Type, device).Range(40, 30);
+        RowBlock dense = DenseBlock.Of(TableOf(new SquareLoss(), isSparse: false), null, Type, device).Range(40, 30);
+        TorchSharp.torch.Tensor x = Devices.DeviceMemory.Upload(Made.Point(2 * Width).AsSpan(0, 2 * Width), Type, device).view(2, Width);
+        sparse.Dense().allclose(dense.Dense()).ShouldBeTrue();
+        sparse.Combine(sparse.Predict(x)).allclose(dense.Combine(dense.Predict(x))).ShouldBeTrue();
     }
 
     [Fact]

@@ -156,6 +156,65 @@ public sealed class Networks_on_a_device : OnTheStandIn
             .Message.ShouldStartWith("cuda:0 is out of memory; lower problem.batch");
     }
 
+    [Theory]
+    [InlineData(OnGraph)]
+    [InlineData(AsPeers)]
+    [InlineData("problem: { data: rows.csv, loss: softmax, l2: 1 }\ngraph: ring:4\nstop: { time: 1 }")]
+    public void Do_not_start_on_a_device_that_returns_zeros(string yaml)
+    {
+        StandIn.Counters.Zeros = 1;
+        string line = Should.Throw<RunFailedException>(() => Train(yaml, "cuda:0")).Message;
+        line.ShouldStartWith("cuda:0 computes another gradient than the host");
+    }
+
+    /// <summary>A row of the hidden layer has 16 kB. The device has room for a dozen, where a pass would take all 300.</summary>
+    [Fact]
+    public void Halve_their_passes_on_a_full_device_and_find_the_same()
+    {
+        NetworkOptions options = new()
+        {
+            Model = "mlp",
+            Hidden = [2048],
+            IsSingle = false,
+        };
+        (Network host, Table table) = (new(options, 2, 2), Made.Table(300, 2, 2));
+        double[] x = Made.Padded(host.Start);
+        (IFiniteSum expected, IFiniteSum found) = (host.Objective(table, 0, 0), OnDevice());
+        IFiniteSum differentiated = OnDevice();
+        StandIn.LeaveRoom(500_000);
+
+        found.Value(x).ShouldBe(expected.Value(x), 1e-12);
+        Difference(Made.Gradient(differentiated, x), Made.Gradient(expected, x)).ShouldBeLessThan(1e-12);
+
+        IFiniteSum OnDevice() => new Network(options with { Device = "cuda:0" }, 2, 2).Objective(table, 0, 0);
+    }
+
+    [Fact]
+    public void Need_no_more_memory_for_a_measurement_than_for_a_step()
+    {
+        const int Pixels = 128 * 128;
+        Network network = new(
+            new()
+            {
+                Model = "cnn",
+                Device = "cuda:0",
+                Batch = 2,
+            },
+            Pixels,
+            2
+        );
+        (IFiniteSum rows, double[] x) = (network.Objective(Made.Table(24, Pixels, 2), 0, 0), Made.Padded(network.Start));
+        long ofStep = Peak(() => rows.AddRowGradients(x, [0, 1], 1, new double[x.Length]));
+        Peak(() => rows.Value(x)).ShouldBeLessThanOrEqualTo(ofStep);
+
+        static long Peak(Action work)
+        {
+            StandIn.Counters.PeakFirst = 0;
+            work();
+            return StandIn.Counters.PeakFirst - StandIn.Counters.HeldFirst;
+        }
+    }
+
     [Fact]
     public void Blame_tracing_for_a_module_that_names_the_CPU()
     {

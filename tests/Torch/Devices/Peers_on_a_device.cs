@@ -39,10 +39,7 @@ public sealed class Peers_on_a_device : OnTheStandIn
     [Fact]
     public void Say_so_where_the_device_is_full()
     {
-        // Tensors of earlier tests would make room if they were collected during the run.
-        GC.Collect();
-        GC.WaitForPendingFinalizers();
-        StandIn.Counters.Capacity = StandIn.Counters.HeldFirst + 12 * BytesOfModel;
+        StandIn.LeaveRoom(12 * BytesOfModel);
         Should.Throw<RunFailedException>(() => Train(Peers, "cuda:0")).Message.ShouldStartWith("cuda:0 is out of memory");
     }
 }

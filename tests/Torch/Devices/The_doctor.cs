@@ -26,16 +26,20 @@ public sealed class The_doctor : IDisposable
             .ToLookup(each => (string)each!["check"]!, each => each!);
         findings
             .Select(check => check.Key)
-            .ShouldBe(["libraries", "devices", "dadao", "busy share", "memory", "gradients", "repeatability"]);
+            .ShouldBe(["libraries", "devices", "dadao", "busy share", "memory", "peak", "gradients", "repeatability"]);
         findings["gradients"].Count().ShouldBe(1 + 2 * 7);
         ((double)findings["busy share"].Single()["value"]!).ShouldBeInRange(0.01, 1);
         // 240 rows of 64 floats with a label, and two vectors of the cnn's parameters
         ((double)findings["memory"].Single()["value"]!).ShouldBe(240 * (64 * 4 + 8) + 2 * 4 * 13_251, 5_000);
+        // Each card has held at least a model, its gradient, and a batch's first layer of 16 channels.
+        findings["peak"].Count().ShouldBe(2);
+        findings["peak"].ShouldAllBe(card => (double)card["value"]! > 2 * 4 * 13_251 + 16 * 16 * 64 * 4);
     }
 
     [FullTheory]
     [InlineData("STANDIN_DEVICES", "0", "devices", "check the driver with nvidia-smi")]
     [InlineData("STANDIN_CAPACITY", "1000", "dadao", "lower problem.batch")]
+    [InlineData("STANDIN_ZEROS", "1", "dadao", "take another device")]
     [InlineData("STANDIN_NOISE", "1", "repeatability", "use problem.device: cpu")]
     [InlineData(StandIn.Variable, null, "devices", "run 'gossip install torch --cuda'")]
     public void Gives_each_failure_its_cure(string variable, string? value, string check, string cure)
@@ -46,6 +50,28 @@ public sealed class The_doctor : IDisposable
         string[] failure = FirstFailure("--device", "cuda:0");
         failure[0].ShouldStartWith($"FAILED  {check}");
         failure[1].ShouldContain(cure);
+    }
+
+    [FullFact]
+    public void Calls_an_old_driver_old()
+    {
+        StandIn.SkipIfMissing();
+        (_processes.Variables["STANDIN_DEVICES"], _processes.Variables["STANDIN_DRIVER"]) = ("0", "11040");
+        FirstFailure()[1].ShouldContain("the driver, for CUDA 11.4, is too old: update NVIDIA's driver");
+    }
+
+    [Fact]
+    public void Follows_the_links_of_conda_to_its_environment()
+    {
+        string lib = Directory.CreateDirectory(_lab["env/lib"]).FullName;
+        string links = Directory.CreateDirectory(_lab["env/lib/python3.13/site-packages/torch/lib"]).FullName;
+        Directory.CreateDirectory(_lab["env/conda-meta"]);
+        string file = LibtorchFolder.FileName("torch_cpu");
+        File.WriteAllText(Path.Combine(lib, file), "");
+        File.CreateSymbolicLink(Path.Combine(links, file), $"../../../../{file}");
+        File.WriteAllText(Path.Combine(links, "..", "version.py"), "__version__ = '2.10.0'");
+        _processes.Variables[StandIn.Variable] = Path.GetDirectoryName(links);
+        FirstFailure()[1].ShouldEndWith($"export LD_LIBRARY_PATH={lib}'");
     }
 
     [Fact]
@@ -156,8 +182,8 @@ public sealed class The_doctor : IDisposable
             _lab["own.yaml"],
             "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 2 }"
         );
-        _processes.Gossip("run", "own.yaml").Error.ShouldContain("problem.device: auto computes on cuda:0, cuda:1");
-        _processes.Counted.Values.Single().Touched.ShouldBe("0 1");
+        _processes.Gossip("run", "own.yaml").Error.ShouldMatch(@"problem.device: auto computes on .*: a gradient takes .* on cuda:0");
+        _processes.Counted.Values.Single().Touched.ShouldStartWith("0");
         _processes.Gossip("install", "torch", "--cuda").Error.ShouldStartWith("libtorch 2.10.0 for CUDA was installed already");
 
         _processes.Variables["PYTHONPATH"] = null;
@@ -166,7 +192,7 @@ public sealed class The_doctor : IDisposable
             .Error.ShouldContain("auto computes on the CPU, since libtorch sees no CUDA device");
     }
 
-    /// <summary>The real pip takes a wheel from a folder. The wheel's libraries are empty, so the loader's words show which were chosen.</summary>
+    /// <summary>The real pip takes a wheel from a folder, although it is for another Python. The wheel's libraries are empty, so the loader's words show which were chosen.</summary>
     [FullFact]
     public void Loads_what_pip_has_installed()
     {
@@ -182,7 +208,11 @@ public sealed class The_doctor : IDisposable
             Add(wheel, "torch/version.py", "__version__ = '2.10.0+cu128'");
             Add(wheel, "torch/lib/libtorch_cpu.so", "");
             Add(wheel, "torch/lib/libtorch_cuda.so", "");
-            Add(wheel, "torch-2.10.0.dist-info/METADATA", "Metadata-Version: 2.1\nName: torch\nVersion: 2.10.0\n");
+            Add(
+                wheel,
+                "torch-2.10.0.dist-info/METADATA",
+                "Metadata-Version: 2.1\nName: torch\nVersion: 2.10.0\nRequires-Python: ==3.12.*\n"
+            );
             Add(wheel, "torch-2.10.0.dist-info/WHEEL", "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n");
             Add(wheel, "torch-2.10.0.dist-info/RECORD", "");
         }

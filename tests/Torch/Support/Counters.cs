@@ -25,6 +25,9 @@ internal struct Counters
     public long Cudnn;
     public long Blocking;
     public long Generators;
+    public long Zeros;
+    public long PeakFirst;
+    public long PeakSecond;
 
     /// <summary>The numbers of the devices that have been used, such as "0 1".</summary>
     public readonly string Touched => $"{(TouchedFirst > 0 ? "0" : "")} {(TouchedSecond > 0 ? "1" : "")}".Trim();

@@ -16,6 +16,7 @@ public abstract class OnTheStandIn : IDisposable
     public void Dispose()
     {
         (StandIn.Counters.Capacity, StandIn.Counters.Noise, StandIn.Counters.Generators) = (1L << 60, 0, 0);
+        StandIn.Counters.Zeros = 0;
         Lab.Dispose();
         GC.SuppressFinalize(this);
     }

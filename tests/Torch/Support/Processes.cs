@@ -17,6 +17,9 @@ internal sealed class Processes(Lab lab)
             .GetFiles(_counters)
             .ToDictionary(file => int.Parse(Path.GetFileName(file), null), file => MemoryMarshal.Read<Counters>(File.ReadAllBytes(file)));
 
+    /// <summary>The id of the process that was started last.</summary>
+    public int LastId { get; private set; }
+
     public (int Code, string Output, string Error) Gossip(params string[] arguments)
     {
         ProcessStartInfo start = new(Path.Combine(AppContext.BaseDirectory, "gossip"), arguments)
@@ -30,6 +33,7 @@ internal sealed class Processes(Lab lab)
         foreach ((string name, string? value) in Variables)
             start.Environment[name] = value;
         using Process process = Process.Start(start)!;
+        LastId = process.Id;
         Task<string> error = process.StandardError.ReadToEndAsync();
         string output = process.StandardOutput.ReadToEnd();
         process.WaitForExit();

@@ -31,6 +31,18 @@ internal static unsafe class StandIn
         return now;
     }
 
+    /// <summary>Leaves the first device so many free bytes. Tensors of earlier tests would make more room if they were collected later.</summary>
+    public static void LeaveRoom(long bytes)
+    {
+        // A module's finalizer releases tensors that only a further round frees.
+        for (int round = 0; round < 3; round++)
+        {
+            GC.Collect();
+            GC.WaitForPendingFinalizers();
+        }
+        Counters.Capacity = Counters.HeldFirst + bytes;
+    }
+
     /// <summary>Loads libtorch before any test can load another one.</summary>
     [ModuleInitializer]
     internal static void Choose()

@@ -37,6 +37,8 @@ struct Counters {
   Number tf32, deterministic, cudnn;  // libtorch's switches at the last download
   Number blocking;     // large copies for which a host would wait: those that say so, and those with pageable memory
   Number generators;   // 1 gives each device its own random numbers, as CUDA does; 0 draws the CPU's
+  Number zeros;        // STANDIN_ZEROS: 1 makes all downloads zero
+  Number peak[2];      // the most bytes in use
 };
 
 static long Setting(const char* name, long usual) {
@@ -57,6 +59,7 @@ static Counters& Open() {
   made.capacity = Setting("STANDIN_CAPACITY", 1L << 60);
   made.noise = Setting("STANDIN_NOISE", 0);
   made.large = Setting("STANDIN_LARGE", 4096);
+  made.zeros = Setting("STANDIN_ZEROS", 0);
   return made;
 }
 
@@ -65,6 +68,12 @@ static thread_local DeviceIndex current = 0;
 
 extern "C" Counters* standin_counters() { return &counters; }
 extern "C" void standin_set_device(int index) { current = index; }
+
+// Of CUDA's runtime. STANDIN_DRIVER is the driver's version; below 12000 it is too old. As with libtorch's allocator, freed memory stays taken.
+extern "C" int cudaDriverGetVersion(int* version) { return *version = Setting("STANDIN_DRIVER", 12080), 0; }
+extern "C" int cudaGetDeviceCount(int* count) { return *count = counters.devices, Setting("STANDIN_DRIVER", 12080) < 12000 ? 35 : 0; }
+extern "C" int cudaSetDevice(int index) { return current = index, 0; }
+extern "C" int cudaMemGetInfo(long* free, long* all) { return *all = counters.capacity, *free = *all - counters.peak[current], 0; }
 
 static long ThreadNanoseconds() {
   timespec now;
@@ -89,9 +98,11 @@ struct Allocation {
 
 // Declares host memory to be memory of the current device.
 static DataPtr Adopt(DataPtr host, long bytes) {
+  static const char* error = getenv("STANDIN_ERROR");  // what every allocation fails with
+  TORCH_CHECK(!error, error);
   bool fits = counters.held[current] + bytes <= counters.capacity;
   TORCH_CHECK_WITH(OutOfMemoryError, fits, "CUDA out of memory. Tried to allocate ", bytes, " bytes. GPU ", int(current), " is full.");
-  counters.held[current] += bytes;
+  counters.peak[current] = std::max<long>(counters.peak[current], counters.held[current] += bytes);
   counters.touched[current]++;
   void* address = host.get();
   auto release = [](void* allocation) { delete static_cast<Allocation*>(allocation); };
@@ -309,6 +320,7 @@ static Tensor& Copy(Tensor& to, const Tensor& from, bool non_blocking) {
     counters.tf32 = at::globalContext().allowTF32CuDNN() + at::globalContext().allowTF32CuBLAS();
     counters.deterministic = at::globalContext().deterministicCuDNN();
     counters.cudnn = at::globalContext().userEnabledCuDNN();
+    if (counters.zeros) to.zero_();
     if (counters.noise && is_large && to.is_floating_point()) Spoil(to);
   }
   return to;

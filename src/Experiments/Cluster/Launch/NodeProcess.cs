@@ -23,7 +23,7 @@ internal sealed class NodeProcess : IDisposable
         Name = name;
         ProcessStartInfo start = new(command[0], command.Skip(1)) { RedirectStandardInput = true, RedirectStandardOutput = true, RedirectStandardError = true };
         // what the parent was told about itself is not about its children
-        foreach (string key in start.Environment.Keys.Where(k => k.StartsWith("GOSSIP_", StringComparison.Ordinal) && k is not ("GOSSIP_CACHE" or "GOSSIP_LIBTORCH")).ToList()) start.Environment.Remove(key);
+        foreach (string key in start.Environment.Keys.Where(k => k.StartsWith("GOSSIP_", StringComparison.Ordinal) && k is not ("GOSSIP_CACHE" or "GOSSIP_LIBTORCH" or "GOSSIP_TRUST_DEVICE")).ToList()) start.Environment.Remove(key);
         foreach ((string key, string value) in Thrift) start.Environment.TryAdd(key, value);
         foreach ((string key, string value) in environment) start.Environment[key] = value;
         _process = ChildProcess.Start(start);
@@ -91,7 +91,9 @@ internal sealed class NodeProcess : IDisposable
         await _process.WaitForExitAsync().ConfigureAwait(false);
         int code = _process.ExitCode;
         string line = LastLine.StartsWith("error: ", StringComparison.Ordinal) ? LastLine["error: ".Length..] : LastLine;
-        _ready.TrySetException(new InputException(code == 2 && line.Length > 0 ? line : $"{Name}: ended with code {code} before it was ready{(line.Length > 0 ? $": {line}" : "")}"));
+        string ended = $"{Name}: ended with code {code} before it was ready{(line.Length > 0 ? $": {line}" : "")}";
+        // a fault that may pass, such as a busy GPU, keeps its code
+        _ready.TrySetException(code == 1 ? new RunFailedException(ended) : new InputException(code == 2 && line.Length > 0 ? line : ended));
         return code;
     }
 }

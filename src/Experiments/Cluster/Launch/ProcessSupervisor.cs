@@ -10,6 +10,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     private const int MostShortLives = 5;
     private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(60), LeavePatience = TimeSpan.FromSeconds(12);
     private readonly HashSet<int> _dead = [];
+    private KeyValuePair<string, string>[] _ofDevices = [];
     private volatile bool _isLeaving;
     private readonly SupervisedProcess[] _supervised = [.. shares.Select((nodes, k) => new SupervisedProcess($"p{k}", nodes))];
 
@@ -53,6 +54,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
     /// <exception cref="InputException">One of them could not start.</exception>
     public async Task Start(CancellationToken stop)
     {
+        _ofDevices = launch.Devices is { } devices ? [devices.HandOver()] : [];
         foreach (SupervisedProcess supervised in _supervised) Begin(supervised);
         foreach (SupervisedProcess supervised in _supervised) await Await(supervised, stop).ConfigureAwait(false);
     }
@@ -109,7 +111,7 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         // the first begins, and the others look for it; later lives know all, themselves included, since any of them may have to begin again
         IEnumerable<SupervisedProcess> known = supervised.Lives > 0 ? _supervised : _supervised.Take(1).Where(s => s != supervised);
         supervised.Lives++;
-        Dictionary<string, string> variables = new(environment) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
+        Dictionary<string, string> variables = new(environment.Concat(_ofDevices)) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
         supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)])], variables, Tell);
         supervised.IsMourned = false;
         launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {(supervised.Nodes.Count == 1 ? "node" : "nodes")} {NodeList.Text(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");

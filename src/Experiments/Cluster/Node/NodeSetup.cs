@@ -72,8 +72,14 @@ public sealed class NodeSetup
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
     {
-        foreach (IDisposable served in Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []).OfType<IDisposable>()) served.Dispose();
+        foreach (IDisposable served in OwnObjectives.OfType<IDisposable>()) served.Dispose();
     }
+
+    /// <summary>The objectives of its nodes that a program serves.</summary>
+    internal IEnumerable<Objectives.Programs.ProgramObjective> Served =>
+        OwnObjectives.Select(Minibatch.WholeOf).OfType<Objectives.Programs.ProgramObjective>();
+
+    private IEnumerable<IObjective> OwnObjectives => Own.Select(node => Composite.SmoothOf(node.Objective)).Concat(Federated?.Federation.Objectives ?? []);
 
     /// <summary>Frees the nodes' rows of the start, and what building them has left behind, once a host has copied them.</summary>
     internal void ForgetStarts()
@@ -122,7 +128,7 @@ public sealed class NodeSetup
         // what the defaults take from the data of all nodes has to be the same in every process
         if (experiment.Profile.IsOfPeers && experiment.Defaults.Any(usual => usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("graph"), "nothing", "a graph of all processes' nodes, such as complete:4");
         if (experiment.Defaults.Any(usual => options.Sites is null || usual.Path == "graph")) throw InputException.At(experiment.Source.Root.Place("method"), "no name", $"a method: 'gossip run' chooses one, and leaves an {RunFolder.Experiment} that works here");
-        experiment = OnCluster(experiment);
+        experiment = OnCluster(experiment) with { Auto = new() };
         Refuse(experiment, options.Ledger);
         if (experiment.Problem.Network is not null && options.Sites is not null && SiteCount.Of(experiment) is { } nodes) experiment = SiteTuning.Complete(experiment, nodes, options);
         return experiment.Method switch

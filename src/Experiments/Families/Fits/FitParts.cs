@@ -53,7 +53,7 @@ internal sealed class FitParts
         ILinearDevices? devices = DeviceChoice.OfLinear(experiment, own[0]);
         _nodes = NodesOn(devices);
         long numbers = tables.Nodes.Sum(node => node.Sparse?.Values.Length ?? (long)node.Rows * node.Width);
-        Threads = devices is null ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
+        Threads = devices is null or { IsCpu: true } ? Math.Min(own.Count, experiment.Runtime.Threads ?? Cores.Count(numbers)) : 1;
         (_described, OwnFirstTable) = (tables.Described, tables.OwnFirstTable);
         Notes = [.. experiment.Choices, .. graph.Notes, .. tables.Notes, .. devices?.Notes ?? []];
 

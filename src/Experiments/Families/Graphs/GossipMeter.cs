@@ -84,6 +84,7 @@ internal sealed class GossipMeter : ClusterMeter
         if (_rows is not var (state, nodes) || _setup.Experiment.Problem is { Network: null, Program: null } || _reading is null) return null;
         int[] honest = [.. Enumerable.Range(0, nodes.Length).Where(k => _setup.Experiment.Nodes.Attack?.Has(nodes[k]) != true)];
         if (honest.Length == 0) return null;
+        counters.Take(reports);
         Row point = _last.Measure(honest.Length, (k, x) => state.Estimate(honest[k], x), counters.Time, default, ("gradients", counters.Gradients), ("exchanges", counters.Communications), ("bytes", counters.BytesSent));
         return _reading with { Point = point };
     }

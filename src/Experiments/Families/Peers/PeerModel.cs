@@ -44,7 +44,7 @@ internal sealed class PeerModel : IPeerModel, IDisposable
             : [.. Enumerable.Range(0, rows.Rows).Select(row => (long)row)];
         double rate = _method.Rate * (_schedule?.Over(time, duration) ?? 1);
         long? seed = (long?)(_dropout?.Bits(draw) >> 2);
-        return DeviceMemory.Guarded(rows.Device, () => Module.Step(rows, batch, rate, _method.WeightDecay, seed));
+        return DeviceFaults.Guarded(rows.Device, () => Module.Step(rows, batch, rate, _method.WeightDecay, seed));
     }
 
     /// <summary>The weights, then the statistics. No node may use the mirror meanwhile.</summary>

@@ -46,7 +46,7 @@ internal sealed record PeerScore(double[] Sums)
 
         void Add(TorchRows rows, int at, double weight, bool isCounted)
         {
-            ModuleScore score = DeviceMemory.Guarded(rows.Device, () => ModuleScore.Of(module, rows, stop));
+            ModuleScore score = DeviceFaults.Guarded(rows.Device, () => ModuleScore.Of(module, rows, stop));
             sums[at] += weight;
             sums[at + 1] += weight * score.Loss;
             sums[at + 2] += weight * score.Accuracy;

@@ -41,7 +41,7 @@ internal sealed class PeerSetup : Setup
         Latencies = [.. EdgeTimes.OfMessages(experiment, parts.Graphs[0], 0)];
         Warnings = [.. parts.Notes([], [], [])];
         Fingerprint = new(Running.Fingerprint.DataOf(parts.Problem, null), DigestOf(_start), Running.Fingerprint.Of(Schedule), "");
-        _rows[0].Network.Shed();
+        _rows[0].Network.Shed(_rows.Select(rows => rows.Device));
     }
 
     /// <summary>The nodes that were built.</summary>
@@ -93,7 +93,7 @@ internal sealed class PeerSetup : Setup
             ? Experiment.Locate(Experiment.Start.From)
             : null;
         TorchRows rows = _rows[k];
-        TrainingModule module = DeviceMemory.Guarded(rows.Device, () => new TrainingModule(rows.Network, rows.Device, _start, statistics));
+        TrainingModule module = DeviceFaults.Guarded(rows.Device, () => new TrainingModule(rows.Network, rows.Device, _start, statistics));
         return new(Experiment, Own[k], _objectives[k], module);
     }
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Torch;
+using Gossip.Torch.Devices;
 
 namespace Gossip.Experiments.Tools.Doctor;
 
@@ -33,11 +34,12 @@ internal static class Examination
         if (!seen.Passed)
             yield break;
 
+        PeakMemory peak = new(devices);
         // The memory is measured before the large built-in models take some.
         List<(string Name, Func<IEnumerable<Finding>> Check)> checks =
         [
             ("dadao", () => [RunTrials.Dadao(device, devices, stop)]),
-            ("busy share", () => RunTrials.Load(experiment, device, stop)),
+            ("busy share", () => RunTrials.Load(experiment, device, peak, stop)),
             ("gradients", () => experiment is null ? [] : GradientTrials.Of(experiment, device, stop)),
             .. devices.SelectMany(GradientTrials.On).Select(trial => ("gradients", trial)),
         ];
@@ -67,7 +69,8 @@ internal static class Examination
     {
         Placement placement = Placement.Parse(device, "--device");
         names = placement.Names;
-        return new("devices", placement.Notes is [var note] ? note : string.Join(", ", names));
+        string driver = !placement.IsCpu && CudaRuntime.Driver is { } version ? $"; the driver is for CUDA {version}" : "";
+        return new("devices", (placement.Notes is [var note] ? note : string.Join(", ", names)) + driver);
     }
 
     /// <summary>Turns what a check throws into its finding. The product's own refusals have their cure after the problem.</summary>
@@ -94,7 +97,7 @@ internal static class Examination
         }
         catch (ExternalException error)
         {
-            return [new(name, error.Message.Split('\n')[0], SendUs)];
+            return [new(name, error.Message.Split('\n')[0], DeviceFaults.Behind(error)?.Cure ?? SendUs)];
         }
     }
 

@@ -14,6 +14,9 @@ internal static class RunTrials
 {
     private const int Features = 16;
 
+    /// <summary>A run that has taken no step on a device in a slice of this time never will.</summary>
+    private const double MostSlice = 8;
+
     /// <summary>The slices of a timed run double in length, until one lasts this long.</summary>
     private static readonly TimeSpan s_longSlice = TimeSpan.FromSeconds(1);
 
@@ -24,6 +27,9 @@ internal static class RunTrials
     /// <summary>An experiment for one thread on a device. A small step size spares the search for one.</summary>
     public static Setup Prepare(Experiment experiment, string device, CancellationToken stop)
     {
+        // The doctor checks the GPUs even where a run would find the CPU faster.
+        if (device == Placement.Auto)
+            device = Placement.Parse(device, "--device").Word;
         experiment = experiment.With("problem.device", device).With("runtime", RuntimeSettings.Sequential);
         if (experiment.Problem.Network is not null && Tuning.OpenKey(experiment) is { } key)
             experiment = experiment.With(key, 1e-3);
@@ -47,8 +53,8 @@ internal static class RunTrials
         return new("dadao", told, error <= goal ? null : Examination.SendUs) { Value = error };
     }
 
-    /// <summary>How much of the time a device computes, and the memory of the nodes.</summary>
-    public static IEnumerable<Finding> Load(Experiment? experiment, string device, CancellationToken stop)
+    /// <summary>How much of the time a device computes, and the memory of real steps and of one real measurement.</summary>
+    public static IEnumerable<Finding> Load(Experiment? experiment, string device, PeakMemory peak, CancellationToken stop)
     {
         if (experiment is not null && !HasRows(experiment))
             return [new("busy share", $"not measured: {experiment.Name} has no rows that Gossip itself puts on a device")];
@@ -57,7 +63,7 @@ internal static class RunTrials
         using Setup setup = experiment is null ? OfMadeRows(Usual, 1024, device, stop) : Prepare(experiment, device, stop);
         string name = experiment?.Name ?? "an mlp of 512 × 512";
         Finding busy = BusyShare(setup, name, stop);
-        return [busy, Memory(setup, name, DeviceMemory.BytesOfRows - rowsBefore)];
+        return [busy, Memory(setup, name, DeviceMemory.BytesOfRows - rowsBefore), .. peak.Of(name)];
     }
 
     private static Finding BusyShare(Setup setup, string name, CancellationToken stop)
@@ -66,7 +72,7 @@ internal static class RunTrials
         (TimeSpan all, TimeSpan busy) = (TimeSpan.Zero, TimeSpan.Zero);
         BusyClock.IsOn = true;
         // Only the longest slice counts: the first ones upload the rows, and every slice ends with downloads.
-        for (double slice = 1; all < s_longSlice && run.Time < run.End; slice *= 2)
+        for (double slice = 1; (all < s_longSlice || busy == TimeSpan.Zero && slice < MostSlice) && run.Time < run.End; slice *= 2)
         {
             stop.ThrowIfCancellationRequested();
             (long began, TimeSpan before, double from) = (Stopwatch.GetTimestamp(), BusyClock.Busy, run.Time);
@@ -77,6 +83,7 @@ internal static class RunTrials
                 break;
         }
         BusyClock.IsOn = false;
+        run.Measure(stop);
         if (busy == TimeSpan.Zero)
             return new("busy share", $"not measured: {name} computes without libtorch here");
         string advice = busy / all < 0.5 ? "; larger batches and more local steps raise it" : "";
@@ -100,7 +107,7 @@ internal static class RunTrials
         return new(
             "memory",
             Invariant(
-                $"{name}: on devices, {rows / 1e6:0.0} MB for the rows of {setup.Nodes} nodes, and {model / 1e6:0.0} MB and a batch's activations for each {(arePeers ? "node" : "thread")}; this process took {host / 1e6:0} MB of the host"
+                $"{name}: on devices, {rows / 1e6:0.0} MB for the rows of {setup.Nodes} nodes, and {model / 1e6:0.0} MB for the model of each {(arePeers ? "node" : "device")}; this process took {host / 1e6:0} MB of the host"
             )
         )
         {

@@ -45,7 +45,8 @@ internal sealed record PeerStanding(string Name, long Since, PeerPhase Phase, lo
     {
         try
         {
-            return bytes.Length <= MostBytes && JsonSerializer.Deserialize<PeerStanding>(bytes) is { Name: { } name, Mean.Hash: not null } read
+            return
+                bytes.Length <= MostBytes && JsonSerializer.Deserialize<PeerStanding>(bytes) is { Name: { } name, Mean.Hash: not null } read
                 ? read with
                 {
                     Name = ControlCharacters.Show(name),

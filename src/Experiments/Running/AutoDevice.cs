@@ -1,0 +1,50 @@
+using Gossip.Experiments.Building;
+using Gossip.Objectives.Programs;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>Replaces <c>problem.device: auto</c> by the device that it stands for, so that the stored experiment repeats the run.</summary>
+internal static class AutoDevice
+{
+    private const string Key = "problem.device";
+
+    /// <summary>Readies the choice, which is made while the problem is built.</summary>
+    public static Experiment Before(Experiment experiment, SetupOptions? options)
+    {
+        if (DeviceChoice.Of(experiment) != AutoChoice.Word)
+            return experiment;
+        // Only earlier releases have stored the word, and their runs took a GPU wherever there was one.
+        if (options?.Folder is not null)
+            return experiment with { Auto = new() { PrefersGpus = true } };
+        return experiment.Processes is not null && DeviceChoice.WhyNoGpu(experiment) is { } why
+            ? Named(experiment, DeviceChoice.Cpu, why)
+            : experiment with
+            {
+                Auto = new(),
+            };
+    }
+
+    /// <summary>A launcher opens no device. It has the choice made for all its processes, once the experiment leaves nothing else open.</summary>
+    public static Experiment ForProcesses(Experiment experiment)
+    {
+        if (experiment is not { Processes: { } processes, Auto.PrefersGpus: false } || DeviceChoice.Of(experiment) != AutoChoice.Word)
+            return experiment;
+        (string device, string note) = RemoteTuning.Choose(processes, experiment);
+        return Named(experiment, device, note);
+    }
+
+    /// <summary>The experiment whose text names the chosen device.</summary>
+    public static Experiment After(Experiment experiment) =>
+        experiment.Auto is { PrefersGpus: false, Made: var (device, _) } && DeviceChoice.Of(experiment) == AutoChoice.Word
+            ? experiment with
+            {
+                Source = experiment.With(Key, device).Source,
+            }
+            : experiment;
+
+    private static Experiment Named(Experiment experiment, string device, string note) =>
+        experiment.With(Key, device) with
+        {
+            Choices = [.. experiment.Choices, note],
+        };
+}
