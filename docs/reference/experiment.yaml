@@ -299,7 +299,7 @@ problem:                    # the objective and its data
   hidden: null              # (model: mlp) the sizes of the hidden layers; default [128]
   shape: null               # (loss: torch) the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a
                             #   vector for others
-  device: null              # (loss: torch) where rows live and gradients are taken: cpu | auto (GPUs where there are some) | cuda:0 | ... |
+  device: null              # (loss: torch) where rows live and gradients are taken: cpu | auto (the faster of GPU and CPU) | cuda:0 | ... |
                             #   round-robin (nodes take turns on all CUDA devices) | mps; default cpu | every built-in linear loss takes these words
                             #   too (docs/how-to/use-gpus.md)
   dtype: null               # (loss: torch) the precision of computations: float32 | float64; default float32
