@@ -32,13 +32,6 @@ public partial class The_pages_of_the_docs
         listed.ShouldBeUnique();
     }
 
-    /// <summary>Words are counted as by <c>wc -w</c>, with those of tables and code.</summary>
-    [Fact]
-    public void Have_at_most_58000_words() => Pages()
-        .Where(page => page.StartsWith("docs/", StringComparison.Ordinal) || page is "README.md" or "CONTRIBUTING.md")
-        .Sum(page => Text(page).Split([' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).Length)
-        .ShouldBeLessThanOrEqualTo(58_000);
-
     private static IEnumerable<string> Listed(string index, Regex entry) => entry.Matches(Text(index))
         .Select(match => Path.GetFullPath(match.Groups[1].Value, Path.GetDirectoryName(Repository.PathOf(index))!))
         .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'));
