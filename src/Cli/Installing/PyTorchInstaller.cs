@@ -60,6 +60,7 @@ internal static class PyTorchInstaller
             "--only-binary=:all:",
             // Nothing is imported, so any Python can fetch the libraries, also one for which PyTorch has no wheel.
             "--python-version=3.12",
+            "--ignore-requires-python",
             "--target",
             folder,
             .. index,
