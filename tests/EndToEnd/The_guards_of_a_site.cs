@@ -115,6 +115,7 @@ public sealed class The_guards_of_a_site : IDisposable
     [InlineData("1", "2", "only 1 row with x=1 and y=1", "problem.loss=poisson")]
     [InlineData("true", "false", "only 1 row with x=1 and y=1", "method=dadao", "problem.l2=0.1")]
     [InlineData("", "7", "only 1 row with x=? and y=1", "problem.missing=indicator")]
+    [InlineData("2", "1", "only 1 row with x=2 and y=1", "problem.row-weights=x")]
     public void Take_an_indicator_by_class_for_a_cell(string ofEight, string ofOthers, string cell, params string[] changes)
     {
         Invite(changes);
@@ -122,6 +123,19 @@ public sealed class The_guards_of_a_site : IDisposable
 
         DryRun().Error.ShouldContain($"warning: sums can reveal single rows: the table has {cell}");
         ShouldRefuse("only 1 row with", "--min-count", "2");
+    }
+
+    [Fact]
+    public void Warn_of_a_small_cell_also_after_many_other_warnings()
+    {
+        Invite();
+        string Line(string x, Func<int, string> rare, string y) => $"{x},{string.Join(',', Enumerable.Range(0, 12).Select(rare))},{y}";
+        IEnumerable<string> rows = Enumerable
+            .Range(0, 60)
+            .Select(row => Line(row == 1 || (row < 14 && row % 2 == 0) ? "1" : "0", k => row == 20 + k ? "1" : "0", $"{row % 2}"));
+        File.WriteAllLines(_shell["own.csv"], [Line("x", k => $"rare{k}", "y"), .. rows]);
+
+        DryRun().Error.ShouldContain("only 1 row with x=1 and y=1");
     }
 
     /// <summary>The column x has the causes 0, 1 and 2 in turn, and the cause 3 in one row.</summary>

@@ -26,7 +26,8 @@ internal sealed class ModelGroups
         All = GroupOf("", Enumerable.Range(0, training.Rows));
         Classes = [.. ClassesOf(options)];
         List<FeatureValues> features = [.. FeatureValues.Of(training), .. terms is null ? [] : FeatureValues.Of(terms)];
-        features = [.. features.DistinctBy(feature => feature.Name).Where(feature => feature.Name != options.Table.RowWeights)];
+        // The weights are among them: with two values, weighted sums less plain ones are sums over the rows of one value.
+        features = [.. features.DistinctBy(feature => feature.Name)];
         bool marksGaps = options.Table.Missing == MissingValues.Indicator;
         Indicators = features.SelectMany(feature => IndicatorsOf(feature, marksGaps));
         IsWide = features.Count(feature => feature.IsIndicator) > MostIndicators;

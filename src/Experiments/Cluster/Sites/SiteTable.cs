@@ -49,13 +49,14 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
                 new SmallGroups([.. models.Select(model => model.Groups[node])], guards.MinCount ?? SiteGuards.UsualCount).Find()
             );
         string[] warnings = [.. models.SelectMany(model => model.Warnings).Distinct()];
+        int room = Math.Max(1, MostWarnings - warnings.Length);
         const string Cure = "merge categories, complete or remove these rows, or leave a column or a model out";
         return new(models[0].Columns, models[0].Rows)
         {
             IsExample = models[0].IsExample,
             Models = [.. several.Select(model => model with { Groups = [] })],
             Refusal = guards.CheckCells(few, data!, Cure),
-            Warnings = guards.MinCount is null ? [.. warnings, .. few.Take(MostWarnings - warnings.Length).Select(Warning)] : [],
+            Warnings = guards.MinCount is null ? [.. warnings, .. few.Take(room).Select(Warning)] : [],
         };
     }
 
