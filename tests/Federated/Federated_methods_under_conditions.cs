@@ -114,6 +114,7 @@ public class Federated_methods_under_conditions
 
         run.History().Max(each => each.Record.Update.Weight).ShouldBeInRange(1.4, 1.5);
         Surrogate.Normalised(run.Server!.State.Weight).ShouldBe([0.2, 0.2, 0.2, 0.2, 0.2], 0.01);
+        run.Notices.Single(line => line.Contains("is slow", StringComparison.Ordinal)).ShouldContain("client 2");
     }
 
     [Fact]

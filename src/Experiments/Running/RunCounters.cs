@@ -50,7 +50,7 @@ internal sealed class RunCounters
         {
             BytesSent += Math.Max(0, report.BytesSent - _bytes.GetValueOrDefault((report.Name, report.ProcessId)));
             _bytes[(report.Name, report.ProcessId)] = report.BytesSent;
-            if (report.Epoch != 0) Time = Math.Max(Time, report.Time);
+            if (report.Epoch != 0) Time = Math.Max(Time, report.RunTime);
             foreach (NodeReport node in report.Nodes) Take(node, report.ProcessId);
         }
     }

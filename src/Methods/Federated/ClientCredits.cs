@@ -15,6 +15,9 @@ internal sealed class ClientCredits(Trigger trigger, double[] credits)
     /// <summary>Default step sizes are half the stable ones for clients of equal speed, so they bear this factor.</summary>
     public const double MostCredit = 1.5;
 
+    /// <summary><see cref="Share"/> looks back on so many updates of each client.</summary>
+    private const int Memory = 32;
+
     private readonly double _usual = trigger is TimerTrigger timer
         ? Math.Max(1, Math.Ceiling(1 / timer.Interval - 1e-9))
         : (double)credits.Length / ((BufferTrigger)trigger).Size;
@@ -23,6 +26,12 @@ internal sealed class ClientCredits(Trigger trigger, double[] credits)
 
     /// <summary>Whether each client can deliver. An absent client gathers no more than the usual credit, and slows nobody down.</summary>
     public bool[] IsPresent { get; } = [.. credits.Select(_ => true)];
+
+    /// <summary>What the rounds have added lately, as a share of what they add among clients of equal speed.</summary>
+    public double Share { get; private set; } = 1;
+
+    /// <summary>The awaited client with the most credit: the one for which the others make room.</summary>
+    public int Slowest => Enumerable.Range(0, credits.Length).MaxBy(i => IsAwaited(i) ? credits[i] : -1);
 
     /// <summary>Whether so many updates of a client were too stale that the others no longer make room for it.</summary>
     public bool IsShutOut(int client) => _dropsInRow[client] >= Weighting.MostCompensation;
@@ -46,6 +55,7 @@ internal sealed class ClientCredits(Trigger trigger, double[] credits)
             if (IsAwaited(i))
                 largest = Math.Max(largest, credits[i]);
         double gain = Gain(largest, rounds);
+        Share += (gain - rounds * Share) / (Memory * _usual);
         for (int i = 0; i < credits.Length; i++)
             credits[i] = IsAwaited(i) ? credits[i] + gain : Math.Min(_usual, credits[i] + gain);
     }

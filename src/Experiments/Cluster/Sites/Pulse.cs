@@ -42,7 +42,7 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
     public static async Task<Pulse> Take(SumRound round, SiteModel model, ProcessReport report, RunCounts counts, double measuringSeconds)
     {
         NamedSums own = new();
-        own.Add("clock", report.Time);
+        own.Add("clock", report.RunTime);
         own.Add("unit", report.Unit);
         own.Add("measuring", measuringSeconds);
         own.Add("term", report.Server?.Term ?? 0);

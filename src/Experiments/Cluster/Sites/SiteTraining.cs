@@ -50,6 +50,8 @@ internal sealed class SiteTraining : ISiteRun
 
     private ProcessHost Host => _site.Host;
 
+    private Row Start => _record.Columns.Row(("loss", _startLoss));
+
     public void Pause(string why)
     {
         _site.State.Pause = why;
@@ -178,15 +180,13 @@ internal sealed class SiteTraining : ISiteRun
     private StopReason? Judge(Row row, double[] model, StopReason? byCounts)
     {
         RequireEnd(row);
-        Row start = _record.Columns.Row(("loss", _startLoss));
-        return _rule.Verdict(start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts);
+        return _rule.Verdict(Start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts);
     }
 
     /// <summary>Even a run without an end stops when it diverges. All members judge the same numbers, so all stop.</summary>
     private void StopIfDiverged(Row row, double[] model)
     {
-        Row start = _record.Columns.Row(("loss", _startLoss));
-        if (new StopRule(Experiment).Verdict(start, row, () => Divergence.Of(model), otherwise: null) is null)
+        if (_rule.Verdict(Start, row, () => Divergence.Of(model), otherwise: null) is null)
             return;
         double largest = Divergence.Of(model);
         string size = double.IsFinite(largest) ? $"has grown to {NumberFormat.Number(largest)}" : "is no longer finite";
@@ -221,7 +221,7 @@ internal sealed class SiteTraining : ISiteRun
             Host.Resume();
         }
         // A process that has just started takes up the others' clock, which step sizes may follow.
-        Host.Clock.Hear(_time + ahead);
+        Host.TakeUp(_time + ahead);
         if (end is not null)
             _limiter.Change(s_glance, s_glance);
         long began = Stopwatch.GetTimestamp();

@@ -29,6 +29,7 @@ public sealed class LiveHost : ProcessHost
     private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
     private long _epochs;
+    private volatile bool _hasTakenUp;
     private double _expectedSeconds;
 
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
@@ -66,7 +67,7 @@ public sealed class LiveHost : ProcessHost
             _window.Hear(header);
             if (header.Kind != EdgeMessageKind.Clock) Post.Deliver(header, vector);
         };
-        Desk = new(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
+        Desk = new(Wire, Report, Stop, Obey) { Reached = TakeUp };
     }
 
     internal ViewPlanner Planner { get; }
@@ -128,6 +129,14 @@ public sealed class LiveHost : ProcessHost
         bool IsThere(Member owner) => Wire.Connect(MemberRoles.LaneOf(owner)) && Units.Paces.HasHeard(owner.Address);
     }
 
+    /// <summary>Only a process that has just begun takes up the run's time. Later, it would lose its ticks by jumping after whoever is ahead.</summary>
+    internal override void TakeUp(double time)
+    {
+        if (_hasTakenUp || !Clock.IsRunning) return;
+        _hasTakenUp = true;
+        base.TakeUp(time);
+    }
+
     /// <summary>Goes over to an epoch.</summary>
     internal void Enter(MembershipView epoch, ImmutableArray<Member?> owners)
     {
@@ -175,7 +184,7 @@ public sealed class LiveHost : ProcessHost
     {
         MembershipView alone = Alone();
         foreach (LiveNode node in _nodes) node.Switch(alone, Clock.Now);
-        _epoch = null;
+        (_epoch, _hasTakenUp) = (null, false);
     }
 
     private protected override void SaveNodes()

@@ -17,6 +17,7 @@ internal sealed class RowWatch(bool isFloat32, Action<string> diverged)
     /// <summary>Rows are calm while no length changes by more than this share of its largest value.</summary>
     private readonly double _calm = isFloat32 ? 1e-5 : 1e-10;
 
+    /// <summary>The lengths when the rows last moved, so that a slow drift adds up.</summary>
     private double[] _lengths = [];
     private double[] _largest = [];
     private double _usual;
@@ -47,8 +48,8 @@ internal sealed class RowWatch(bool isFloat32, Action<string> diverged)
             (_run, _beganAt, _wokeAt, _movedAt, _lengths, _largest) = ((node.Epoch.Id, node.Era), now, now, now, lengths, lengths);
         _largest = [.. _largest.Zip(lengths, Math.Max)];
         if (Enumerable.Range(0, lengths.Length).Any(row => Math.Abs(lengths[row] - _lengths[row]) > _calm * _largest[row]))
-            (_wokeAt, _movedAt) = (IsAtRest ? now : _wokeAt, now);
-        (_lengths, _lookedAt) = (lengths, now);
+            (_wokeAt, _movedAt, _lengths) = (IsAtRest ? now : _wokeAt, now, lengths);
+        _lookedAt = now;
 
         double longest = _largest.Sum();
         if (now <= _beganAt + Learning)

@@ -86,6 +86,9 @@ public abstract class ProcessHost : ClusterHost
         Pause(why);
     }
 
+    /// <summary>Hears the time that the run has reached, from somebody who follows all processes.</summary>
+    internal virtual void TakeUp(double time) => Clock.Hear(time);
+
     /// <summary>Lets the clocks run on.</summary>
     public void Release() => _heldBecause = null;
 

@@ -84,6 +84,9 @@ public sealed record ProcessReport(
     /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; init; }
 
+    /// <summary>Its time as that of the run; 0 where all its nodes are excluded, since its clock then waits for nobody.</summary>
+    internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;
+
     /// <summary>The mean of the vectors that members report of their nodes; null where there is no node.</summary>
     public static double[]? Mean(IEnumerable<ProcessReport> reports)
     {

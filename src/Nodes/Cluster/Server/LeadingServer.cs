@@ -34,6 +34,7 @@ internal sealed class LeadingServer : IDisposable
     private readonly double[] _freeAt, _due, _difference, _modelWithControl;
     private readonly Dictionary<int, (EdgeHeader Header, double[] Vector)> _early = [];
     private readonly HashSet<int> _shutOut = [];
+    private bool _hasNamedSlowest;
     private IReadOnlyList<int> _excluded = [];
     private double[] _sent, _settled;
     private List<int> _changed = [], _telling = [];
@@ -212,6 +213,11 @@ internal sealed class LeadingServer : IDisposable
             if (Server.Credits?.IsShutOut(i) == true && _shutOut.Add(i))
                 _calls.Notice($"method.max-staleness drops update after update of client {i}, so its data weigh less or nothing; raise the limit");
             return;
+        }
+        if (Server.Credits is { Share: < 0.5 } credits && !_hasNamedSlowest)
+        {
+            _hasNamedSlowest = true;
+            _calls.Notice($"client {credits.Slowest} is slow, so the others' updates count less than half to keep its weight; the same training needs more rounds than among equal clients");
         }
         _isGathered[i] = true;
         _calls.Counted?.Invoke(new(_term, Version + 1, header.Sequence, new(at, i, State.Rounds, (long)header.Era, weight)), vector);
