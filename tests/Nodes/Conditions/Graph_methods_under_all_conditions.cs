@@ -70,8 +70,7 @@ public class Graph_methods_under_all_conditions
 
     [Theory]
     [MemberData(nameof(Cells))]
-    public void A_disturbed_run_ends_as_near_the_pooled_answer(string method, string conditions) =>
-        Effort.Seeds(16, seed =>
+    public void A_disturbed_run_ends_as_near_the_pooled_answer(string method, string conditions) => Effort.Seeds(16, seed =>
         {
             string graph = (seed + (ulong)conditions.Length) % 2 == 0 ? "ring:4" : "grid:2x4";
             Compare(method, graph, seed, run => Array.ForEach(conditions.Split(" + "), condition => s_conditions[condition](run)));
@@ -109,7 +108,14 @@ public class Graph_methods_under_all_conditions
     }
 
     /// <summary>A run to its end. Without a disturbance, gradients are so dear that no exchange is ever late.</summary>
-    private static Result Play(string method, string graph, ulong seed, double length, Action<SimulatedCluster>? disturb, bool correctsSpeed = true)
+    private static Result Play(
+        string method,
+        string graph,
+        ulong seed,
+        double length,
+        Action<SimulatedCluster>? disturb,
+        bool correctsSpeed = true
+    )
     {
         RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(graph, seed));
         SortedRows rows = new(rated.Graph.Nodes, seed);

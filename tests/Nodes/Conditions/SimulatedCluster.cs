@@ -50,7 +50,12 @@ internal sealed class SimulatedCluster : IDisposable
         (_players, _seed, IsUnattended, Nodes) = (players, seed, isUnattended, rated.Graph.Nodes);
         _draws = new CounterStream(seed, RandomStreamId.Solver, 78).From();
         int dimension = players.Nodes[0].Objective.Dimension;
-        _planner = new(rated.Graph, (graph, _, _) => graph.Nodes == Nodes ? rated : UniformRates.Smallest(graph), players.Method, dimension);
+        _planner = new(
+            rated.Graph,
+            (graph, _, _) => graph.Nodes == Nodes ? rated : UniformRates.Smallest(graph),
+            players.Method,
+            dimension
+        );
         (_machines, _lives) = (new Machine?[processes], [.. Enumerable.Repeat(1u, processes)]);
         for (int process = 0; process < processes; process++)
             _machines[process] = new(this, process, []);
@@ -223,7 +228,11 @@ internal sealed class SimulatedCluster : IDisposable
             if (members.Length >= _members)
                 Units.BeginAnew();
             _members = members.Length;
-            Units.Window!.Enter(epoch, [.. Enumerable.Range(0, _cluster.Nodes).Select(node => LaneOf(_cluster.OwnerOf(node)))], LaneOf(_number));
+            Units.Window!.Enter(
+                epoch,
+                [.. Enumerable.Range(0, _cluster.Nodes).Select(node => LaneOf(_cluster.OwnerOf(node)))],
+                LaneOf(_number)
+            );
             foreach (Mailbox mailbox in _mailboxes.Values)
                 mailbox.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
             _ticker.Set(_mailboxes.SelectMany(node => PoissonClock.Of(node.Key, node.Value, epoch, _cluster._seed)), _mailboxes.Values);
@@ -291,8 +300,7 @@ internal sealed class SimulatedCluster : IDisposable
         }
 
         /// <summary>Does something later, or as soon after that as the process runs.</summary>
-        private void After(double seconds, Action action) =>
-            _cluster.After(seconds, () =>
+        private void After(double seconds, Action action) => _cluster.After(seconds, () =>
             {
                 if (_cluster.Now < _stalledUntil)
                     After(_stalledUntil - _cluster.Now + 1e-9, action);
@@ -321,8 +329,7 @@ internal sealed class SimulatedCluster : IDisposable
         }
 
         /// <summary>The scheduler, the compiler and the garbage collector take some milliseconds now and then.</summary>
-        private void Hiccup() =>
-            After(_cluster.Exponential(Math.Clamp(Clock.Unit, 0.03, 1)), () =>
+        private void Hiccup() => After(_cluster.Exponential(Math.Clamp(Clock.Unit, 0.03, 1)), () =>
             {
                 Stall(_cluster.Exponential(0.003));
                 Hiccup();

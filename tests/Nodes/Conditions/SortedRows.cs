@@ -31,19 +31,26 @@ internal sealed class SortedRows
     {
         Draws draws = new CounterStream(seed, RandomStreamId.Solver, 79).From();
         int rows = RowsEach * nodes;
-        Matrix<double> a = Matrix<double>.Build.Dense(rows, D, (_, column) => column == 0 ? 1 : s_scales[column] * (2 * draws.Uniform() - 1));
+        Matrix<double> a = Matrix<double>.Build.Dense(rows, D, (_, column) =>
+            column == 0 ? 1 : s_scales[column] * (2 * draws.Uniform() - 1)
+        );
         Vector<double> b = Vector<double>.Build.Dense(rows, row => 4.0 * row / rows - 1);
         _shares =
         [
-            .. Enumerable.Range(0, nodes).Select(i => new Share(a.SubMatrix(RowsEach * i, RowsEach, 0, D), b.SubVector(RowsEach * i, RowsEach))),
+            .. Enumerable
+                .Range(0, nodes)
+                .Select(i => new Share(a.SubMatrix(RowsEach * i, RowsEach, 0, D), b.SubVector(RowsEach * i, RowsEach))),
         ];
-        _pooled = (a.TransposeThisAndMultiply(a) / rows + Ridge * Matrix<double>.Build.DenseIdentity(D)).Solve(a.TransposeThisAndMultiply(b) / rows).ToArray();
+        _pooled = (a.TransposeThisAndMultiply(a) / rows + Ridge * Matrix<double>.Build.DenseIdentity(D))
+            .Solve(a.TransposeThisAndMultiply(b) / rows)
+            .ToArray();
     }
 
     private double L => _shares.Max(share => share.L);
 
     /// <summary>|x − x*| / |x*|, where x* solves the normal equations of the pooled rows.</summary>
-    public double DistanceOf(double[] x) => Math.Sqrt(_pooled.Select((value, c) => Math.Pow(x[c] - value, 2)).Sum() / _pooled.Sum(value => value * value));
+    public double DistanceOf(double[] x) =>
+        Math.Sqrt(_pooled.Select((value, c) => Math.Pow(x[c] - value, 2)).Sum() / _pooled.Sum(value => value * value));
 
     public Players PlayersOf(string method, bool correctsSpeed = true)
     {
@@ -51,7 +58,14 @@ internal sealed class SortedRows
         {
             JointStream streams = new([.. _shares.Select(share => new Rounds(share))]) { IsMeasured = false };
             int[] all = [.. Enumerable.Range(0, _shares.Length)];
-            HostedLearners learners = HostedLearners.Of(all, streams, Sea.Convex(new Ball(2), 4, 120, L), NetworkMixing.AdaptThenCombine, [], true);
+            HostedLearners learners = HostedLearners.Of(
+                all,
+                streams,
+                Sea.Convex(new Ball(2), 4, 120, L),
+                NetworkMixing.AdaptThenCombine,
+                [],
+                true
+            );
             return new((_, _) => learners.Method, learners.Nodes) { CorrectsSpeed = correctsSpeed };
         }
         EventOptions options = method switch
@@ -83,7 +97,9 @@ internal sealed class SortedRows
     /// <summary>The rows of one node.</summary>
     private sealed class Share(Matrix<double> a, Vector<double> b) : IObjective
     {
-        private readonly double[,] _hessian = (a.TransposeThisAndMultiply(a) / RowsEach + Ridge * Matrix<double>.Build.DenseIdentity(D)).ToArray();
+        private readonly double[,] _hessian = (
+            a.TransposeThisAndMultiply(a) / RowsEach + Ridge * Matrix<double>.Build.DenseIdentity(D)
+        ).ToArray();
         private readonly double[] _right = (a.TransposeThisAndMultiply(b) / RowsEach).ToArray();
 
         public int Dimension => D;

@@ -59,7 +59,9 @@ public sealed class No_actor_fails_in_silence : IDisposable
         TaskCompletionSource<string> told = new(TaskCreationOptions.RunContinuationsAsynchronously);
         Supervision.Of(system)!.ReportTo(failure => failed.TrySetResult(failure), line => told.TrySetResult(line));
         system.Log.Error(new IOException("a cause"), "an error");
-        (await told.Task.WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken)).ShouldBe("warning: Akka reports: an error: a cause");
+        (await told.Task.WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken)).ShouldBe(
+            "warning: Akka reports: an error: a cause"
+        );
         system.ActorOf(Props.Create(() => new Stillborn()), "stillborn");
         ActorFailure first = await failed.Task.WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken);
         first.Line.ShouldBe("the actor 'stillborn' could not start: InvalidOperationException: a mistake");

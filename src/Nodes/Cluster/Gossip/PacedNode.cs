@@ -132,13 +132,13 @@ internal sealed class PacedNode
         (_computing, _waiting, _exchangesBefore) = ((now, _waiting, null, false), 0, _node.Exchanges);
         _node.Estimate(time, _x);
         _compute(new(plan.Rates.Count, () =>
-        {
-            // The sum of the steps' gradients is the way that the model has gone, over the step size.
-            _x.CopyTo(_gradient, 0);
-            device.Take(plan, _gradient);
-            Vectors.SubtractFrom(_x, _gradient);
-            Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
-        }));
+            {
+                // The sum of the steps' gradients is the way that the model has gone, over the step size.
+                _x.CopyTo(_gradient, 0);
+                device.Take(plan, _gradient);
+                Vectors.SubtractFrom(_x, _gradient);
+                Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
+            }));
     }
 
     private void Apply(GradientDone done, double time, double now)

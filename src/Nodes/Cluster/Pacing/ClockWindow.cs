@@ -60,7 +60,9 @@ internal sealed class ClockWindow(MethodClock clock, IReadOnlyList<LiveNode> nod
         {
             _width = Math.Max(LeastWidth, degree / 2.0) / (density > 0 ? density : 1);
             _neighbours = [.. byProcess.Values];
-            _byNode = epoch.Members.Where(node => byProcess.ContainsKey(processOf[node])).ToDictionary(node => node, node => byProcess[processOf[node]]);
+            _byNode = epoch
+                .Members.Where(node => byProcess.ContainsKey(processOf[node]))
+                .ToDictionary(node => node, node => byProcess[processOf[node]]);
             _told = (double.NegativeInfinity, 0);
             Limit();
         }

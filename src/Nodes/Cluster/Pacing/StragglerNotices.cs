@@ -35,7 +35,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
         if (shortensSteps && _steps.News(gradients, unit / FairShare, now) is { } slow)
             notice(
                 Invariant($"{nameOf(slow)} has time for only {100 * unit / gradients[slow]:0} % of its gradients; ")
-                    + Invariant($"the others take shorter steps to keep its weight, so the run needs {gradients[slow] / unit:0.#} times the units")
+                    + Invariant(
+                        $"the others take shorter steps to keep its weight, so the run needs {gradients[slow] / unit:0.#} times the units"
+                    )
             );
         double typical = UnitRule.Typical(gradients.Values);
         double tooSlow = UnitRule.LongestGradient * Math.Max(1.1 * UnitRule.TypicalGradients * typical, 0.9 * unit);
@@ -58,7 +60,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
         _isWaiting = awaited?.Seconds >= Lasting;
         if (_isWaiting)
         {
-            Trouble = Invariant($"the clocks wait for {nameOf(awaited!.Value.Node)}: it has held them back for {awaited.Value.Seconds:0} s");
+            Trouble = Invariant(
+                $"the clocks wait for {nameOf(awaited!.Value.Node)}: it has held them back for {awaited.Value.Seconds:0} s"
+            );
             if (!wasWaiting)
                 notice(Trouble);
             return;
