@@ -40,6 +40,8 @@ public static class ModelFile
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
         json["preparation"] = PreparationOf(features, names);
+        // from this edition on, near times are tied, with or without a formula
+        if (model.Loss is CoxLoss && features.Reading.Edition >= ModelFormula.EditionOfR) json["preparation"]!["reading"] = ModelFormula.EditionOfR;
         return json.ToJsonString(s_options) + "\n";
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);

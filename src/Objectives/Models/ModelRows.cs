@@ -139,8 +139,12 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     }
 
     /// <summary>Two targets for each row of Cox's model: 1 for an event or else 0, and the time.</summary>
-    private static double[] Survivals(RawData data, int[] columns, IPredictor model) =>
-        [.. Classes(data, columns[0], model).Zip(NearTimes.Tied(Numbers(data, [columns[1]]))).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
+    private static double[] Survivals(RawData data, int[] columns, IPredictor model)
+    {
+        double[] events = Classes(data, columns[0], model), times = Numbers(data, [columns[1]]);
+        if (model.Features.Reading.Edition >= ModelFormula.EditionOfR) times = NearTimes.Tied(times);
+        return [.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
+    }
 
     /// <summary>Labels as the classes of training, which they are told apart by as texts are.</summary>
     private static double[] Classes(RawData data, int column, IPredictor model)
