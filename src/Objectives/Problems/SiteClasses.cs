@@ -11,7 +11,8 @@ namespace Gossip.Objectives.Shares;
 /// </summary>
 /// <param name="Labels">The classes that occur; empty for proportions.</param>
 /// <param name="Codes">
-/// Where a formula compares the outcome's column with a number: the column's two values, or none if it has more. Null for other outcomes.
+/// Where a formula compares the outcome's column with a number: the column's values, with <see cref="Others"/> in place of rare ones,
+/// or none if it holds measurements. Null for other outcomes.
 /// </param>
 internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<string>? Codes)
 {
@@ -19,6 +20,9 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
     private const int FewClasses = 4;
 
     private const int MostSites = 10;
+
+    /// <summary>Stands for the codes that have too few rows to be told.</summary>
+    private const string Others = "others";
 
     /// <summary>The classes of a table's rows.</summary>
     public static SiteClasses Of(Table table, ProblemOptions options)
@@ -28,14 +32,19 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
         return new(Array.TrueForAll(labels, double.IsInteger) ? [.. names] : [], CodesOf(table, options));
     }
 
-    /// <summary>The <see cref="Codes"/> of a table. Two codes within one class are told only where each has enough rows.</summary>
+    /// <summary>The <see cref="Codes"/> of a table. Codes that share a class are told only where each has enough rows.</summary>
     public static string[]? CodesOf(Table table, ProblemOptions options)
     {
         if (table.Keys.OutcomeCodes?.Where(double.IsFinite).CountBy(code => code).ToArray() is not { } counts)
             return null;
-        if (counts.Length > 2 || !Array.TrueForAll(counts, code => double.IsInteger(code.Key)))
+        if (counts.Length > FirstTable.MostClasses || !Array.TrueForAll(counts, code => double.IsInteger(code.Key)))
             return [];
         int least = options.Guards?.MinCount ?? SiteGuards.UsualCount;
+        if (counts.Length > 2)
+        {
+            double[] frequent = [.. counts.Where(code => code.Value >= least).Select(code => code.Key).Order()];
+            return [.. frequent.Select(code => Key.Text(code)), .. frequent.Length < counts.Length ? [Others] : (string[])[]];
+        }
         bool areClasses = table.Targets.Contains(0) && table.Targets.Contains(1);
         bool areTold = counts.Length == 2 && (areClasses || Array.TrueForAll(counts, code => code.Value >= least));
         return areTold ? [.. counts.Select(code => code.Key).Order().Select(code => Key.Text(code))] : null;
@@ -52,16 +61,23 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
         if (options.Table is { Edition: < ModelFormula.EditionOfR } and ({ Positive: not null } or { Formula.Response.IsComparison: true }))
             return [];
         NodeShare<string[]>[] told = Told(sites);
-        if (!AreCodedDifferently([.. told.Select(site => site.Value)], options))
+        NodeShare<string[]>[] whole = [.. told.Where(site => !HasOthers(site.Value))];
+        string[] all = [.. told.SelectMany(site => site.Value.Where(value => value != Others || !HasOthers(site.Value))).Distinct()];
+        // A site with rare codes may have any, so it is never the misfit. Beside many codes, it suggests that the column is a count.
+        if (told.Any(site => HasOthers(site.Value) && (all.Length > FewClasses || !all.Except(site.Value).Any())))
             return [];
-        NodeShare<string[]> usual = told.MaxBy(one => (one.Value.Length > 1, told.Count(other => other.Value.SequenceEqual(one.Value))))!;
-        return from site in told
+        if (!AreCodedDifferently([.. whole.Select(site => site.Value)], options))
+            return [];
+        NodeShare<string[]> usual = whole.MaxBy(one => (one.Value.Length > 1, whole.Count(other => other.Value.SequenceEqual(one.Value))))!;
+        return from site in whole
             where site.Value.Except(usual.Value).Any()
             select (
                 site.Site,
                 $"the table of {site.Site}: found other codes in column '{column}' ({Listed(told)}), "
                     + $"expected one coding at all sites; recode the column at {site.Site}"
             );
+
+        bool HasOthers(string[] values) => values.Contains(Others) && sites.Any(site => site.Value.Codes is not null);
     }
 
     /// <summary>The note on sites that put different classes against the positive one.</summary>
@@ -81,7 +97,7 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
             );
     }
 
-    /// <summary>The values of each site that has told some, with one spelling of true and false. None, if a site has too many codes.</summary>
+    /// <summary>The values of each site that has told some, with one spelling of true and false. None, if a site has measurements.</summary>
     private static NodeShare<string[]>[] Told(IReadOnlyList<NodeShare<SiteClasses>> sites)
     {
         bool areCodes = sites.Any(site => site.Value.Codes is not null);

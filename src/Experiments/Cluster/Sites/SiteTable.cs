@@ -276,7 +276,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         if (rows.Labels.Count > 0)
             yield return $"classes: {string.Join(", ", rows.Labels)}";
         if (rows.Codes is { } codes)
-            yield return $"the values of the outcome's column: {(codes.Count == 0 ? "more than two" : string.Join(", ", codes))}";
+            yield return $"the values of the outcome's column: {(codes.Count == 0 ? "many, or fractions" : string.Join(", ", codes))}";
         yield return isMasked
             ? "a hash of its table, and the names below; the numbers below only in the total of all sites"
             : "a hash of its table, and the numbers below, of which the others store only the total of all sites";
