@@ -13,6 +13,8 @@ internal sealed class ModelGroups
     /// <summary>With more indicators, each is still split by class, but they are not compared with each other.</summary>
     public const int MostIndicators = 2000;
 
+    private const int MostDominated = 10;
+
     private readonly Table _training;
     private readonly int _bound;
 
@@ -24,12 +26,14 @@ internal sealed class ModelGroups
     {
         (_training, _bound) = (training, bound);
         All = GroupOf("", Enumerable.Range(0, training.Rows));
-        Classes = [.. ClassesOf(options)];
+        (string Name, int[] Rows)[] classes = [.. ClassesOf(options)];
+        Classes = [.. classes.Select(each => GroupOf(each.Name, each.Rows))];
         List<FeatureValues> features = [.. FeatureValues.Of(training), .. terms is null ? [] : FeatureValues.Of(terms)];
         // The weights are among them: with two values, weighted sums less plain ones are sums over the rows of one value.
         features = [.. features.DistinctBy(feature => feature.Name)];
-        bool marksGaps = options.Table.Missing == MissingValues.Indicator;
-        Indicators = features.SelectMany(feature => IndicatorsOf(feature, marksGaps));
+        Indicators = features.SelectMany(feature =>
+            IndicatorsOf(feature, ColumnTally.AreGapsMarked(feature.Name, feature.IsBinary, options.Table))
+        );
         IsWide = features.Count(feature => feature.IsIndicator) > MostIndicators;
         if (!IsWide)
             Indicators =
@@ -38,6 +42,10 @@ internal sealed class ModelGroups
             ];
         Observed = [.. features.Where(feature => feature.Gaps.Count > 0).Select(ValuesOf)];
         Counted = CountedRows(options);
+        // Indicators are counted by class instead, and the gradient has no sums of times or weights.
+        HashSet<string> numbers = [.. features.Where(feature => !feature.IsIndicator).Select(feature => feature.Name)];
+        numbers.ExceptWith(options.Table.Formula?.Carried ?? []);
+        Dominated = [.. classes.SelectMany(each => DominatedIn(terms ?? training, each, numbers, options)).Take(MostDominated)];
     }
 
     /// <summary>The model's name; empty for the only one.</summary>
@@ -62,12 +70,27 @@ internal sealed class ModelGroups
     /// <summary>The rows that the fit learns from, where weights of 0 or strata of one row leave others out; else null.</summary>
     public RowGroup? Counted { get; }
 
+    /// <summary>The first few means by class of which one row makes up more than half, a phrase each. The gradient carries them.</summary>
+    public string[] Dominated { get; }
+
     /// <summary>Each indicator by class.</summary>
     public IEnumerable<RowGroup> ByClass => Indicators.SelectMany(indicator => Classes.Select(indicator.And));
 
     /// <summary>Each pair of indicators, if a Hessian leaves.</summary>
     public IEnumerable<RowGroup> Pairs =>
         HasHessian && !IsWide ? Indicators.SelectMany((one, k) => Indicators.Skip(k + 1).Select(one.And)) : [];
+
+    private static IEnumerable<string> DominatedIn(
+        Table features,
+        (string Name, int[] Rows) group,
+        HashSet<string> numbers,
+        ProblemOptions options
+    ) =>
+        ColumnTally
+            .Of(features.Part(group.Rows), new Dictionary<string, IReadOnlyList<string>>(), options)
+            .Take(features.Width)
+            .Where(column => column.IsDominated && numbers.Contains(column.Name))
+            .Select(column => $"one row that makes up more than half of the mean of '{column.Name}' among those with {group.Name}");
 
     /// <summary>The group of some training rows, by their places in the table.</summary>
     private RowGroup GroupOf(string name, IEnumerable<int> rows) => RowGroup.Of(name, rows.Select(_training.NumberOf), _bound);
@@ -92,7 +115,7 @@ internal sealed class ModelGroups
             yield return (observed ?? All).Without(marked, $"{feature.Name}={Key.Text(feature.Other)}");
     }
 
-    private IEnumerable<RowGroup> ClassesOf(ProblemOptions options)
+    private IEnumerable<(string Name, int[] Rows)> ClassesOf(ProblemOptions options)
     {
         IEnumerable<int> rows = Enumerable.Range(0, _training.Rows);
         for (int output = 0; output < _training.Outputs; output++)
@@ -106,13 +129,13 @@ internal sealed class ModelGroups
             double[] targets = [.. rows.Select(row => _training.Target(row)[output])];
             if (options.Table.AdmitsProportions && !Array.TrueForAll(targets, double.IsInteger))
             {
-                yield return GroupOf("a success", rows.Where(row => targets[row] > 0));
-                yield return GroupOf("a failure", rows.Where(row => targets[row] < 1));
+                yield return ("a success", [.. rows.Where(row => targets[row] > 0)]);
+                yield return ("a failure", [.. rows.Where(row => targets[row] < 1)]);
             }
             else if ((options.HasLabels && Array.TrueForAll(targets, double.IsInteger)) || !targets.Distinct().Skip(2).Any())
             {
                 foreach (IGrouping<double, int> same in rows.GroupBy(row => targets[row]))
-                    yield return GroupOf($"{name}={_training.Texts?[(int)same.Key] ?? Key.Text(same.Key)}", same);
+                    yield return ($"{name}={_training.Texts?[(int)same.Key] ?? Key.Text(same.Key)}", [.. same]);
             }
         }
     }
@@ -149,6 +172,9 @@ internal sealed class FeatureValues(string name)
 
     /// <summary>Whether the feature has a value other than 0, and at most two values.</summary>
     public bool IsIndicator => !_hasMore && Marked.Count > 0;
+
+    /// <summary>Whether all values are 0 or 1.</summary>
+    public bool IsBinary => Marker is 0 or 1 && Others == 0;
 
     private int Others { get; set; }
 

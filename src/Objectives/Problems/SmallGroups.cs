@@ -12,7 +12,11 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
     public const int MostComparedIndicators = 200;
 
     /// <summary>A phrase for each finding, the plainest first. They are found as they are asked for.</summary>
-    public IEnumerable<string> Find() => least < 2 ? [] : models.SelectMany(Cells).Concat(Differences()).Concat(Combinations()).Distinct();
+    public IEnumerable<string> Find()
+    {
+        IEnumerable<string> dominated = models.SelectMany(model => model.Dominated);
+        return least < 2 ? [] : models.SelectMany(Cells).Concat(Differences()).Concat(Combinations()).Concat(dominated).Distinct();
+    }
 
     private static string Rows(int count) => count == 1 ? "1 row" : $"{count} rows";
 

@@ -8,8 +8,8 @@ namespace Gossip.Objectives;
 /// <summary>Values that files do not have, as NaN in their tables: what takes their place comes from all rows that are learnt from.</summary>
 internal static class Gaps
 {
-    /// <summary>Leaves out rows, or fills them in place; rows without a target are always left out. Returns what stands for gaps, by feature. Where <paramref name="sums"/> of all nodes are known, means are theirs. A table may lose all its rows only if it <paramref name="admitsNone"/>, and another keeps some.</summary>
-    public static IReadOnlyDictionary<string, double> Fill(ref IReadOnlyList<Table> tables, ref Table? test, MissingValues how, List<string> notes, AllSums? sums = null, bool admitsNone = false)
+    /// <summary>Leaves out rows, or fills them in place; rows without a target are always left out. Returns what stands for gaps, by feature. Where <paramref name="sums"/> of all nodes are known, means are theirs. A table may lose all its rows only if it <paramref name="admitsNone"/>, and another keeps some. The gaps of <paramref name="truths"/> get a number that is neither 0 nor 1, by which a formula finds their level.</summary>
+    public static IReadOnlyDictionary<string, double> Fill(ref IReadOnlyList<Table> tables, ref Table? test, MissingValues how, List<string> notes, AllSums? sums = null, bool admitsNone = false, IReadOnlyList<string>? truths = null)
     {
         Dictionary<string, double> fills = [];
         if (!tables.Any(table => table.HasGaps) && test?.HasGaps != true && sums is null) return fills;
@@ -31,20 +31,22 @@ internal static class Gaps
             string name = known[0].Columns[k];
             if (sums is not null)
             {
-                if (sums.HasGaps(name)) gaps.Add((k, fills[name] = sums.MeanOf(name), how == MissingValues.Indicator));
+                if (sums.HasGaps(name)) gaps.Add((k, fills[name] = FillOf(name, sums.MeanOf(name)), how == MissingValues.Indicator));
                 // No other site knows of a gap in held-out rows, so the model does not record it.
-                else if (test is { HasGaps: true } && HasGap(test, k)) gaps.Add((k, sums.MeanOf(name), false));
+                else if (test is { HasGaps: true } && HasGap(test, k)) gaps.Add((k, FillOf(name, sums.MeanOf(name)), false));
                 continue;
             }
             if (!all.Any(table => HasGap(table, k))) continue;
             double[] values = [.. known.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => table.At(r, k))).Where(value => !double.IsNaN(value))];
             if (values.Length == 0) throw InputException.At(known[0].Source, $"no value in column {name}", $"at least one; problem.drop: {name} removes the column").In(name);
-            gaps.Add((k, fills[name] = how == MissingValues.Median ? Median(values) : values.Average(), how == MissingValues.Indicator && known.Any(table => HasGap(table, k))));
+            gaps.Add((k, fills[name] = FillOf(name, how == MissingValues.Median ? Median(values) : values.Average()), how == MissingValues.Indicator && known.Any(table => HasGap(table, k))));
         }
-        notes.AddRange(NoteOfFilled([.. gaps.Select(gap => (known[0].Columns[gap.Column], sums?.GapsOf(known[0].Columns[gap.Column]) ?? known.Sum(table => CountGaps(table, gap.Column))))], how));
+        notes.AddRange(NoteOfFilled([.. gaps.Where(gap => truths?.Contains(known[0].Columns[gap.Column]) != true).Select(gap => (known[0].Columns[gap.Column], sums?.GapsOf(known[0].Columns[gap.Column]) ?? known.Sum(table => CountGaps(table, gap.Column))))], how));
         tables = [.. tables.Select(table => Filled(table, gaps))];
         test = test is null ? null : Filled(test, gaps);
         return fills;
+
+        double FillOf(string name, double fill) => truths?.Contains(name) == true ? Math.Clamp(fill, 1 - Math.BitDecrement(1.0), Math.BitDecrement(1.0)) : fill;
     }
 
     /// <summary>The rows that have targets, and all features where gaps are dropped. None is a mistake, unless the caller admits it.</summary>
@@ -63,8 +65,8 @@ internal static class Gaps
         [.. Enumerable.Range(0, table.Rows).Where(r => !HasNaN(table.Target(r)) && table.Keys.Lacking?[r] is null && !(isFeatureNeeded && HasNaN(table.EntriesOf(r))))];
 
     /// <summary>The note on factors with gaps, which no mean can fill.</summary>
-    public static IEnumerable<string> NoteOfLevels(IReadOnlyDictionary<string, IReadOnlyList<string>> categories) =>
-        categories.Where(column => column.Value.Contains(FeatureMap.Gap)).Select(column => column.Key).ToArray() is [_, ..] names
+    public static IEnumerable<string> NoteOfLevels(IReadOnlyDictionary<string, IReadOnlyList<string>> categories, IEnumerable<string> truthsWithGaps) =>
+        categories.Where(column => column.Value.Contains(FeatureMap.Gap)).Select(column => column.Key).Concat(truthsWithGaps).ToArray() is [_, ..] names
             ? [$"gaps are a level of their own, {FeatureMap.Gap}, in {WordList.Of(names)}; problem.missing: drop leaves their rows out"] : [];
 
     private static IEnumerable<string> NoteOfFilled((string Column, long Gaps)[] columns, MissingValues how)

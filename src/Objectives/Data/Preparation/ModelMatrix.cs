@@ -2,6 +2,7 @@ using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Objectives.Formulas;
 
@@ -19,7 +20,7 @@ internal sealed record ModelMatrix(
 
     private static readonly string[] s_truths = ["FALSE", "TRUE"];
 
-    /// <summary>What replaces a missing number, by column.</summary>
+    /// <summary>What replaces a missing number, by column. In a column of true and false, it is neither 0 nor 1.</summary>
     public IReadOnlyDictionary<string, double> Fills { get; init; } = new Dictionary<string, double>();
 
     /// <summary>The columns of true and false whose reference is true.</summary>
@@ -228,10 +229,10 @@ internal sealed record ModelMatrix(
         if (inner.IsComparison || (inner.Bare.Kind == ExpressionKind.Name && Formula.Truths.Contains(inner.Bare.Head)))
         {
             RowFunction holds = FunctionOf(inner, places);
-            Part part = TrueFirst.Contains(inner.Text)
-                ? new([$"{inner}=TRUE", $"{inner}=FALSE"], row => [holds(row), 1 - holds(row)])
-                : new([$"{inner}=FALSE", $"{inner}=TRUE"], row => [1 - holds(row), holds(row)]);
-            return part with { IsFactor = true };
+            string[] texts = TrueFirst.Contains(inner.Text) ? ["TRUE", "FALSE"] : s_truths;
+            if (!inner.IsComparison && Fills.ContainsKey(inner.Bare.Head))
+                texts = [.. texts, FeatureMap.Gap];
+            return new([.. texts.Select(text => $"{inner}={text}")], row => IndicatorsOf(holds(row), texts)) { IsFactor = true };
         }
         if (inner.Kind != ExpressionKind.Name || !Levels.TryGetValue(ColumnOf(inner), out IReadOnlyList<string>? levels))
         {
@@ -242,6 +243,16 @@ internal sealed record ModelMatrix(
             throw Formula.Mistake(inner, $"a factor with two levels or more: all rows have {inner}={string.Concat(levels)}");
         int[] indicators = [.. levels.Select(level => places[$"{ColumnOf(inner)}={level}"])];
         return new([.. levels.Select(level => $"{inner}={level}")], row => Array.ConvertAll(indicators, k => row[k])) { IsFactor = true };
+    }
+
+    /// <summary>The indicators of a truth value among some levels. A fraction is a gap that was filled.</summary>
+    private static double[] IndicatorsOf(double truth, string[] levels)
+    {
+        string own = truth is 0 or 1 ? s_truths[(int)truth] : FeatureMap.Gap;
+        double[] indicators = new double[levels.Length];
+        for (int k = 0; k < levels.Length; k++)
+            indicators[k] = double.IsNaN(truth) ? truth : Convert.ToDouble(levels[k] == own);
+        return indicators;
     }
 
     private RowFunction FunctionOf(Expression part, Dictionary<string, int> places) =>
