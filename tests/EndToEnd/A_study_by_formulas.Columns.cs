@@ -133,6 +133,45 @@ public sealed partial class A_study_by_formulas
     }
 
     [Fact]
+    public void Stops_a_site_that_counts_three_codes_from_one_unless_the_missing_code_may_be_a_rare_one()
+    {
+        const string Formula = "I(died == 2) ~ age";
+        foreach (string site in s_sites)
+            Change(site, "died", (_, row) => $"{row % 3 + (site == "graz" ? 1 : 0)}");
+        _shell.ShouldRefuse("0, 1, 2 at bern, oslo; 1, 2, 3 at graz…recode the column at graz", _shell.Inside, Arguments(Formula, []));
+
+        Change("graz", "died", (cell, row) => row == 5 ? "0" : cell);
+        Run(Formula).Error.ShouldContain("1, 2, 3, others at graz");
+    }
+
+    [Theory]
+    [InlineData("mean")]
+    [InlineData("median")]
+    public void Makes_a_level_of_the_gaps_beside_true_and_false(string missing)
+    {
+        // The means of the three levels are 2, 5 and 11.
+        _shell.Write("gaps.csv", "x,y\nFALSE,1\nFALSE,3\nTRUE,4\nTRUE,5\nTRUE,6\nNA,10\nNA,12\n");
+
+        Finished fit = Run("y ~ x", "problem.data=gaps.csv", "problem.loss=least-squares", $"problem.missing={missing}");
+
+        fit.Error.ShouldContain("gaps are a level of their own, ?, in x");
+        fit.Error.ShouldNotContain("are filled");
+        Rows("out/coefficients.csv").Select(line => Number(line["coefficient"])).ShouldBe([2, 3, 9], 1e-6);
+        Number(Predictions("gaps.csv").Split('\n')[7].Split(',')[0]).ShouldBe(11, 1e-6);
+    }
+
+    [Theory]
+    [InlineData("reading=3", 2.0 / 3)]
+    [InlineData("reading=4", 1.0)]
+    public void Scores_near_times_as_tied_only_if_its_reading_ties_them(string reading, double concordance)
+    {
+        Run("Surv(months, died) ~ age", "problem.loss=cox", reading);
+        _shell.Write("new.csv", "age,months,died\n70,1,1\n80,1.000000000001,1\n60,2,1\n");
+
+        ((double)JsonNode.Parse(Well("score", "out", "new.csv", "--json").Out)!["concordance"]!).ShouldBe(concordance, 1e-9);
+    }
+
+    [Fact]
     public void Lets_a_site_lack_a_class_that_another_has_beside_all_others()
     {
         Change("graz", "died", (cell, row) => row % 9 == 0 && cell == "0" ? "2" : cell);

@@ -261,6 +261,8 @@ public sealed partial class A_study_by_formulas : IDisposable
         const string Cell = "only 2 rows that tell the models crude and adjusted apart";
         Well(join).Error.ShouldContain(Cell);
         _shell.ShouldRefuse(Cell, _shell.Inside, [.. join, "--min-count", "3"]);
+        // They differ in a class or a level, so each is a cell of its own.
+        _shell.ShouldRefuse("only 1 row that", _shell.Inside, [.. join, "--min-count", "2"]);
         Well([.. join, "--min-count", "1"]);
     }
 

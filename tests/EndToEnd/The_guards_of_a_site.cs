@@ -95,8 +95,9 @@ public sealed class The_guards_of_a_site : IDisposable
     [InlineData("true", "false", "the same value of 'x' in all rows but 2")]
     [InlineData("7", "", "only 2 values in 'x'", "problem.missing=mean")]
     [InlineData("", "7", "an indicator of only 2 missing values in 'x'", "problem.missing=indicator")]
-    [InlineData("1", "0", "categories of 'x' with fewer than 3 rows: 1 (2)", "problem.target=x")]
-    [InlineData("4", "0", "the same value of 'x' in all rows but 2", "problem.target=x", "problem.loss=poisson")]
+    [InlineData("", "true", "an indicator of only 2 missing values in 'x'", "problem.missing=mean", "problem.formula=y ~ age + x")]
+    [InlineData("1", "0", "categories of 'x' with fewer than 3 rows: 1 (2)", "problem.target=x", "problem.drop=age")]
+    [InlineData("4", "0", "the same value of 'x' in all rows but 2", "problem.target=x", "problem.loss=poisson", "problem.drop=age")]
     [InlineData("1", "0", "the same value of 'x'", "method=ad-psgd", "privacy.epsilon=1000", "stop.time=10")]
     public void Refuse_small_cells(string ofTwo, string ofOthers, string refusal, params string[] changes)
     {
@@ -115,6 +116,7 @@ public sealed class The_guards_of_a_site : IDisposable
     [InlineData("1", "2", "only 1 row with x=1 and y=1", "problem.loss=poisson")]
     [InlineData("true", "false", "only 1 row with x=1 and y=1", "method=dadao", "problem.l2=0.1")]
     [InlineData("", "7", "only 1 row with x=? and y=1", "problem.missing=indicator")]
+    [InlineData("", "1", "only 1 row with x=? and y=1", "problem.missing=mean", "problem.formula=y ~ age + x")]
     [InlineData("2", "1", "only 1 row with x=2 and y=1", "problem.row-weights=x")]
     public void Take_an_indicator_by_class_for_a_cell(string ofEight, string ofOthers, string cell, params string[] changes)
     {
@@ -160,6 +162,46 @@ public sealed class The_guards_of_a_site : IDisposable
 
         ShouldRefuse("one row that makes up more than half of the mean of 'x'", "--min-count", "3");
         DryRun().Error.ShouldContain("warning: sums can reveal single rows: the table has one row that");
+    }
+
+    [Fact]
+    public void Refuse_a_mean_by_class_that_one_row_dominates_if_the_gradient_carries_it()
+    {
+        const string Mean = "one row that makes up more than half of the mean of 'x' among those with y=1";
+        WriteTable(40, row => row == 7 ? "1000" : $"{row + (row % 2 == 0 ? 100 : 0)}");
+
+        Invite();
+        ShouldRefuse(Mean, "--min-count", "3");
+        DryRun().Error.ShouldContain(Mean);
+
+        // Only the first table has the sums of x itself, and it keeps them back.
+        Invite("problem.formula=y ~ age + log(x)");
+        DryRun().Out.ShouldMatch(@"x: 0 missing\s+in class");
+        string guarded = DryRun("--min-count", "3").Out;
+        guarded.ShouldMatch(@"age: 0 missing\s+in class");
+        guarded.ShouldContain("x: 0 missing");
+        guarded.ShouldNotMatch(@"x: 0 missing\s+in class");
+    }
+
+    [Fact]
+    public void Admit_models_that_differ_by_exactly_the_least_count()
+    {
+        Invite("models={ a: { formula: y ~ age }, b: { formula: y ~ age + x } }");
+        WriteTable(40, row => row is 0 or 2 or 4 ? "" : $"{row}");
+
+        ShouldRefuse("only 3 rows that tell the models a and b apart", "--min-count", "4");
+        DryRun("--min-count", "3");
+    }
+
+    [Fact]
+    public void Tell_no_rare_code_of_an_outcome_that_is_compared()
+    {
+        Invite("problem.target=x", "problem.formula=I(x == 2) ~ age");
+        WriteTable(60, row => row < 3 ? "9" : $"{row % 3}");
+
+        DryRun().Out.ShouldContain("the outcome's column: 0, 1, 2, others\n");
+        DryRun("--min-count", "4").Out.ShouldContain("the outcome's column: 0, 1, 2, others\n");
+        DryRun("--min-count", "3").Out.ShouldContain("the outcome's column: 0, 1, 2, 9\n");
     }
 
     /// <summary>Half of the rows are held out, so some of the 20 nodes would keep fewer than 3 of the 6.</summary>
