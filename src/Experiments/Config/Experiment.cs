@@ -112,7 +112,7 @@ public sealed record Experiment
     public ClusterSettings Cluster { get; init; } = new();
 
     /// <summary>What the nodes are imagined to run on.</summary>
-    [Key("simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)", Not = typeof(LearnerOptions))]
+    [Key("simulated nodes; all keys but speed, overlap and attack require virtual time (sequential, actors)")]
     public NodeSettings Nodes { get; init; } = new();
 
     /// <summary>What their messages take.</summary>

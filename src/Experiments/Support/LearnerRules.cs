@@ -39,8 +39,19 @@ internal static class LearnerRules
             {
                 Example = Example.Learner("graph=ring:4", "nodes.speed={ 1: 0.5 }"),
                 Check = (e, method) =>
-                    !IsOnClocks(e, method) && e.Nodes.Speed is not null
-                        ? new("nodes.speed", "a graph with method.schedule: asynchronous: synchronous learners wait for each other")
+                    !IsOnClocks(e, method) && e.Nodes is not { Speed: null, SpeedCorrection: null }
+                        ? new(
+                            e.Nodes.Speed is null ? "nodes.speed-correction" : "nodes.speed",
+                            "a graph with method.schedule: asynchronous: synchronous learners wait for each other"
+                        )
+                        : null,
+            },
+            new Rule<LearnerOptions>("faults-of-learners", Reason.NotBuilt)
+            {
+                Example = Example.Learner("graph=ring:4", "nodes.downtime.fraction=0.1"),
+                Check = (e, _) =>
+                    Rule.FirstGiven(("nodes.downtime", e.Nodes.Downtime is not null), ("nodes.attack", e.Nodes.Attack is not null)) is { } key
+                        ? new(key, "none: learners can only differ in speed")
                         : null,
             },
             new Rule<LearnerOptions>("learner-start", Reason.NoEffect)

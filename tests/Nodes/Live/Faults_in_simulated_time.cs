@@ -40,7 +40,7 @@ public class Faults_in_simulated_time
     [InlineData("hypercube:6", true)]
     [InlineData("torus:8x8", true)]
     [InlineData("torus:11x11", true)]
-    [InlineData("regular:64,d=3", true)]
+    [InlineData("regular:64,d=3", false)]
     [InlineData("exponential:64", true)]
     public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
     {

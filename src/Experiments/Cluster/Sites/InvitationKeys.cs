@@ -65,7 +65,7 @@ internal static class InvitationKeys
         privacy: epsilon noise delta protects clip adaptive-clip generator
         cluster: time-scale min-time-scale float32 checkpoint-every screening stable-after wait-to-start wait-for-return
         cluster.screening: longest jump exclude
-        nodes: speed gradient-times sigma downtime attack overlap timed-gradients
+        nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
         nodes.downtime: fraction mean-duration
         nodes.attack: kind value nodes factor
         links: latency gradient-ms bandwidth

@@ -88,10 +88,13 @@ internal sealed unsafe class Link : IDisposable
     /// <summary>The offer under way has been answered, so many seconds after it was first sent.</summary>
     public void Learn(double seconds)
     {
-        if (Resends == 0) RoundTrip.Learn(seconds);
-        else RoundTrip.Answered(seconds);
-        // a first offer that had to be repeated has waited for the connection
-        if (Resends > 0 && _last == 0) return;
+        // a first offer that had to be repeated may have waited for the connection
+        if (Resends > 0 && _last == 0)
+        {
+            RoundTrip.Answered(seconds);
+            return;
+        }
+        RoundTrip.Take(seconds, isRepeated: Resends > 0);
         _durations.Add(seconds);
         (_before, _last) = (_last, seconds);
     }

@@ -22,7 +22,7 @@ internal static class ServerCheckpoint
         int length = EarlierDigests.Match(from.ReadBytes(digest.Length), digest) ? from.ReadInt32() : -1;
         // earlier releases kept no counts of staleness at the end of the state; these then begin at zero
         if (length != replica.State.Length && length != replica.State.Length - tallySize)
-            throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment, or none");
+            throw InputException.At(path, "a checkpoint of another experiment", "one of this experiment, or none; remove the checkpoint to begin anew");
         (ulong term, long version) = (from.ReadUInt64(), from.ReadInt64());
         double[] state = new double[replica.State.Length];
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(state.AsSpan(0, length)));
