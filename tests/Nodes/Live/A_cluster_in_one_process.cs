@@ -6,6 +6,18 @@ namespace Gossip.Nodes.Tests;
 [Collection("cluster")]
 public class A_cluster_in_one_process
 {
+    [Fact]
+    public async Task Takes_up_the_time_of_a_resumed_run_once_and_jumps_after_nobody_later()
+    {
+        await using Hosts hosts = new("path:2");
+        LiveHost host = await hosts.Start("one", [0, 1]);
+        await hosts.Reach(1e-3, [0, 1]);
+        host.TakeUp(1e6);
+        host.TakeUp(2e6);
+        host.Clock.Now.ShouldBeInRange(1e6, 1.5e6);
+        await hosts.Reach(1e-5, [0, 1]);
+    }
+
     private static readonly int[] All = [0, 1, 2, 3, 4, 5, 6, 7];
 
     [FullFact]

@@ -4,6 +4,15 @@ using Gossip.Topology;
 
 namespace Gossip.Nodes.Live;
 
+/// <summary>A node's gradient clock has ticked.</summary>
+internal sealed class GradientTick
+{
+    public static readonly GradientTick Now = new();
+}
+
+/// <summary>The clock of the edge to a higher-numbered peer has ticked.</summary>
+internal sealed record EdgeTick(int Peer);
+
 /// <summary>A Poisson clock: whom it tells what, and how often.</summary>
 /// <param name="stream">Its random numbers, drawn in order from <paramref name="position"/> on.</param>
 /// <param name="position">How many of them have been used.</param>

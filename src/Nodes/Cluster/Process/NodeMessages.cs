@@ -4,15 +4,6 @@ using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>A node's gradient clock has ticked.</summary>
-internal sealed class GradientTick
-{
-    public static readonly GradientTick Now = new();
-}
-
-/// <summary>The clock of the edge to a higher-numbered peer has ticked.</summary>
-internal sealed record EdgeTick(int Peer);
-
 /// <summary>A gradient is ready in the buffer that the node has lent.</summary>
 internal sealed record GradientDone(double Seconds);
 
