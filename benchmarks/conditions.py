@@ -70,7 +70,8 @@ class Softmax:
     def probabilities(self, x: Vector) -> Vector:
         scores = self.a @ x.reshape(65, 10)
         powers: Vector = np.exp(scores - scores.max(1, keepdims=True))
-        return powers / powers.sum(1, keepdims=True)
+        powers /= powers.sum(1, keepdims=True)
+        return powers
 
     def measure(self, x: Vector) -> float:
         return float(-np.log((self.probabilities(x) * self.targets).sum(1)).mean() + L2 / 2 * x @ x)

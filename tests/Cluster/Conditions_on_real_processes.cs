@@ -53,7 +53,7 @@ public sealed class Conditions_on_real_processes : IDisposable
     [Fact]
     public async Task A_node_that_diverges_says_so_in_its_log_and_health_and_ends_with_code_1()
     {
-        string[] tooSmall = ["--set", "problem.l=0.05", "--set", "problem.mu=0.01", "--set", "cluster.min-time-scale=0.002"];
+        string[] tooSmall = ["--set", "problem.l=0.05", "--set", "problem.mu=0.01", "--set", "problem.l2=0.01"];
         Running node = _lab.Start(["node", "lab.yaml", "--nodes", "0-7", "--http", "127.0.0.1:0", .. tooSmall]);
         node.Tells("^diverged: the numbers of node [0-7] .*problem.l");
         (HttpStatusCode code, string body) = await node.Get("/health/ready");

@@ -69,7 +69,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.exp-concavity"] = "0.01", ["method.beta"] = "0.02", ["method.ridge"] = "7", ["method.mixing"] = "gradient-tracking", ["method.schedule"] = "asynchronous|synchronous", ["method.deviation"] = "shared",
         ["clients.count"] = "5", ["clients.round-times"] = "[0.2, 2, 1, 0.5]", ["clients.distribution"] = "exponential", ["clients.sigma"] = "1", ["clients.lost-updates"] = "0.5", ["clients.weights"] = "[0.4, 0.2, 0.2, 0.2]",
         ["messages.name"] = "dither", ["messages.levels"] = "7", ["messages.bits"] = "1", ["messages.codebooks"] = "2", ["start.kind"] = "gradient", ["start.from"] = "x0.csv", ["replay-events.file"] = "events.csv",
-        ["nodes.speed"] = "{ 0: 0.5 }", ["nodes.overlap"] = "false", ["nodes.timed-gradients"] = "true", ["nodes.gradient-times"] = "exponential", ["nodes.sigma"] = "1", ["nodes.downtime.fraction"] = "0.5", ["nodes.downtime.mean-duration"] = "3", ["links.latency"] = "0.3", ["links.latencies"] = "edges.txt", ["links.gradient-ms"] = "3",
+        ["nodes.speed"] = "{ 0: 0.5 }", ["nodes.speed-correction"] = "true", ["nodes.overlap"] = "false", ["nodes.timed-gradients"] = "true", ["nodes.gradient-times"] = "exponential", ["nodes.sigma"] = "1", ["nodes.downtime.fraction"] = "0.5", ["nodes.downtime.mean-duration"] = "3", ["links.latency"] = "0.3", ["links.latencies"] = "edges.txt", ["links.gradient-ms"] = "3",
         ["privacy.epsilon"] = "2", ["privacy.noise"] = "3", ["privacy.delta"] = "1e-3", ["privacy.protects"] = "clients|rows", ["privacy.clip"] = "0.3", ["privacy.adaptive-clip"] = "true", ["privacy.generator"] = "system",
         ["method.aggregator.kind"] = "median", ["method.aggregator.liars"] = "0", ["method.aggregator.nearest-neighbour-mixing"] = "true", ["method.aggregator.clip"] = "0.01",
         ["nodes.attack.kind"] = "silent", ["nodes.attack.nodes"] = "[2]", ["nodes.attack.factor"] = "2", ["nodes.attack.value"] = "-3",
@@ -163,9 +163,11 @@ public sealed class Every_key_counts : IDisposable
     public void Dispose() => _temp.Dispose();
 
     /// <summary>A picture takes longer than all other keys: one kind of each family draws it. The μ of the quadratics is too near L to fall in stages.
-    /// In rounds, gradients always take time: the key is accepted there so that one file can compare all methods.</summary>
+    /// In rounds, gradients always take time: the key is accepted there so that one file can compare all methods.
+    /// For the same reason, all methods on a graph accept the correction for speeds, which has nothing to do among equal nodes.</summary>
     private static bool IsTried(string kind, string key) => (kind, key) != ("quadratic", "method.falling-mu")
         && (key != "nodes.timed-gradients" || kind is not ("choco" or "adom-plus" or "gradient-tracking" or "cbo" or "fzoos" or "groups" or "dispatch" or "lies"))
+        && (key != "nodes.speed-correction" || !s_kinds[kind].Contains("graph:") || s_kinds[kind].Contains("stream:"))
         && (Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd");
 
     /// <summary>What comes out of an experiment; null where it is refused, or ignored with a note. What is accepted is accepted again as it was understood.</summary>

@@ -153,7 +153,7 @@ public sealed class Fits_of_a_study : IDisposable
         IPredictor model = TrainedModels.Read(_bench["out"]);
         _bench.Write("new.csv", "age,sex,k\n50,M,1\n");
         ModelRows.Read(_bench["new.csv"], model).IsLabelled.ShouldBeFalse();
-        Should.Throw<InputException>(() => Run(Formula)).Message.ShouldContain("I(k/n) with problem.row-weights: n");
+        Should.Throw<InputException>(() => Run(Formula)).Message.ShouldContain("write a proportion as cbind(k, n - k)");
     }
 
     [Fact]

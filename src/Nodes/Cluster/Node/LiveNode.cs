@@ -35,14 +35,7 @@ namespace Gossip.Nodes.Live;
 internal sealed unsafe class LiveNode : IDisposable
 {
     private const int MostBacklog = 256;
-
-    /// <summary>
-    /// Offers that are under way together do not see each other, and each moves the node half of the way to a neighbour. More than
-    /// two would overshoot, whenever the ticks of many links come at once.
-    /// </summary>
-    private const int MostOffers = 2;
     private const double ShareEvery = 0.25, Microsecond = 1e-6;
-    private static readonly (double Time, int Peer) NoneOpen = (double.PositiveInfinity, 0);
     private readonly IMessageSender _post;
     private readonly LiveOptions _options;
     private readonly Dictionary<int, Link> _links = [];
@@ -130,7 +123,7 @@ internal sealed unsafe class LiveNode : IDisposable
     public bool IsNewcomer => _adoption is not null;
 
     /// <summary>The time of the oldest tick whose exchange has not ended, and the peer of its link. Other threads may read it.</summary>
-    public (double Time, int Peer) OldestOpen { get; private set; } = NoneOpen;
+    public (double Time, int Peer) OldestOpen { get; private set; } = OfferTurns.NoneOpen;
 
     /// <summary>Whether it takes part in exchanges now.</summary>
     public bool WantsExchanges => !IsNewcomer && !_isStarting;
@@ -340,7 +333,7 @@ internal sealed unsafe class LiveNode : IDisposable
         }
         (Epoch, _isMember) = (epoch, true);
         foreach (Link link in _links.Values.Where(l => Rate(l) == 0)) (link.Backlog, link.OpenSince) = (0, double.PositiveInfinity);
-        OldestOpen = NoneOpen;
+        OldestOpen = OfferTurns.NoneOpen;
         _entries.Dispose();
         _entries = Entries(epoch);
         Enter(epoch);
@@ -376,7 +369,7 @@ internal sealed unsafe class LiveNode : IDisposable
             Begin(x);
         }
         foreach (Link link in _links.Values) link.Begin();
-        OldestOpen = NoneOpen;
+        OldestOpen = OfferTurns.NoneOpen;
         _gains.Clear();
         KeepGains();
         (_start, _isStarting) = (null, Kernel.Method.Rest is not null && Epoch.Has(Id));
@@ -474,18 +467,11 @@ internal sealed unsafe class LiveNode : IDisposable
         }
     }
 
-    /// <summary>Begins an exchange for a tick that waits, if there is room: on the link that has waited longest. An offer that had to be repeated takes no room.</summary>
+    /// <summary>Begins exchanges for ticks that wait, as far as there is room.</summary>
     private void OfferWaiting(double time, double now)
     {
-        (Link? next, int offers, (double Time, int Peer) oldest) = (null, 0, NoneOpen);
-        foreach (Link link in _links.Values)
-        {
-            if (link.OpenSince < oldest.Time) oldest = (link.OpenSince, link.Peer);
-            if (link.IsInFlight) offers += link.Resends == 0 ? 1 : 0;
-            else if (link.Backlog > 0 && !(link.SentAt >= next?.SentAt)) next = link;
-        }
-        OldestOpen = oldest;
-        if (next is null || offers >= MostOffers) return;
+        (Link? next, OldestOpen) = OfferTurns.Of(_links.Values);
+        if (next is null) return;
         (next.Backlog, next.Sequence, next.IsInFlight, next.SentAt, next.Resends) = (next.Backlog - 1, next.Sequence + 1, true, now, 0);
         Offer(next, time, now);
         OfferWaiting(time, now);
