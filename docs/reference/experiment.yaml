@@ -494,6 +494,8 @@ nodes:                      # simulated nodes; all keys but speed, overlap and a
                             #   gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time
   timed-gradients: null     # true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule
                             #   (docs/how-to/compare-methods.md); default false
+  speed-correction: null    # true: the data of slow nodes count as much as those of fast ones, for learners, a2cid2 and plain ad-psgd
+                            #   (docs/how-to/cluster.md). Default: true in real time, false in virtual time
 
 links:                      # simulated links, in virtual time only. Times are in gradients on a node of speed 1
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0

@@ -25,13 +25,13 @@ internal static class StoredNumbers
     }
 
     public static void FileShouldStay(string then, string now) =>
-        Differences(Path.GetFileName(now), Read(then), WithoutHistogram(now)).ShouldBeEmpty();
+        Differences(Path.GetFileName(now), Read(then), FitWithAuc(then) is null ? WithoutHistogram(now) : Read(now)).ShouldBeEmpty();
 
-    /// <summary>The closing pass of a logistic fit sends 1,024 numbers for the AUC, which no release sent.</summary>
+    /// <summary>The closing pass of a logistic fit sends 1,024 numbers for the AUC, which the first three releases did not send.</summary>
     private static JsonNode WithoutHistogram(string path)
     {
-        (JsonNode file, string summary) = (Read(path), Path.Combine(Path.GetDirectoryName(path)!, "summary.json"));
-        if (!File.Exists(summary) || Read(summary)["fit"] is not { } fit || fit["auc"] is null)
+        JsonNode file = Read(path);
+        if (FitWithAuc(path) is not { } fit)
             return file;
         long bytes = 1024L * sizeof(double) * (fit["sites"]!.AsArray().Count - 1);
         if (Path.GetFileName(path) == "metrics.csv")
@@ -45,6 +45,13 @@ internal static class StoredNumbers
 
         static void Subtract(JsonNode node, string key, long amount) =>
             node[key] = double.Parse(node[key]!.ToString(), CultureInfo.InvariantCulture) - amount;
+    }
+
+    /// <summary>The fit in the summary beside a file, if it has an AUC.</summary>
+    private static JsonNode? FitWithAuc(string path)
+    {
+        string summary = Path.Combine(Path.GetDirectoryName(path)!, "summary.json");
+        return File.Exists(summary) && Read(summary)["fit"] is { } fit && fit["auc"] is not null ? fit : null;
     }
 
     private static JsonNode Read(string path)
