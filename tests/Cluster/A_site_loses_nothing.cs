@@ -61,10 +61,13 @@ public class A_site_loses_nothing
         sites.Invite(Newton);
         SwapLabels(sites["graz/patients.csv"], zero: "2");
 
-        Running[] all = [.. ThreeSites.Names.Select(name => sites.Join(name))];
+        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
-        all.Select(site => site.Code()).ShouldAllBe(code => code == 2);
-        all[0].Said.ShouldContain("another site has the label");
+        const string Classes = "0, 1 at bern, oslo; 1, 2 at graz";
+        graz.Code().ShouldBe(2, graz.Said);
+        graz.Said.ShouldContain(Classes);
+        bern.Tells(Classes);
+        oslo.Tells(Classes);
     }
 
     /// <summary>A second wait, as for a return, would outlast the test's patience.</summary>
