@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Processes;
 internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, string? checkpoints, string? events, IReadOnlyDictionary<string, string> environment, IReadOnlyList<IReadOnlyList<int>> shares) : IAsyncDisposable
 {
     private const int MostShortLives = 5;
-    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(60), LeavePatience = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(180), LeavePatience = TimeSpan.FromSeconds(12);
     private readonly HashSet<int> _dead = [];
     private KeyValuePair<string, string>[] _ofDevices = [];
     private volatile bool _isLeaving;

@@ -16,7 +16,7 @@ namespace Gossip.Nodes.Live;
 internal sealed class TimeScaleController : IDisposable
 {
     /// <summary>The seconds of a unit while a node is at rest.</summary>
-    private const double AtRest = 1;
+    private const double AtRest = 2;
 
     /// <summary>The unit adapts once in a unit, but within these seconds.</summary>
     private const double ShortestPeriod = 0.01, LongestPeriod = 0.25;
