@@ -50,7 +50,8 @@ internal static class LearnerRules
             {
                 Example = Example.Learner("graph=ring:4", "nodes.downtime.fraction=0.1"),
                 Check = (e, _) =>
-                    Rule.FirstGiven(("nodes.downtime", e.Nodes.Downtime is not null), ("nodes.attack", e.Nodes.Attack is not null)) is { } key
+                    Rule.FirstGiven(("nodes.downtime", e.Nodes.Downtime is not null), ("nodes.attack", e.Nodes.Attack is not null))
+                        is { } key
                         ? new(key, "none: learners can only differ in speed")
                         : null,
             },
