@@ -3,6 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
@@ -280,13 +281,13 @@ internal sealed class SimulatedCluster : IDisposable
             Units.Learn(id, new NodeFigures(0, LinkFigures.Unmeasured));
             return node;
 
-            void Compute(GradientTask task)
+            void Compute(Work task)
             {
                 double seconds = _cluster.GradientSeconds(id);
                 After(seconds, () =>
                 {
                     task.Run();
-                    _mailboxes[id].Tell(new GradientDone(seconds), ActorRefs.NoSender);
+                    _mailboxes[id].Tell(new WorkDone(id, seconds), ActorRefs.NoSender);
                 });
             }
         }

@@ -1,7 +1,7 @@
 using Akka.Actor;
 using Akka.Event;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Objectives;
 

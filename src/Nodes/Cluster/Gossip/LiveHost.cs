@@ -4,6 +4,7 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
@@ -25,8 +26,6 @@ public sealed class LiveHost : ProcessHost
     private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
     private readonly ClockWindow _window;
-    private readonly SharedMean _mean = new();
-    private ImmutableArray<IActorRef> _actors = [];
     private MembershipView? _epoch;
     private long _epochs;
     private volatile bool _hasTakenUp;
@@ -60,14 +59,14 @@ public sealed class LiveHost : ProcessHost
         {
             if (header.Kind == EdgeMessageKind.Model && vector.Length == definition.Dimension)
             {
-                _mean.Take(Wire, from, header, alone.Kernel.Method.Distrust is null ? vector : []); // a liar could move a plain mean anywhere
+                Mean.Take(Wire, from, header, alone.Kernel.Method.Distrust is null ? vector : []); // a liar could move a plain mean anywhere
                 return;
             }
             Units.Hear(header.Unit);
             _window.Hear(header);
             if (header.Kind != EdgeMessageKind.Clock) Post.Deliver(header, vector);
         };
-        Desk = new(Wire, Report, Stop, Obey) { Reached = TakeUp };
+        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = TakeUp };
     }
 
     internal ViewPlanner Planner { get; }
@@ -77,8 +76,6 @@ public sealed class LiveHost : ProcessHost
     internal MembershipView? Epoch => _epoch;
 
     internal override int AllNodes => _definition.Graph.Nodes;
-
-    internal ReportHandler Desk { get; }
 
     private protected override bool IsReady => _epoch is not null;
 
@@ -98,12 +95,7 @@ public sealed class LiveHost : ProcessHost
     /// <inheritdoc/>
     internal override async Task<ProcessReport> Report(Detail detail)
     {
-        NodeReport[] nodes = await Task.WhenAll(_actors.Select(actor =>
-        {
-            TaskCompletionSource<NodeReport> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            actor.Tell(new Look(answer, detail), ActorRefs.NoSender);
-            return answer.Task.WaitAsync(TimeSpan.FromSeconds(5) + ClusterClient.TimeFor(_definition.Dimension));
-        })).ConfigureAwait(false);
+        IEnumerable<NodeReport> nodes = (await Ask(detail, _definition.Dimension).ConfigureAwait(false)).SelectMany(answer => answer.Nodes);
         return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
             Epochs = Interlocked.Read(ref _epochs),
@@ -147,8 +139,8 @@ public sealed class LiveHost : ProcessHost
         Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.LaneOf(owner))]);
         PeerAddress[] lanes = [.. owners.Select(owner => owner is null ? default : MemberRoles.LaneOf(owner))];
         _window.Enter(epoch, lanes, lanes[OwnNodes[0]]);
-        foreach (IActorRef actor in _actors) actor.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
-        Clocks.Set(_nodes.Zip(_actors, (node, actor) => PoissonClock.Of(node.Id, actor, epoch, _definition.Seed)).SelectMany(clocks => clocks), _actors);
+        Tell(new SwitchTo(epoch));
+        Clocks.Set(_nodes.Zip(Actors, (node, actor) => PoissonClock.Of(node.Id, actor, epoch, _definition.Seed)).SelectMany(clocks => clocks), Actors);
         int nodes = epoch.Incarnations.Count(i => i != 0);
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership {epoch.Id:x16}: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit"));
         Resume();
@@ -162,22 +154,18 @@ public sealed class LiveHost : ProcessHost
 
     private protected override Props Populate(ActorSystem system)
     {
-        ImmutableDictionary<int, (IActorRef, Inbox)> own = ImmutableDictionary<int, (IActorRef, Inbox)>.Empty;
-        List<IActorRef> actors = [];
-        for (int k = 0; k < _nodes.Length; k++)
-        {
-            (LiveNode node, Inbox inbox) = (_nodes[k], new Inbox(1024));
-            NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Units, ExpectedSeconds(node.Id))
-            {
-                CorrectsSpeed = _definition.CorrectsSpeed,
-                Watch = Options.IsUnattended ? new(Options.Float32, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,
-            };
-            actors.Add(system.ActorOf(Props.Create(() => new NodeActor(node, around)), string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}")));
-            own = own.Add(node.Id, (actors[k], inbox));
-        }
-        _actors = [.. actors];
-        Post.Know(own);
+        Spawn(system, _nodes.Zip(_objectives, PlanOf));
         return Props.Create(() => new MemberActor(this));
+    }
+
+    private ActorPlan PlanOf(LiveNode node, IObjective objective)
+    {
+        NodeEnvironment around = new(objective, Clock, new(1024), Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Units, ExpectedSeconds(node.Id))
+        {
+            CorrectsSpeed = _definition.CorrectsSpeed,
+            Watch = Options.IsUnattended ? new(Options.Float32, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,
+        };
+        return new(string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}"), [node.Id], around.Arrivals, compute => new PacedNode(node, around, compute));
     }
 
     private protected override void ReturnNodes()
@@ -185,12 +173,6 @@ public sealed class LiveHost : ProcessHost
         MembershipView alone = Alone();
         foreach (LiveNode node in _nodes) node.Switch(alone, Clock.Now);
         (_epoch, _hasTakenUp) = (null, false);
-    }
-
-    private protected override void SaveNodes()
-    {
-        Save save = _mean.Order();
-        foreach (IActorRef actor in _actors) actor.Tell(save, ActorRefs.NoSender);
     }
 
     private protected override void DisposeNodes()

@@ -3,33 +3,30 @@ using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Federated.Optimizers;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>The work of a gradient actor: it fills the buffer that the node has lent, with one gradient or with the sum of several steps' gradients.</summary>
-internal sealed record GradientTask(int Steps, Action Run);
-
 /// <summary>
-/// What a node's gossip actor does with its messages. It drives the <see cref="LiveNode"/> by the clock of its process, hands out one
-/// gradient at a time, and tells the process how long things take. It has no thread, so tests run it in simulated time.
+/// The behaviour of a node that gossips. It drives the <see cref="LiveNode"/> by the clock of its process, hands out one gradient at a
+/// time, and tells the process how long things take.
 /// </summary>
-internal sealed class PacedNode
+internal sealed class PacedNode : NodeBehaviour
 {
     /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
     private const int MostGathered = 32;
 
     private readonly LiveNode _node;
     private readonly NodeEnvironment _around;
-    private readonly Action<GradientTask> _compute;
+    private readonly Action<Work> _compute;
     private readonly DeviceSteps? _device;
     private readonly LinkWatch _links;
     private readonly SpeedCorrection? _correction;
     private readonly double[] _x;
     private readonly double[] _gradient;
-    private readonly List<object> _later = [];
     private readonly BusyShare _busy = new();
 
     /// <summary>The seconds from the point of a gradient to its result, with the wait for a thread.</summary>
@@ -38,15 +35,18 @@ internal sealed class PacedNode
     /// <summary>The seconds of a check in the mailbox.</summary>
     private readonly TrimmedMean _lag = new();
 
-    private (long Gradients, long Exchanges, ulong Era, double[]? Mean)? _written;
+    /// <summary>The method's time and the wall's seconds when the present message was taken.</summary>
+    private (double Time, double Now) _at;
+
     private (double At, int Steps, EraStart? Asker, bool IsIdle)? _computing;
     private long _exchangesBefore;
     private int _waiting;
     private double _gradientSeconds;
     private double _skipped;
 
-    /// <summary>A node whose gradients <paramref name="compute"/> takes. Each is answered by a <see cref="GradientDone"/>.</summary>
-    public PacedNode(LiveNode node, NodeEnvironment around, Action<GradientTask> compute)
+    /// <summary>A node whose gradients <paramref name="compute"/> takes. Each is answered by a <see cref="WorkDone"/>.</summary>
+    public PacedNode(LiveNode node, NodeEnvironment around, Action<Work> compute)
+        : base(around.Arrivals)
     {
         (_node, _around, _compute, _links) = (node, around, compute, new(node));
         _device = node.Term is null ? DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
@@ -58,50 +58,39 @@ internal sealed class PacedNode
 
     private Slowest? Slowest => _around.Units.Paces.All.Slowest;
 
-    public void Receive(object message)
+    /// <summary>What an objective remembers is whole only between two gradients.</summary>
+    protected override bool IsInFlux => _computing is not null && _around.Objective is IStatefulObjective;
+
+    public override void Receive(object message)
     {
-        (double time, double now) = (FollowClock(), _around.Clock.Wall.Seconds());
-        switch (message)
-        {
-            case Arrival arrival:
-                _node.Receive(arrival.Header, arrival.Vector, time, now);
-                arrival.Return();
-                _around.Arrivals.Took();
-                break;
-            case EdgeTick tick:
-                _node.Tick(tick.Peer, time, now);
-                break;
-            case GradientTick when _node.WantsGradient:
-                _correction?.Count();
-                int room = _device is not null ? MostGathered : UnitRule.MostWaitingTicks + (_computing is null ? 1 : 0);
-                _waiting = Math.Min(room, _waiting + (_correction?.Due(time, _waiting, Slowest) ?? 1));
-                break;
-            case GradientDone done:
-                Apply(done, time, now);
-                break;
-            case CheckTimeouts check:
-                _lag.Add(check.Take());
-                Check(time, now);
-                break;
-            case SwitchTo to:
-                _node.Switch(to.Epoch, time);
-                break;
-            case Save or Look when _computing is not null && _around.Objective is IStatefulObjective:
-                _later.Add(message); // what it remembers is whole between two gradients
-                break;
-            case Save save:
-                Write(save.Mean);
-                break;
-            case Look look:
-                look.Answer.TrySetResult(Report(time, now, look.Detail));
-                break;
-        }
+        (double time, double now) = _at = (FollowClock(), _around.Clock.Wall.Seconds());
+        base.Receive(message);
         if (_computing is not null || _waiting == 0 || !_node.WantsGradient)
             return;
         if (_device is null)
             Compute(time, now);
         else if (_node.Exchanges != _exchangesBefore || _waiting == MostGathered)
             Step(_device, time, now);
+    }
+
+    protected override void Hear(Arrival arrival) => _node.Receive(arrival.Header, arrival.Vector, _at.Time, _at.Now);
+
+    protected override void Handle(object message)
+    {
+        switch (message)
+        {
+            case EdgeTick tick:
+                _node.Tick(tick.Peer, _at.Time, _at.Now);
+                break;
+            case GradientTick when _node.WantsGradient:
+                _correction?.Count();
+                int room = _device is not null ? MostGathered : UnitRule.MostWaitingTicks + (_computing is null ? 1 : 0);
+                _waiting = Math.Min(room, _waiting + (_correction?.Due(_at.Time, _waiting, Slowest) ?? 1));
+                break;
+            case SwitchTo to:
+                _node.Switch(to.Epoch, _at.Time);
+                break;
+        }
     }
 
     /// <summary>Returns the method's time, after telling the node of a jump of the clock.</summary>
@@ -121,8 +110,10 @@ internal sealed class PacedNode
         long draw = _node.Gradients;
         _computing = (now, 1, _node.BeginGradient(time, _x), IsIdle: _node.Memory?.RoundsLeft == 0);
         _waiting--;
-        _compute(new(1, () => _around.Objective.Gradient(_x, draw, _gradient)));
+        Begin(() => _around.Objective.Gradient(_x, draw, _gradient));
     }
+
+    private void Begin(Action gradient) => _compute(new(WorkKind.Gradient, _node.Id, gradient) { Speed = _around.Speed });
 
     /// <summary>Takes the gathered ticks as steps on the device, with one upload and one download.</summary>
     private void Step(DeviceSteps device, double time, double now)
@@ -131,45 +122,40 @@ internal sealed class PacedNode
         StepPlan plan = new(new Sgd(), _node.Gradients, [.. Enumerable.Repeat(rate, _waiting)]);
         (_computing, _waiting, _exchangesBefore) = ((now, _waiting, null, false), 0, _node.Exchanges);
         _node.Estimate(time, _x);
-        _compute(new(plan.Rates.Count, () =>
-            {
-                // The sum of the steps' gradients is the way that the model has gone, over the step size.
-                _x.CopyTo(_gradient, 0);
-                device.Take(plan, _gradient);
-                Vectors.SubtractFrom(_x, _gradient);
-                Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
-            }));
+        Begin(() =>
+        {
+            // The sum of the steps' gradients is the way that the model has gone, over the step size.
+            _x.CopyTo(_gradient, 0);
+            device.Take(plan, _gradient);
+            Vectors.SubtractFrom(_x, _gradient);
+            Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
+        });
     }
 
-    private void Apply(GradientDone done, double time, double now)
+    protected override void Finish(WorkDone done)
     {
+        (double time, double now) = _at;
         (double begunAt, int steps, EraStart? asker, bool isIdle) = _computing!.Value;
         // A learner that has played all its rounds only keeps its point in the domain, which says nothing of its speed.
         if (!isIdle)
         {
             if (_gradientSeconds == 0)
                 _gradientSeconds = _around.ExpectedSeconds;
-            _gradientSeconds += (done.Seconds - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 8);
+            _gradientSeconds += (done.Seconds / steps - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 8);
             _age.Add((now - begunAt) / steps);
         }
-        _busy.Add(done.Seconds * steps, now);
+        _busy.Add(done.Seconds, now);
         _node.Epoch.Pooling.Correct(_x, _gradient, steps);
         double weight = isIdle ? 1 : _correction?.Weigh(steps, Slowest) ?? 1;
         _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), steps, asker, weight);
         _computing = null;
-        foreach (object message in _later)
-        {
-            if (message is Look look)
-                look.Answer.TrySetResult(Report(time, now, look.Detail));
-            else
-                Write(((Save)message).Mean);
-        }
-        _later.Clear();
     }
 
     /// <summary>Repeats what has had no answer, and tells the process what the node needs.</summary>
-    private void Check(double time, double now)
+    protected override void Check(double lag)
     {
+        (double time, double now) = _at;
+        _lag.Add(lag);
         _node.Unit = _around.Units.Asked;
         _around.Watch?.Follow(_node);
         bool isMember = _node.Epoch.Has(_node.Id);
@@ -185,27 +171,30 @@ internal sealed class PacedNode
         _node.Resend(time, now);
     }
 
-    /// <summary>Writes the checkpoint, unless the one on the disk is of the same events.</summary>
-    private void Write(double[]? mean)
+    protected override void Write(double[]? mean)
     {
         _around.Watch?.Look(_node);
         // a start that was saved would count as a model in the next life
         if (_node.IsNewcomer || _around.Watch?.HasDiverged == true)
             return;
-        (long, long, ulong, double[]?) now = (_node.Gradients, _node.Exchanges, _node.Era, mean);
-        bool isWritten = _around.Checkpoints!.Write(_node.Id, folder =>
+        _around.Checkpoints!.Write(
+            _node.Id,
+            (_around.Incarnation, _node.Gradients, _node.Exchanges, _node.Era, mean),
+            State,
+            _around.Digest
+        );
+
+        NodeCheckpoint State()
         {
-            if (now == _written && NodeCheckpoint.IsIn(folder, _node.Id))
-                return;
             NodeCheckpoint state = NodeCheckpoint.Of(_node, _around.Objective, _around.Incarnation);
             mean?.CopyTo(state.X, 0);
-            state.Write(folder, _around.Digest);
-        });
-        if (isWritten)
-            _written = now;
+            return state;
+        }
     }
 
-    private NodeReport Report(double time, double now, Detail detail)
+    protected override NodesReport Report(Detail detail) => new([ReportAt(_at.Time, _at.Now, detail)]);
+
+    private NodeReport ReportAt(double time, double now, Detail detail)
     {
         double[] rows = detail == Detail.AllRows ? _node.Rows() : LongVectors.New(detail == Detail.Counts ? 0 : _node.Dimension);
         if (detail == Detail.Estimates)

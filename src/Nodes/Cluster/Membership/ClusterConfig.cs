@@ -40,7 +40,7 @@ internal static class ClusterConfig
           coordinated-shutdown.exit-clr = off
           actor {
             provider = cluster
-            guardian-supervisor-strategy = "Gossip.Nodes.Cluster.Membership.GuardianStrategy, Gossip.Nodes"
+            guardian-supervisor-strategy = "Gossip.Nodes.Actors.GuardianStrategy, Gossip.Nodes"
             serializers {
               akka-cluster = "Gossip.Nodes.Live.MembershipSerializer, Gossip.Nodes"
               akka-containers = "Gossip.Nodes.Live.SelectionSerializer, Gossip.Nodes"

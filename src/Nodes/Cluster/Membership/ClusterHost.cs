@@ -4,6 +4,7 @@ using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
@@ -24,7 +25,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     private readonly CancellationTokenSource _stopped = new();
     private readonly string _digest;
     private ImmutableHashSet<PeerAddress> _seeds;
-    private ActorSystem? _system;
+    private ActorSystem? _system, _yielded;
     private IActorRef? _member;
     private Task _terminated = Task.CompletedTask;
     private bool _wasMember, _isDisposed;
@@ -177,7 +178,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         await Stop().ConfigureAwait(false);
         // who else has begun to stop it or to bring it back comes to an end first
         await _turn.WaitAsync().ConfigureAwait(false);
-        await (Interlocked.Exchange(ref _system, null)?.Terminate() ?? _terminated).ConfigureAwait(false);
+        await ((Interlocked.Exchange(ref _system, null) ?? _yielded)?.Terminate() ?? _terminated).ConfigureAwait(false);
         DisposeClocks();
         await Wire.DisposeAsync().ConfigureAwait(false);
         DisposeNodes();
@@ -193,7 +194,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     internal MemberRoles? RolesOf(Member member) =>
         AdmittedRolesOf(member) is var roles && roles?.Name is { } name && Options.Site?.Roster?.TryGetValue(name, out int node) == true ? roles with { Nodes = [node] } : roles;
 
-    /// <summary>Ends this host, but not the membership of its process: another host takes that over.</summary>
+    /// <summary>Ends this host, but not the membership of its process: another host takes that over. Dispose of this one only if that fails.</summary>
     /// <exception cref="RunFailedException">The host has lost its place.</exception>
     internal async Task<Handover> Yield()
     {
@@ -202,6 +203,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         {
             await _stopped.CancelAsync().ConfigureAwait(false);
             ActorSystem system = Interlocked.Exchange(ref _system, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
+            _yielded = system;
             await _member!.GracefulStop(LeavePatience).ConfigureAwait(false);
             return new(Board, Wire, system, Roles, _digest, _seeds);
         }

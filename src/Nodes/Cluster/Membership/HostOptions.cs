@@ -102,6 +102,9 @@ public sealed record HostOptions
     /// <summary>What may help if the run diverges, as the end of a sentence.</summary>
     internal string DivergenceAdvice { get; init; } = "";
 
+    /// <summary>The clock of the Poisson ticks, the checkpoints and the waits of a host of nodes.</summary>
+    internal TimeProvider Wall { get; init; } = TimeProvider.System;
+
     /// <summary>Told every gradient of this process's nodes, and every exchange that they accept; by several threads. Null records nothing.</summary>
     public Action<RecordedEvent>? Record { get; init; }
 

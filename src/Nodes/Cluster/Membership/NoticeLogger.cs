@@ -2,7 +2,7 @@ using System.ComponentModel;
 using Akka.Actor;
 using Akka.Dispatch;
 using Akka.Event;
-using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Actors;
 
 namespace Gossip.Nodes.Live;
 

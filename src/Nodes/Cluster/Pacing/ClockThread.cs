@@ -1,3 +1,5 @@
+using Gossip.Nodes.Actors;
+
 namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>The one thread of a process that sleeps until the <see cref="Ticker"/> has something to tell.</summary>

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 
 namespace Gossip.Nodes.Live;
 
@@ -7,10 +6,11 @@ namespace Gossip.Nodes.Live;
 /// Has checkpoints written, and knows how old the last ones are. A disk that is full or gone does not end the run: it is told once,
 /// stays in sight as <see cref="Trouble"/>, and the next time it is tried again.
 /// </summary>
-internal sealed class CheckpointWriter(string folder, Action<string> notice)
+internal sealed class CheckpointWriter(string folder, Action<string> notice, TimeProvider wall)
 {
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began = wall.GetTimestamp();
     private readonly ConcurrentDictionary<int, long> _writtenAt = [];
+    private readonly ConcurrentDictionary<int, object> _versions = [];
     private readonly Dictionary<int, string> _failed = [];
     private long _failures, _ticksOfLast;
     private int _writing;
@@ -31,21 +31,31 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice)
     public long Failures => Interlocked.Read(ref _failures);
 
     /// <summary>Seconds since the oldest of the given ones was written, or since the start where it was not.</summary>
-    public double Age(IEnumerable<int> keys) => keys.Select(k => _writtenAt.GetValueOrDefault(k, _began)).DefaultIfEmpty(_began).Max(at => Stopwatch.GetElapsedTime(at).TotalSeconds);
+    public double Age(IEnumerable<int> keys) => keys.Select(k => _writtenAt.GetValueOrDefault(k, _began)).DefaultIfEmpty(_began).Max(at => wall.GetElapsedTime(at).TotalSeconds);
 
     /// <summary>Whether periodic checkpoints are to wait: a node does nothing else while it writes one, which may take a tenth of its time.</summary>
     /// <param name="askedAt">When the last ones were asked for.</param>
-    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || Stopwatch.GetTimestamp() - askedAt < 10 * Volatile.Read(ref _ticksOfLast);
+    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || wall.GetTimestamp() - askedAt < 10 * Volatile.Read(ref _ticksOfLast);
+
+    /// <summary>Writes that of a node, unless the one on the disk has an equal <paramref name="version"/>.</summary>
+    public void Write(int node, object version, Func<NodeCheckpoint> state, ReadOnlyMemory<byte> digest)
+    {
+        bool isWritten = Write(node, _ =>
+        {
+            if (!version.Equals(_versions.GetValueOrDefault(node)) || !NodeCheckpoint.IsIn(folder, node)) state().Write(folder, digest);
+        });
+        if (isWritten) _versions[node] = version;
+    }
 
     /// <summary>Writes one; false where that failed.</summary>
     public bool Write(int key, Action<string> write)
     {
-        long began = Stopwatch.GetTimestamp();
+        long began = wall.GetTimestamp();
         Interlocked.Increment(ref _writing);
         try
         {
             write(folder);
-            Volatile.Write(ref _ticksOfLast, Stopwatch.GetTimestamp() - began);
+            Volatile.Write(ref _ticksOfLast, wall.GetTimestamp() - began);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {
@@ -62,7 +72,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice)
         {
             Interlocked.Decrement(ref _writing);
         }
-        _writtenAt[key] = Stopwatch.GetTimestamp();
+        _writtenAt[key] = wall.GetTimestamp();
         lock (_failed)
             if (_failed.Remove(key) && _failed.Count == 0) notice("checkpoints are written again");
         return true;

@@ -2,9 +2,12 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Diagnostics;
+using Akka.Actor;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Programs;
@@ -19,18 +22,26 @@ public abstract class ProcessHost : ClusterHost
     private readonly Lock _ordering = new();
     private readonly ConcurrentDictionary<int, string> _suspects = new();
     private readonly ClockThread _clockThread;
+    private ImmutableArray<IActorRef> _actors = [];
     private volatile string? _heldBecause, _divergence;
 
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
         : base(options, nodes, digest, numbers, incarnation)
     {
-        Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice) : null;
+        Checkpoints = options.CheckpointFolder is { } folder ? new(folder, Notice, options.Wall) : null;
         Post = new(Wire, options.Float32);
-        Clock = new(options.Unit, TimeProvider.System);
+        Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);
         _clockThread = new(Clocks);
         Units = new(Clock, Clocks, options, Notice);
+        Mean = new(options.Wall);
     }
+
+    /// <summary>The actors of its nodes, in the present actor system.</summary>
+    private protected ImmutableArray<IActorRef> Actors => _actors;
+
+    /// <summary>The mean of all models, for hosts whose nodes may save it in the place of their own.</summary>
+    private protected SharedMean Mean { get; }
 
     /// <summary>What the cluster was ordered to do.</summary>
     internal ControlState Orders { get; private set; } = ControlState.None;
@@ -97,7 +108,7 @@ public abstract class ProcessHost : ClusterHost
     {
         if (Interlocked.CompareExchange(ref _divergence, $"diverged: {how}", null) is not null) return;
         Hold(_divergence);
-        _ = Task.Delay(ShowDivergenceFor).ContinueWith(_ => Fail(1, _divergence), TaskScheduler.Default);
+        _ = Task.Delay(ShowDivergenceFor, Options.Wall).ContinueWith(_ => Fail(1, _divergence), TaskScheduler.Default);
     }
 
     /// <summary>Takes an order of somebody who was let in; other processes hear of it. One that cannot be carried out is an <see cref="InputException"/>.</summary>
@@ -199,8 +210,33 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>An incarnation that is later than this one, and than whatever began before now.</summary>
     internal static uint IncarnationAfter(uint last) => Math.Max((uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds(), last + 1);
 
-    /// <summary>Has the nodes' checkpoints written, by and by.</summary>
-    private protected abstract void SaveNodes();
+    /// <summary>Starts the actors of its nodes, in the place of those of an earlier actor system.</summary>
+    private protected void Spawn(ActorSystem system, IEnumerable<ActorPlan> plans)
+    {
+        Dictionary<int, (IActorRef, Inbox)> places = [];
+        List<IActorRef> actors = [];
+        foreach (ActorPlan plan in plans)
+        {
+            actors.Add(system.ActorOf(Props.Create(() => new NodeActor(plan, Options.Wall)), plan.Name));
+            foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
+        }
+        _actors = [.. actors];
+        Post.Know(places.ToImmutableDictionary());
+    }
+
+    /// <summary>Sends a message to the actors of all its nodes.</summary>
+    private protected void Tell(object message)
+    {
+        foreach (IActorRef actor in _actors) actor.Tell(message, ActorRefs.NoSender);
+    }
+
+    /// <summary>What each actor says of its nodes, whose models have so many numbers. One that is too busy to answer is a <see cref="TimeoutException"/>.</summary>
+    private protected Task<NodesReport[]> Ask(Detail detail, long numbers) => Task.WhenAll(_actors.Select(actor =>
+    {
+        TaskCompletionSource<NodesReport> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        actor.Tell(new Look(answer, detail), ActorRefs.NoSender);
+        return answer.Task.WaitAsync(TimeSpan.FromSeconds(5) + ClusterClient.TimeFor(numbers), Options.Wall);
+    }));
 
     /// <summary>The nodes are no members any more, and are to come back as the next incarnation.</summary>
     private protected abstract void ReturnNodes();
@@ -272,21 +308,21 @@ public abstract class ProcessHost : ClusterHost
     private async Task Quit()
     {
         Hold("stopping on request");
-        await Task.Delay(QuitAfter).ConfigureAwait(false);
+        await Task.Delay(QuitAfter, Options.Wall).ConfigureAwait(false);
         await Stop().ConfigureAwait(false);
     }
 
     private async Task SaveEvery(TimeSpan period)
     {
-        using PeriodicTimer timer = new(period);
+        using PeriodicTimer timer = new(period, Options.Wall);
         long savedAt = 0;
         try
         {
             while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))
             {
                 if (IsSpoilt || Checkpoints!.IsResting(savedAt)) continue;
-                savedAt = Stopwatch.GetTimestamp();
-                SaveNodes();
+                savedAt = Options.Wall.GetTimestamp();
+                Tell(Mean.Order());
             }
         }
         catch (OperationCanceledException)
@@ -297,7 +333,7 @@ public abstract class ProcessHost : ClusterHost
     private async Task SaveAll()
     {
         if (Options.CheckpointFolder is null) return;
-        SaveNodes();
+        Tell(Mean.Order());
         try
         {
             await Report(Detail.Counts).ConfigureAwait(false);

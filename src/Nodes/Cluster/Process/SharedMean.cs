@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -6,7 +5,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>The mean of all models, which a visitor hands in before a stop. Nodes save it in the place of their own models.</summary>
-internal sealed class SharedMean
+internal sealed class SharedMean(TimeProvider wall)
 {
     /// <summary>A mean that no stop has followed is out of date after this.</summary>
     private static readonly TimeSpan s_lasts = TimeSpan.FromMinutes(1);
@@ -17,10 +16,10 @@ internal sealed class SharedMean
     /// <summary>Keeps a mean, and confirms it to its sender. An empty one is confirmed, but not used.</summary>
     public void Take(ITransport lane, PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> mean)
     {
-        (_takenAt, _mean) = (Stopwatch.GetTimestamp(), mean.IsEmpty ? null : LongVectors.Copy(mean));
+        (_takenAt, _mean) = (wall.GetTimestamp(), mean.IsEmpty ? null : LongVectors.Copy(mean));
         lane.TrySendControl(from, ReportWire.Header, new ReportWire { Query = header.Sequence, Refusal = "" }.ToBytes());
     }
 
     /// <summary>The order to write checkpoints, with the mean while it is fresh.</summary>
-    public Save Order() => _mean is { } mean && Stopwatch.GetElapsedTime(_takenAt) < s_lasts ? new() { Mean = mean } : Save.Now;
+    public Save Order() => _mean is { } mean && wall.GetElapsedTime(_takenAt) < s_lasts ? new() { Mean = mean } : Save.Now;
 }

@@ -21,7 +21,8 @@ internal sealed class SumLane : IDisposable
 
     private static readonly TimeSpan s_beat = TimeSpan.FromSeconds(0.5);
 
-    private readonly TaskFactory _turns = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly InTurn _scheduler = new();
+    private readonly TaskFactory _turns;
     private readonly ConcurrentDictionary<string, PeerAddress> _lanes = [];
     private readonly Transport _wire;
     private readonly Action<string> _notice;
@@ -34,6 +35,7 @@ internal sealed class SumLane : IDisposable
     /// <param name="attempt">The highest attempt of the member's earlier lives.</param>
     public SumLane(ClusterHost host, long attempt)
     {
+        _turns = new(_scheduler);
         (_wire, _notice, _rolesOf) = (host.Wire, host.Notice, host.AdmittedRolesOf);
         Sums = new(new(host.Name, 0, [.. host.OwnNodes]), attempt, Send);
         _wire.Listen(ControlChannel.Sums, Take);
@@ -58,7 +60,12 @@ internal sealed class SumLane : IDisposable
     /// <inheritdoc cref="Run(Func{Task})"/>
     public Task<T> Run<T>(Func<Task<T>> work) => _turns.StartNew(work).Unwrap();
 
-    public void Dispose() => _timer.Dispose();
+    /// <summary>Work that has not begun stays undone for good, so that a study ends with its site.</summary>
+    public void Dispose()
+    {
+        _timer.Dispose();
+        _scheduler.Stop();
+    }
 
     private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work));
 
@@ -108,4 +115,20 @@ internal sealed class SumLane : IDisposable
         _rolesOf(member) is { Name: { } name } roles
             ? new(name, roles.Incarnation, roles.Nodes) { IsHidden = MemberRoles.LaneOf(member).IsHidden }
             : null;
+
+    /// <summary>Runs tasks one after another on the pool's threads, until it is stopped. A stopped scheduler of .NET would throw instead.</summary>
+    private sealed class InTurn : TaskScheduler
+    {
+        private readonly TaskFactory _exclusive = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+        private volatile bool _isStopped;
+
+        public void Stop() => _isStopped = true;
+
+        protected override void QueueTask(Task task) => _exclusive.StartNew(() => !_isStopped && TryExecuteTask(task));
+
+        protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) =>
+            Current == this && !_isStopped && TryExecuteTask(task);
+
+        protected override IEnumerable<Task>? GetScheduledTasks() => null;
+    }
 }

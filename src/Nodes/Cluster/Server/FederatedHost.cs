@@ -1,11 +1,12 @@
-using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Federated.Secure;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
@@ -20,7 +21,6 @@ namespace Gossip.Nodes.Federated.Live;
 public sealed class FederatedHost : ProcessHost
 {
     private const double CheckSeconds = 0.002;
-    private IActorRef _actor = ActorRefs.Nobody;
     private string _members = "";
     private volatile bool _hasServer;
     private long _written;
@@ -30,8 +30,7 @@ public sealed class FederatedHost : ProcessHost
         : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0), CheckSeconds)
     {
         All = all;
-        Rounds = [.. Enumerable.Range(0, Math.Min(clients.Count, Environment.ProcessorCount)).Select(_ => new LocalRound(all.Federation))];
-        Inbox = new(Math.Max(1024, 8 * all.Federation.Clients));
+        Rounds = new(all.Federation, clients);
         LeaderCallbacks calls = new()
         {
             Notice = Notice,
@@ -39,7 +38,7 @@ public sealed class FederatedHost : ProcessHost
             Began = recording?.Began ?? (_ => { }),
             Counted = recording is null ? null : (in UpdateRecord record, ReadOnlySpan<double> _) => recording.Counted(record),
         };
-        Process = new(all, clients, Roles.Incarnation, Post, (client, round, slot) => Compute(client, round, slot), calls);
+        Process = new(all, clients, Roles.Incarnation, Post, (client, round, slot) => Compute(new(client, round, Clock.Now, slot)), calls);
         if (options.CheckpointFolder is { } folder && ServerCheckpoint.Find(folder, Process.Seat, all.Digest.Span, Process.Kept, Methods.Federated.StalenessTally.Size(all.Federation.Method, all.Federation.Clients)))
             Notice(string.Create(CultureInfo.InvariantCulture, $"found a checkpoint of the server after {ReplicatedServerState.Counts(Process.Kept.State, all.Federation.Dimension).Rounds} rounds"));
         if (Checkpoints is not null) Process.Kept.Write = Write;
@@ -50,28 +49,19 @@ public sealed class FederatedHost : ProcessHost
             if (header.Kind == EdgeMessageKind.Announce) Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
-        Desk = new(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
+        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = Clock.Hear };
     }
 
     internal LiveFederation All { get; }
 
     internal FederationProcess Process { get; }
 
-    internal Inbox Inbox { get; }
-
-    /// <summary>Memory for local rounds that are done at the same time.</summary>
-    internal LocalRound[] Rounds { get; }
-
-    internal double Time => Clock.Now;
-
-    internal double Pace => Clock.Unit;
+    internal LocalRounds Rounds { get; }
 
     /// <summary>Begins a local round of a client.</summary>
-    internal Action<int, long, double[]> Compute { get; set; } = (_, _, _) => { };
+    internal Action<RoundTask> Compute { get; set; } = _ => { };
 
     internal override int AllNodes => All.Federation.Clients;
-
-    internal ReportHandler Desk { get; }
 
     private protected override bool IsReady => _hasServer;
 
@@ -92,9 +82,7 @@ public sealed class FederatedHost : ProcessHost
     /// <inheritdoc/>
     internal override async Task<ProcessReport> Report(Detail detail)
     {
-        TaskCompletionSource<FederatedLook> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        _actor.Tell(new LookAtAll(answer, detail), ActorRefs.NoSender);
-        FederatedLook look = await answer.Task.WaitAsync(TimeSpan.FromSeconds(5) + ClusterClient.TimeFor(All.Federation.Dimension)).ConfigureAwait(false);
+        NodesReport look = (await Ask(detail, All.Federation.Dimension).ConfigureAwait(false))[0];
         return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Epsilon = Options.Epsilon(look.Server?.Releases ?? 0), Dimension = All.Federation.Dimension };
     }
 
@@ -102,7 +90,7 @@ public sealed class FederatedHost : ProcessHost
     internal void Enter(MemberList roll, IReadOnlyList<Member> members)
     {
         Post.Know(FederatedWatch.LanesOf(this, members));
-        _actor.Tell(roll, ActorRefs.NoSender);
+        Tell(roll);
         int staying = roll.Members.Count(m => !m.IsLeaving);
         string line = string.Create(CultureInfo.InvariantCulture, $"{roll.Members.Where(m => !m.IsLeaving).Sum(m => m.Clients.Except(roll.Excluded).Count())} of {AllNodes} clients take part, in {staying} {(staying == 1 ? "process" : "processes")}");
         if (line != _members) Notice(NoticeKind.Membership, _members = line);
@@ -137,24 +125,22 @@ public sealed class FederatedHost : ProcessHost
 
     private protected override Props Populate(ActorSystem system)
     {
-        _actor = system.ActorOf(Props.Create(() => new FederatedActor(this)), "clients");
-        Post.Know(OwnNodes.ToImmutableDictionary(node => node, _ => (_actor, Inbox)));
-        Clocks.Set([], [_actor]);
+        Inbox inbox = new(Math.Max(1024, 8 * AllNodes));
+        Spawn(system, [new("clients", OwnNodes, inbox, compute => new FederatedNodes(this, inbox, compute), Rounds.Workers)]);
+        Clocks.Set([], Actors);
         Action<MemberList, IReadOnlyList<Member>> enter = Enter;
         return Props.Create(() => new FederatedWatch(this, enter));
     }
 
     private protected override void ReturnNodes()
     {
-        Process.Return(Roles.Incarnation, Clock.Now, System.Diagnostics.Stopwatch.GetTimestamp() / (double)System.Diagnostics.Stopwatch.Frequency);
+        Process.Return(Roles.Incarnation, Clock.Now, Clock.Wall.Seconds());
         _hasServer = false;
     }
-
-    private protected override void SaveNodes() => _actor.Tell(Save.Now, ActorRefs.NoSender);
 
     private protected override void DisposeNodes()
     {
         Process.Dispose();
-        foreach (LocalRound local in Rounds) local.Dispose();
+        Rounds.Dispose();
     }
 }

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
-using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Federated;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
@@ -17,8 +17,6 @@ internal sealed class NeighbourhoodHost : ProcessHost
 {
     private const double CheckSeconds = 0.002;
 
-    private readonly SharedMean _mean = new();
-    private IActorRef _actor = ActorRefs.Nobody;
     private volatile Membership _members = new(0, 0, 0);
 
     private NeighbourhoodHost(LiveFederation all, HostOptions options, NodeCheckpoint[] starts)
@@ -32,8 +30,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         )
     {
         (Federation, Agreed) = (all.Federation, all.Digest);
-        Workspaces = [.. starts.Take(Environment.ProcessorCount).Select(_ => new LocalRound(Federation))];
-        Inbox = new(Math.Max(1024, 8 * Federation.Graph!.Edges.Length));
+        Rounds = new(Federation, OwnNodes);
         Screen screen = NewScreen();
         Servers = starts.ToDictionary(
             start => start.Node,
@@ -46,7 +43,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         Wire.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
         {
             if (header.Kind == EdgeMessageKind.Model && vector.Length == Federation.Dimension)
-                _mean.Take(Wire, from, header, vector);
+                Mean.Take(Wire, from, header, vector);
             else
                 Post.Deliver(header, vector);
         };
@@ -63,10 +60,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
     /// <summary>What each node's checkpoint brought from earlier lives.</summary>
     public IReadOnlyDictionary<int, (long Gradients, long Updates)> Earlier { get; }
 
-    /// <summary>Memory for local rounds that are done at the same time.</summary>
-    public LocalRound[] Workspaces { get; }
-
-    public Inbox Inbox { get; }
+    public LocalRounds Rounds { get; }
 
     /// <summary>The seconds that rounds have lately taken for a unit of time.</summary>
     public double MeasuredUnit { get; set; }
@@ -94,10 +88,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
     /// <inheritdoc/>
     internal override async Task<ProcessReport> Report(Detail detail)
     {
-        TaskCompletionSource<FederatedLook> answer = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        _actor.Tell(new LookAtAll(answer, detail), ActorRefs.NoSender);
-        TimeSpan patience = TimeSpan.FromSeconds(5) + ClusterClient.TimeFor((long)Servers.Count * Federation.Dimension);
-        ImmutableArray<NodeReport> nodes = (await answer.Task.WaitAsync(patience).ConfigureAwait(false)).Nodes;
+        ImmutableArray<NodeReport> nodes = (await Ask(detail, (long)Servers.Count * Federation.Dimension).ConfigureAwait(false))[0].Nodes;
         Membership members = _members;
         return Reported(members.Id, members.Nodes, nodes) with
         {
@@ -112,9 +103,9 @@ internal sealed class NeighbourhoodHost : ProcessHost
 
     private protected override Props Populate(ActorSystem system)
     {
-        _actor = system.ActorOf(Props.Create(() => new NeighbourhoodActor(this)), "servers");
-        Post.Know(OwnNodes.ToImmutableDictionary(node => node, _ => (_actor, Inbox)));
-        Clocks.Set([], [_actor]);
+        Inbox inbox = new(Math.Max(1024, 8 * Federation.Graph!.Edges.Length));
+        Spawn(system, [new("servers", OwnNodes, inbox, compute => new NeighbourhoodNodes(this, inbox, compute), Rounds.Workers)]);
+        Clocks.Set([], Actors);
         Action<MemberList, IReadOnlyList<Member>> enter = Enter;
         return Props.Create(() => new FederatedWatch(this, enter));
     }
@@ -131,11 +122,9 @@ internal sealed class NeighbourhoodHost : ProcessHost
         }
     }
 
-    private protected override void SaveNodes() => _actor.Tell(_mean.Order(), ActorRefs.NoSender);
-
     private protected override void DisposeNodes()
     {
-        foreach (IDisposable each in Servers.Values.Concat<IDisposable>(Workspaces))
+        foreach (IDisposable each in Servers.Values.Append<IDisposable>(Rounds))
             each.Dispose();
     }
 
@@ -149,7 +138,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         ulong id = lives.Aggregate(CounterStream.Golden, (hash, life) => CounterStream.Mix(hash + life + CounterStream.Golden));
         if (id == _members.Id)
             return;
-        _actor.Tell(Array.ConvertAll(lives, life => life != 0), ActorRefs.NoSender);
+        Tell(Array.ConvertAll(lives, life => life != 0));
         _members = new(id, lives.Count(life => life != 0), _members.Number + 1);
         Notice(NoticeKind.Membership, FormattableString.Invariant($"membership {id:x16}: {_members.Nodes} of {AllNodes} nodes"));
     }

@@ -1,11 +1,9 @@
 using System.Buffers;
+using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
-
-/// <summary>A gradient is ready in the buffer that the node has lent.</summary>
-internal sealed record GradientDone(double Seconds);
 
 /// <summary>Go over to an epoch.</summary>
 internal sealed record SwitchTo(MembershipView Epoch);
@@ -20,7 +18,17 @@ internal sealed class Save
 }
 
 /// <summary>Say where you are.</summary>
-internal sealed record Look(TaskCompletionSource<NodeReport> Answer, Detail Detail);
+internal sealed record Look(TaskCompletionSource<NodesReport> Answer, Detail Detail);
+
+/// <summary>Where the nodes of one actor are.</summary>
+internal sealed record NodesReport(ImmutableArray<NodeReport> Nodes)
+{
+    /// <summary>The term of the server that they know; 0 without one.</summary>
+    public ulong Term { get; init; }
+
+    /// <summary>The server, if this actor holds it.</summary>
+    public ServerReport? Server { get; init; }
+}
 
 /// <summary>A message of another node, in memory rented from the shared pool. Long vectors stay out of that pool, which would keep one for each thread.</summary>
 internal sealed class Arrival(EdgeHeader header, ReadOnlySpan<double> vector)

@@ -5,7 +5,7 @@ using Akka.Event;
 using Gossip.Core;
 using Gossip.Nodes.Wire;
 
-namespace Gossip.Nodes.Cluster.Membership;
+namespace Gossip.Nodes.Actors;
 
 /// <summary>
 /// Makes sure that no actor of a process fails in silence. Akka would restart an actor around its half-changed state. Here, a failure

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 
-namespace Gossip.Nodes.Cluster.Pacing;
+namespace Gossip.Nodes.Actors;
 
 /// <summary>Sleeps for fractions of a millisecond, which .NET cannot. On Windows it rounds up to whole milliseconds.</summary>
 internal static class FineSleep

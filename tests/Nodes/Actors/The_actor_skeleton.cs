@@ -1,0 +1,101 @@
+using Akka.Actor;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Live;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Gossip.Nodes.Tests;
+
+public sealed class The_actor_skeleton : IDisposable
+{
+    private readonly FakeTimeProvider _wall = new();
+    private readonly string _folder = Directory.CreateTempSubdirectory("gossip-skeleton-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public void Times_work_by_its_clock() =>
+        WorkerActor.Do(new(WorkKind.Gradient, 3, () => _wall.Advance(TimeSpan.FromSeconds(7))), _wall).ShouldBe(new WorkDone(3, 7));
+
+    [Fact]
+    public void Names_the_node_and_the_work_that_has_thrown()
+    {
+        Work work = new(WorkKind.LocalRound, 5, () => throw new FormatException("a mistake"));
+        WorkFailedException failure = Should.Throw<WorkFailedException>(() => WorkerActor.Do(work, _wall));
+        ActorFailure.Of("clients", failure).Line.ShouldBe("client 5: its local round failed: FormatException: a mistake");
+    }
+
+    [Fact]
+    public void Saves_and_reports_only_between_two_pieces_of_work_and_in_order()
+    {
+        Diary nodes = new(new(1)) { IsWorking = true };
+        TaskCompletionSource<NodesReport> answer = new();
+        nodes.Receive(Save.Now);
+        nodes.Receive(new Look(answer, Detail.Counts));
+        nodes.Receive("tick");
+        answer.Task.IsCompleted.ShouldBeFalse();
+        nodes.Receive(new WorkDone(0, 1));
+        nodes.Heard.ShouldBe(["tick", "done", "save", "report"]);
+        answer.Task.IsCompletedSuccessfully.ShouldBeTrue();
+    }
+
+    [Fact]
+    public void Frees_a_place_in_the_inbox_and_tells_how_long_a_check_has_waited()
+    {
+        Live.Inbox inbox = new(1);
+        Diary nodes = new(inbox);
+        (inbox.Admits(), inbox.Admits()).ShouldBe((true, false));
+        nodes.Receive(new Arrival(Inbox.Header(), [1, 2]));
+        inbox.Admits().ShouldBeTrue();
+        CheckTimeouts check = new(ActorRefs.Nobody, _wall);
+        check.Send();
+        _wall.Advance(TimeSpan.FromSeconds(2));
+        nodes.Receive(check);
+        nodes.Heard.ShouldBe(["2 numbers", "check after 2 s"]);
+    }
+
+    [Fact]
+    public void Writes_a_checkpoint_again_only_when_it_has_changed_or_is_gone()
+    {
+        CheckpointWriter writer = new(_folder, _ => { }, _wall);
+        int written = 0;
+        void Write(int version) => writer.Write(0, version, () => new(0, 1, 0, ++written, [1.0]), new byte[32]);
+        Write(1);
+        _wall.Advance(TimeSpan.FromSeconds(30));
+        writer.Age([0]).ShouldBe(30);
+        Write(1);
+        (written, writer.Age([0])).ShouldBe((1, 0));
+        Write(2);
+        Array.ForEach(Directory.GetFiles(_folder), File.Delete);
+        Write(2);
+        written.ShouldBe(3);
+    }
+
+    private sealed class Diary(Live.Inbox inbox) : NodeBehaviour(inbox)
+    {
+        public List<string> Heard { get; } = [];
+
+        public bool IsWorking { get; set; }
+
+        protected override bool IsInFlux => IsWorking;
+
+        protected override void Hear(Arrival arrival) => Heard.Add($"{arrival.Vector.Length} numbers");
+
+        protected override void Check(double lag) => Heard.Add($"check after {lag} s");
+
+        protected override void Write(double[]? mean) => Heard.Add("save");
+
+        protected override void Handle(object message) => Heard.Add((string)message);
+
+        protected override void Finish(WorkDone done)
+        {
+            IsWorking = false;
+            Heard.Add("done");
+        }
+
+        protected override NodesReport Report(Detail detail)
+        {
+            Heard.Add("report");
+            return new([]);
+        }
+    }
+}
