@@ -115,7 +115,7 @@ public sealed class A_federated_cluster : IDisposable
         nodes[2] = _lab.Start(secret, "node", "fed.yaml", "--nodes", "6,7", "--name", "c", "--seeds", seed);
         nodes[0].Tells("hosts the server in term 1, after 0 rounds");
         nodes[1].Tells("8 of 8 clients take part, in 3 processes");
-        Thread.Sleep(2000);
+        Wait.Until(() => JsonNode.Parse(InProcess.Gossip(_lab.Folder, secret, "status", "--seeds", seed, "--json").Out)!["server"]?["rounds"]!.GetValue<long>() > 0, 30, () => nodes[0].Said);
         nodes[0].Signal(Running.Terminate);
         nodes[0].Code().ShouldBe(0, nodes[0].Said);
         Wait.Until(() => nodes.Skip(1).Any(n => n.Said.Contains("hosts the server in term", StringComparison.Ordinal)), 30, () => nodes[1].Said + nodes[2].Said);

@@ -82,17 +82,21 @@ public class Wire_flood_and_stall
     [LongFact]
     public async Task An_idle_connection_and_a_busy_receiver_are_not_taken_for_dead()
     {
-        static TransportOptions Quick(TransportOptions o) => o with { SilenceLimit = TimeSpan.FromSeconds(0.6), Heartbeat = TimeSpan.FromSeconds(0.1) };
+        // only a stall of the whole machine for the limit could fail this, and a slow one only makes it last longer
+        TimeSpan limit = Effort.Patience(0.6);
+        TransportOptions Quick(TransportOptions o) => o with { SilenceLimit = limit, Heartbeat = TimeSpan.FromSeconds(0.1) };
         await using Inbox a = Inbox.Tcp("a", Quick), b = Inbox.Tcp("b", Quick);
         int arrived = 0;
         b.Transport.Received = (PeerAddress _, in EdgeHeader _, ReadOnlySpan<double> _) =>
         {
-            Thread.Sleep(1500);
+            Thread.Sleep(arrived == 0 ? 1.5 * limit : TimeSpan.Zero);
             Interlocked.Increment(ref arrived);
         };
         await a.SendAsync(b.Address, Inbox.Header(), [1]);
-        await Task.Delay(3000, TestContext.Current.CancellationToken);
-        arrived.ShouldBe(1);
+        await Inbox.Until(() => Volatile.Read(ref arrived) == 1, "the busy receiver");
+        await Task.Delay(1.5 * limit, TestContext.Current.CancellationToken);
+        await a.SendAsync(b.Address, Inbox.Header(), [2]);
+        await Inbox.Until(() => Volatile.Read(ref arrived) == 2, "a message after the idle time");
         a.Changes.ShouldBe([true]);
         b.Changes.ShouldBe([true]);
     }

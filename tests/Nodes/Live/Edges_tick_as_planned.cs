@@ -20,20 +20,9 @@ public class Edges_tick_as_planned
         await hosts.Start("one", [0, 2, 4, 6]);
         await hosts.Start("two", [1, 3, 5, 7]);
         // they join when they join, do not begin at the same moment, and find the length of a unit in the first seconds
-        (double Rate, long Count)[] before = await Count(hosts);
-        for (int halfSecond = 0; halfSecond < 180 && (before.Length < 13 || before.Any(e => e.Count == 0)); halfSecond++)
-        {
-            await Task.Delay(500);
-            before = await Count(hosts);
-        }
-        before.Length.ShouldBe(13, hosts.Story);
-        await Task.Delay(4000);
-        (double Rate, long Count)[] edges = before = await Count(hosts);
-        for (int halfSecond = 0; halfSecond < 500 && edges.Sum(e => e.Count) - before.Sum(e => e.Count) < 100_000; halfSecond++)
-        {
-            await Task.Delay(500);
-            edges = await Count(hosts);
-        }
+        await Exchanges(hosts, 5_000);
+        (double Rate, long Count)[] before = await Count(hosts), edges;
+        await Exchanges(hosts, before.Sum(e => e.Count) + 100_001);
         // both stop at one time, up to what a message takes
         foreach (LiveHost host in hosts.Running.Values) host.Hold();
         await Task.Delay(1000);
@@ -44,6 +33,18 @@ public class Edges_tick_as_planned
         TestContext.Current.SendDiagnosticMessage("chi-square {0} of {1} edges, {2} exchanges: {3}", statistic, edges.Length, total, string.Join(" ", edges.Select(e => $"{e.Count / (total * e.Rate / rates):F4}")));
         if (Environment.GetEnvironmentVariable("GOSSIP_STORY") is { } path) File.AppendAllText(path, $"chi-square {statistic:F1} of {edges.Length} edges, {total} exchanges: {string.Join(" ", edges.Select(e => $"{e.Count / (total * e.Rate / rates):F4}"))}\n");
         return 1 - ChiSquared.CDF(edges.Length - 1, statistic);
+    }
+
+    /// <summary>Waits until all edges together have so many exchanges, for as long as they go on.</summary>
+    private static async Task Exchanges(Hosts hosts, long least)
+    {
+        (long Count, DateTime At) last = (-1, default);
+        while (await Count(hosts) is var edges && (edges.Length < 13 || edges.Any(e => e.Count == 0) || edges.Sum(e => e.Count) < least))
+        {
+            if (edges.Sum(e => e.Count) is var count && count != last.Count) last = (count, DateTime.UtcNow);
+            (DateTime.UtcNow - last.At).ShouldBeLessThan(Effort.Patience(30), hosts.Story);
+            await Task.Delay(500);
+        }
     }
 
     private static async Task<(double Rate, long Count)[]> Count(Hosts hosts)
