@@ -1,4 +1,3 @@
-using Gossip.Core;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Cli;
@@ -18,20 +17,4 @@ internal static class ExitCode
         StopReason.Interrupted => Interrupted,
         _ => summary.Privacy?.Audit is { Holds: false } ? Failed : Done,
     };
-
-    /// <summary>Runs work, and undoes what it has written if it ends with <see cref="BadInput"/> or with the exception that stands for it.</summary>
-    public static T UndoingBadInput<T>(Func<T> work, Func<T, int> codeOf, Action undo)
-    {
-        try
-        {
-            T result = work();
-            if (codeOf(result) == BadInput) undo();
-            return result;
-        }
-        catch (InputException)
-        {
-            undo();
-            throw;
-        }
-    }
 }

@@ -17,7 +17,7 @@ internal static class ModuleModes
         ThreadModule replica = network.MakeOn(torch.CPU);
         bool hasStatistics = ModuleBuffers.Of(replica).Any(buffer => buffer.Name.EndsWith("running_mean", StringComparison.Ordinal));
         bool hasModes = HasModes(network, replica, options.ReturnsLoss);
-        string name = Path.GetFileName(options.Script)!;
+        string name = Path.GetFileName(options.Script) ?? "the module";
         if (hasModes && !options.Trains)
             return
             [

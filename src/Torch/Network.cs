@@ -60,6 +60,7 @@ public sealed class Network : IModel
     /// <inheritdoc/>
     public IReadOnlyList<string> Notes => _options.Script is { } script
         ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options), .. _notes]
+        : _options.SeedsModule && _options.Module is not null ? [.. field ??= ModuleModes.Notes(this, _options), .. _notes]
         : _notes;
 
     /// <summary>The notes that only a process with the devices can give.</summary>
@@ -175,7 +176,7 @@ public sealed class Network : IModel
         try
         {
             ThreadModule made;
-            lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
+            lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision, Loss = _options.Loss };
             if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
             return made;
         }
@@ -187,7 +188,7 @@ public sealed class Network : IModel
 
     private static (Func<torch.Device, torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
     {
-        if (options.Module is { } own) return (_ => own(), "a module");
+        if (options.Module is { } own) return (_ => options.SeedsModule ? Seeded(own, options.Seed) : own(), "a module");
         if (options.Script is not { } path) return (_ => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
         Consent.Require("problem.module", Path.GetFileName(path));
         byte[] bytes = InputFile.Bytes(path, "a TorchScript file written by torch.jit.save");
@@ -203,6 +204,21 @@ public sealed class Network : IModel
         return (Load, Convert.ToHexStringLower(SHA256.HashData(bytes)));
 
         torch.nn.Module Load(torch.Device device) => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes, device) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes, device);
+    }
+
+    /// <summary>Makes a module with libtorch's generator at a seed, and leaves the generator as it was.</summary>
+    private static torch.nn.Module Seeded(Func<torch.nn.Module> make, ulong seed)
+    {
+        using torch.Tensor before = torch.random.get_rng_state();
+        torch.Generator.Default.manual_seed((long)seed);
+        try
+        {
+            return make();
+        }
+        finally
+        {
+            torch.random.set_rng_state(before);
+        }
     }
 
     /// <summary>Tries the module on two samples; the shape of what it returns. Only a pass as in steps mixes precision, so the host need not have a GPU's kernels.</summary>

@@ -21,6 +21,12 @@ public sealed record NetworkOptions
     /// </summary>
     public Func<TorchSharp.torch.nn.Module<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>>? Module { get; init; }
 
+    /// <summary>The loss of the <see cref="Module"/>'s outputs and the targets, where it <see cref="ReturnsLoss"/>.</summary>
+    internal Func<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>? Loss { get; init; }
+
+    /// <summary>Whether the <see cref="Module"/> draws its weights from the <see cref="Seed"/>, so that other processes make an equal one.</summary>
+    internal bool SeedsModule { get; init; }
+
     /// <summary>Sizes of the hidden layers of an mlp.</summary>
     public IReadOnlyList<int> Hidden { get; init; } = [128];
 

@@ -61,6 +61,9 @@ internal sealed class ThreadModule : IDisposable
     /// <summary>See <see cref="NetworkOptions.MixesPrecision"/>.</summary>
     public bool MixesPrecision { get; set; }
 
+    /// <inheritdoc cref="NetworkOptions.Loss"/>
+    public Func<torch.Tensor, torch.Tensor, torch.Tensor>? Loss { get; init; }
+
     /// <summary>Parameters that are frozen, and buffers: with x they are all that a module of the same kind needs.</summary>
     public IReadOnlyList<NamedValues> Constants()
     {
@@ -137,6 +140,7 @@ internal sealed class ThreadModule : IDisposable
     /// <summary>What a module that returns losses says of a batch and its targets.</summary>
     public torch.Tensor Losses(torch.Tensor batch, torch.Tensor targets)
     {
+        if (Loss is { } loss) return loss(Scores(batch), targets);
         Libtorch.RunScriptsAsWritten();
         return Forward(() => ((torch.nn.IModule<torch.Tensor, torch.Tensor, torch.Tensor>)_module).call(batch, targets));
     }

@@ -1,4 +1,7 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Globalization;
+using System.Text.Json.Nodes;
 using Gossip.Core;
 
 namespace Gossip.EndToEnd.Tests;
@@ -13,6 +16,7 @@ public sealed class Installed_from_packages : IDisposable
             <TargetFramework>net10.0</TargetFramework>
             <ImplicitUsings>enable</ImplicitUsings>
             <UseCurrentRuntimeIdentifier>true</UseCurrentRuntimeIdentifier>
+            <DefaultItemExcludes>$(DefaultItemExcludes);examples/**</DefaultItemExcludes>
             <RestoreAdditionalProjectSources>feed</RestoreAdditionalProjectSources>
           </PropertyGroup>
           <ItemGroup>
@@ -52,11 +56,65 @@ public sealed class Installed_from_packages : IDisposable
         Do("tools/gossip", "install", "torch");
         Do("tools/gossip", network);
 
+        // worker services
+        double[] mean = [.. Workers("worker").Select(folder => _shell.Read($"{folder}/state.csv")).Distinct().Single().Split('\n')[1].Split(',')[3..].Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
+        mean.ShouldBe([8.0 / 6, 16.0 / 6], 1e-9);
+        string[] networks = Workers("network-worker");
+        networks.Select(folder => Convert.ToHexString(File.ReadAllBytes(_shell[$"{folder}/parameters.safetensors"]))).Distinct().Count().ShouldBe(1);
+        // the best line has a loss of 0.17
+        JsonNode.Parse(_shell.Read($"{networks[0]}/summary.json"))!["loss"]!.GetValue<double>().ShouldBeLessThan(0.02);
+
         // GPUs
         _libtorch = Repository.PathOf("tests/Torch/obj/standin/torch");
         Assert.SkipUnless(Directory.Exists(_libtorch), "no stand-in for CUDA: tests/Torch/standin/build.sh builds it");
         Try("tools/gossip", onGpus).Error.ShouldContain("auto computes on cuda:0, cuda:1");
         Do("tools/gossip", "doctor", "--device", "cuda:1").ShouldContain("4 nodes on cuda:1 reach");
+    }
+
+    /// <summary>Builds an example, runs three copies to their end, and stops and starts one on the way. Returns their folders.</summary>
+    private string[] Workers(string example)
+    {
+        Do("dotnet", "build", $"examples/{example}", "-o", $"examples/{example}/out", $"-p:RestoreAdditionalProjectSources={_shell["feed"]}");
+        // below the ports that the system hands out
+        string port = $"{20_000 + 3 * (Environment.ProcessId % 4000)}";
+        ConcurrentQueue<string> log = [];
+        Process[] workers = [.. Enumerable.Range(0, 3).Select(Begin)];
+        try
+        {
+            Await(() => _shell.HasLines($"runs/{example}-2/metrics.csv", 3));
+            End(workers[2]);
+            workers[2] = Begin(2);
+            Await(() => log.Count(line => line.Contains(": finished: ", StringComparison.Ordinal)) == 3);
+            log.ShouldContain(line => line.Contains("n2: node 2 resumes from its checkpoint", StringComparison.Ordinal));
+            Array.ForEach(workers, End);
+        }
+        finally
+        {
+            Array.ForEach(workers, worker => worker.Kill());
+        }
+        return [.. Enumerable.Range(0, 3).Select(node => $"runs/{example}-{node}")];
+
+        Process Begin(int node)
+        {
+            Process worker = Start($"examples/{example}/out/{example}", "--node", $"{node}", "--port", port);
+            worker.OutputDataReceived += (_, line) => log.Enqueue(line.Data ?? "");
+            worker.BeginOutputReadLine();
+            return worker;
+        }
+
+        void Await(Func<bool> holds)
+        {
+            for (Stopwatch watch = Stopwatch.StartNew(); !holds() && watch.Elapsed < Effort.Patience(60); Thread.Sleep(20))
+                log.ShouldNotContain(line => line.StartsWith("fail:", StringComparison.Ordinal), string.Join('\n', log));
+            holds().ShouldBeTrue(string.Join('\n', log));
+        }
+
+        static void End(Process worker)
+        {
+            Shell.Signal(worker, 15);
+            worker.WaitForExit(Effort.Patience(30)).ShouldBeTrue();
+            worker.ExitCode.ShouldBe(0);
+        }
     }
 
     private static string Digest(string summary) => summary.Split("\"digest\": ")[1].Split('\n')[0];
@@ -70,10 +128,16 @@ public sealed class Installed_from_packages : IDisposable
 
     private Finished Try(string program, params string[] arguments)
     {
+        using Process process = Start(program, arguments);
+        return Shell.Wait(process);
+    }
+
+    private Process Start(string program, params string[] arguments)
+    {
         string packages = Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
         // what others have made is taken from where it is, and not unpacked again
         bool isStranger = program == "dotnet" && arguments[0] != "pack";
-        using Process process = ChildProcess.Start(new(program.Contains('/', StringComparison.Ordinal) ? _shell[program] : program, arguments)
+        return ChildProcess.Start(new(program.Contains('/', StringComparison.Ordinal) ? _shell[program] : program, arguments)
         {
             WorkingDirectory = _shell.Folder,
             RedirectStandardInput = true,
@@ -86,6 +150,5 @@ public sealed class Installed_from_packages : IDisposable
                 ["XDG_DATA_HOME"] = _shell["data"], ["MSBUILDDISABLENODEREUSE"] = "1", ["DOTNET_CLI_TELEMETRY_OPTOUT"] = "1",
             },
         });
-        return Shell.Wait(process);
     }
 }

@@ -51,6 +51,7 @@ public partial class Folders_in_layers
             "Cluster/Studies",
             "Cluster/Reports",
             "Cluster/Node",
+            "Actors",
             "Cluster/Membership",
             "Cluster/Pacing",
             "Cluster/Process",
@@ -96,6 +97,7 @@ public partial class Folders_in_layers
             "Tools/Doctor",
             "Tools/Designs",
             "Tools/Inspection",
+            "Cluster/Hosting",
         ],
     };
 
@@ -165,7 +167,7 @@ public partial class Folders_in_layers
     public void Let_no_further_type_ask_the_flags_of_a_family()
     {
         const string Known =
-            "ClusterRunner Disclosure Experiment FarFromOptimum Invitations NetworkModels Networks NodeSetup OneProcess RunOutput "
+            "ClusterRunner Disclosure Experiment FarFromOptimum Invitations NetworkModels Networks NodeSetup OneProcess ProcessPlan RunOutput "
             + "RunTrials Runner SiteCluster SiteMeter SiteRecord SiteTable Terms Tuning Valuation";
         Dictionary<string, string> folders = FoldersOfTypes("Experiments");
         IEnumerable<string> askers =

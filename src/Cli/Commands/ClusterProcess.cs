@@ -1,83 +1,54 @@
 using System.CommandLine;
-using Gossip.Core;
+using System.Runtime.InteropServices;
 using Gossip.Dashboard;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
-using Gossip.Experiments.Cluster.Sites;
-using Gossip.Experiments.Families.Graphs;
-using Gossip.Experiments.Federated;
+using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Reports;
-using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
-using Gossip.Experiments.Trust;
-using Gossip.Methods.Federated;
-using Gossip.Methods.Messages;
-using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
-using Gossip.Nodes.Wire;
-using Gossip.Objectives.Shares;
 
 namespace Gossip.Cli.Commands;
 
-/// <summary>One process of a cluster with its page, folders and signals, for <c>gossip node</c> and <c>gossip join</c>.</summary>
-internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, string name)
+/// <summary>Runs a <see cref="GossipNode"/> for <c>gossip node</c> and <c>gossip join</c>, with the console, the signals and the page.</summary>
+internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : ProcessObserver
 {
-    /// <summary>How long a process may still write that has lost its parent.</summary>
-    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(20);
-
+    private readonly string? _out = node.Plan.Options.Folder;
+    private readonly bool _withParent = node.Plan.Options.WithParent;
     private readonly DashboardState _board = new();
     private readonly ExportRoom _download = new();
     private ProgressView _view = null!;
     private OutsideMeter? _meter;
+    private MemoryLimit? _memory;
+    private Telemetry? _telemetry;
 
     /// <summary>The metrics of the page; null without a page.</summary>
     private Telemetry? _pageMetrics;
 
-    /// <summary>Sets the progress line of a process with <see cref="Out"/>, which has that line from start to end; else null.</summary>
+    /// <summary>Sets the progress line of a process with a folder for results, which has that line from start to end; else null.</summary>
     private Action<string>? _progress;
-
-    public required SiteAddress Address { get; init; }
-
-    public required ClusterSecurity Security { get; init; }
-
-    /// <summary>The process's place among equal ones; null for none.</summary>
-    public NodeAssignment? Layout { get; init; }
-
-    /// <inheritdoc cref="SiteRequest.Out"/>
-    public string? Out { get; init; }
-
-    /// <inheritdoc cref="SiteRequest.Invitation"/>
-    public string? Invitation { get; init; }
-
-    /// <inheritdoc cref="SiteRequest.Data"/>
-    public string? Data { get; init; }
-
-    /// <summary>What an invited site lets leave.</summary>
-    public SiteGuards Guards { get; init; } = new();
-
-    /// <summary>The file for its events; null records none.</summary>
-    public string? Events { get; init; }
-
-    /// <summary>The folder of the plans that it must take; null finds them.</summary>
-    public RunFolder? Plans { get; init; }
-
-    public bool IsInsecure { get; init; }
 
     /// <summary>Whether it reads all data, to show the error on its page.</summary>
     public bool MeasuresError { get; init; }
 
-    /// <summary>Whether it belongs to <c>gossip cluster</c>, which measures and ends the run.</summary>
-    public bool WithParent { get; init; }
+    /// <summary>A parent ends the run by closing standard input.</summary>
+    public override Task Parent =>
+        field ??= _withParent
+            ? Task.Factory.StartNew(Console.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+            : base.Parent;
 
-    private bool IsVirtual => experiment.Runtime.IsVirtualCluster;
+    public override bool EndsProcess => true;
+
+    public override ExchangeTraces? Traces => _telemetry?.Traces;
+
+    private Experiment Experiment => node.Plan.Experiment;
 
     /// <summary>Threads of the pool spin before they sleep, which is most of what a waiting process computes. To be called before the first starts.</summary>
     public static void PrepareThreads() => AppContext.SetData("System.Threading.ThreadPool.UnfairSemaphoreSpinLimit", 0);
@@ -85,132 +56,64 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
     /// <summary>Runs the process to its end, and returns the exit code.</summary>
     public int Run()
     {
-        string? kept = NodeOptions.Checkpoint.Of(parsed) ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
-        StudyCheckpoints? checkpoints = (kept ?? (Out is null ? null : Path.Combine(Out, RunFolder.Checkpoints))) is { } folder
-            ? new(Path.GetFullPath(folder), name, Invitation, Data)
-            : null;
-        if (experiment.Profile.EndsByItself && Out is null && !(WithParent && checkpoints is not null))
-            throw InputException.At("--out", "nothing", $"a folder for the results: {experiment.Method.Name} ends by itself");
-        using Signals signals = new(ignoreInterrupt: WithParent);
+        using Signals signals = new(ignoreInterrupt: _withParent);
         using ProgressView view = new();
         _view = view;
-        (int code, Summary? summary) = ExitCode.UndoingBadInput(
-            () => Out is null ? Live(checkpoints, signals, progress: null) : Show(progress => Live(checkpoints, signals, progress)),
-            ended => ended.Code,
-            () => checkpoints?.DiscardUnused(isShared: kept is not null)
-        );
-        if (Out is null)
+        ProcessEnd end = _out is null ? Live(signals, progress: null) : Show(progress => Live(signals, progress));
+        bool isInterrupted = signals.First is { IsCompletedSuccessfully: true, Result: PosixSignal.SIGINT };
+        int code = end.Failure?.Code ?? (isInterrupted ? ExitCode.Interrupted : ExitCode.Done);
+        if (_out is null)
             return code;
-        if (summary is null)
-            return Unfinished(code);
-        if (kept is null && summary.StopReason != StopReason.Diverged)
-            NodeCheckpoints.Remove(checkpoints!.Folder);
-        return Conclude(summary, new(Out));
+        return end.Work?.Summary is { } summary ? Conclude(summary, new(_out)) : Unfinished(code);
     }
 
-    /// <summary>The process's nodes in a layout; null for a site, which the roster seats.</summary>
-    public NodeSetup.OwnOf? NodesIn(NodeAssignment? layout) =>
-        Invitation is not null ? null
-        : layout is null ? NodeSetup.NodesOf(NodeOptions.Nodes.Of(parsed)!, NodeOptions.Nodes.Place(parsed))
-        : NodeSetup.NodesOf(layout, NodeOptions.Replicas.Place(parsed));
+    public override T Show<T>(Func<Action<string>, T> work) =>
+        _progress is null ? _view.Show(Experiment.Name, "reading", work) : work(_progress);
 
-    /// <summary>Runs work, and shows its progress.</summary>
-    public T Show<T>(Func<Action<string>, T> work) => _progress is null ? _view.Show(experiment.Name, "reading", work) : work(_progress);
+    public override void Tell(string line) => (_progress is null ? Console.Error.WriteLine : (Action<string>)_view.Line)(line);
 
-    /// <summary>Prints a line that stays.</summary>
-    public void Tell(string line) => (_progress is null ? Console.Error.WriteLine : (Action<string>)_view.Line)(line);
+    public override void Note(string line) =>
+        _board.Note(node.Plan.Invitation is null ? NodeOptions.Name.Of(parsed) ?? "" : node.Name, line);
 
-    /// <summary>Opens the page, the locks and the logs, and runs the stages.</summary>
-    private (int Code, Summary? Summary) Live(StudyCheckpoints? study, Signals signals, Action<string>? progress)
+    public override void Progress(string line) => _progress?.Invoke(line);
+
+    public override void Confirm() => GuardOptions.Confirm(Tell);
+
+    public override void Admit(NodeSetup setup) => _memory?.Require(setup);
+
+    /// <summary>Tells programs, in JSON.</summary>
+    public override void Announce(ClusterHost host)
+    {
+        Console.Out.WriteLine(new NodeReady(node.Name, Environment.ProcessId, host.Address.ToString(), host.Lane.ToString()).ToJson());
+        Console.Out.Flush();
+    }
+
+    public override void Fail(HostExit end)
+    {
+        if (end.Code != ExitCode.Interrupted)
+            Console.Error.WriteLine($"error: {end.Line.ReplaceLineEndings(" ")}");
+        if (end.IsFault && _withParent)
+            Console.Out.WriteLine(NodeProcess.FaultWord + end.Line.ReplaceLineEndings(" "));
+    }
+
+    /// <summary>Opens the page, and runs the node.</summary>
+    private ProcessEnd Live(Signals signals, Action<string>? progress)
     {
         _progress = progress;
-        string? checkpoints = study?.Folder;
-        using Health health = new();
         SiteOptions? page = SiteSettings.Of(parsed);
-        using Telemetry? telemetry = page is not null || Telemetry.IsWanted ? new(name, health) : null;
-        using MemoryLimit? memory = MemoryLimit.Watch(Tell);
+        using Telemetry? telemetry = _telemetry = page is not null || Telemetry.IsWanted ? new(node.Name, node.Health) : null;
+        using MemoryLimit? memory = _memory = MemoryLimit.Watch(Tell);
         using TemporaryPageHost hosted = TemporaryPageHost.Start(
             page,
-            telemetry is null ? [] : [new PageRoom(_board), new HealthRoom(health), telemetry, _download]
+            telemetry is null ? [] : [new PageRoom(_board), new HealthRoom(node.Health), telemetry, _download]
         );
         _pageMetrics = hosted.IsOpen ? telemetry : null;
-        _meter = MeasuresError ? Show(told => OutsideMeter.Of(experiment, new() { Told = told, Stop = signals.Token })) : null;
-        bool isFederated = experiment.Profile.HasServer;
-        using FolderLock? locked = checkpoints is null ? null : FolderLock.Take(checkpoints, name, s_endPatience, signals.Token);
-        using FolderLock? recorded = Events is null
-            ? null
-            : FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(Events))!, Path.GetFileName(Events));
-        using EventRecorder? recorder = Events is not null && !isFederated ? new(Events) : null;
-        using UpdateLog? updates = Events is not null && isFederated ? new(Events) : null;
-        Ledger? ledger = checkpoints is null || IsVirtual ? null : new(checkpoints);
-        HostOptions options = HostOptions(checkpoints, ledger) with
-        {
-            Record = recorder is null ? null : recorder.Add,
-            Traces = telemetry?.Traces,
-        };
-        SetupOptions building = new()
-        {
-            Folder = Plans,
-            Log = Tell,
-            Ledger = ledger,
-            Guards = Guards,
-            Advises = !WithParent,
-            Secret = Security.Secret,
-            Stop = signals.Token,
-        };
-        ProcessStages stages = new(this, experiment, options, building, signals, health) { Updates = updates?.Recording, Memory = memory };
-        return stages.Run(RequestAsSite(study, ledger)).GetAwaiter().GetResult();
+        _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
+        return node.Run(this, signals.Token).GetAwaiter().GetResult();
     }
-
-    private SiteRequest? RequestAsSite(StudyCheckpoints? checkpoints, Ledger? ledger) =>
-        (WithParent || IsVirtual) && !experiment.Profile.EndsByItself
-            ? null
-            : new(name, Notice, _progress ?? (_ => { }))
-            {
-                Out = Out ?? (WithParent ? Path.Combine(checkpoints!.Folder, name) : null),
-                WithParent = WithParent,
-                Checkpoints = checkpoints,
-                Ledger = ledger,
-                Invitation = Invitation,
-                Data = Data,
-            };
-
-    private void Notice(string line) => Notice(NoticeKind.General, line);
-
-    private void Notice(NoticeKind kind, string line)
-    {
-        // A site says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
-        if (Invitation is null || kind == NoticeKind.General)
-            Tell(line);
-        _board.Note(Invitation is null ? NodeOptions.Name.Of(parsed) ?? "" : name, line);
-    }
-
-    private HostOptions HostOptions(string? checkpoints, Ledger? ledger) =>
-        Address.OptionsOf(name, Security) with
-        {
-            Notice = Notice,
-            NoticeOfKind = Notice,
-            Layout = Layout,
-            SiteNames = (Invitation is null ? null : SiteCount.GraphOf(experiment))?.Names ?? [],
-            LanePort = NodeOptions.DataPort.Port(parsed),
-            Insecure = IsInsecure,
-            Float32 = !IsVirtual && (experiment.Cluster.Float32 || experiment.Messages is SinglePrecision),
-            Speeds = NodeSetup.Speeds(experiment),
-            Screening = experiment.Cluster.Screening ?? new(),
-            Epsilon = ofServer => ledger?.Epsilon(ofServer),
-            Spending = ledger?.Share(experiment),
-            StableAfter = experiment.Cluster.StableAfter,
-            CheckpointFolder = checkpoints,
-            CheckpointEvery = experiment.Cluster.CheckpointEvery,
-            Unit = Math.Max(experiment.Cluster.TimeScale, experiment.Cluster.MinTimeScale),
-            LeastUnit = experiment.Cluster.MinTimeScale,
-            IsUnattended = Out is null && !WithParent,
-            DivergenceAdvice = GraphDescription.CureOfDivergence(experiment, problem: null),
-            EndsAt = (WithParent ? experiment.Stop.Time : null) ?? double.PositiveInfinity,
-        };
 
     /// <summary>Feeds the page, if any. It looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>
-    public ClusterSource? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
+    public override IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
     {
         if (_pageMetrics is not { } telemetry)
             return null;
@@ -220,11 +123,11 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
             return await ExportRoom.OfCluster(visit, scratch, stop);
         };
-        ClusterFeed feed = new(_board, experiment.Name, $"{experiment.Method.Name}, seen by {options.Name}")
+        ClusterFeed feed = new(_board, Experiment.Name, $"{Experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
         };
-        return new(new(options.Visitor($"page {Guid.NewGuid():N}")), [host.Lane], feed, setup.Live?.Graph, _meter)
+        return new ClusterSource(new(options.Visitor($"page {Guid.NewGuid():N}")), [host.Lane], feed, setup.Live?.Graph, _meter)
         {
             Own = () => host.Lane,
         };
@@ -256,8 +159,8 @@ internal sealed class ClusterProcess(ParseResult parsed, Experiment experiment, 
             Console.Out.WriteLine($"warning: {advice}");
         string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
         if (models.FirstOrDefault(file => File.Exists(folder[file])) is { } model)
-            Console.Out.WriteLine($"model: {Path.Combine(Out!, model)}");
-        Console.Out.WriteLine($"report: {Path.Combine(Out!, RunFolder.Report)}");
+            Console.Out.WriteLine($"model: {Path.Combine(_out!, model)}");
+        Console.Out.WriteLine($"report: {Path.Combine(_out!, RunFolder.Report)}");
         return ExitCode.Of(summary);
     }
 }

@@ -2,14 +2,11 @@ using System.CommandLine;
 using Gossip.Core;
 using Gossip.Core.Texts;
 using Gossip.Experiments;
-using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Plugins;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
-using Gossip.Nodes.Cluster.Connections;
-using Gossip.Nodes.Wire;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Cli.Commands;
@@ -93,68 +90,33 @@ internal static class JoinCommand
         string file = parsed.GetValue(s_file)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         Invitation invitation = Invitation.Read(file);
-        bool isAllowed = parsed.GetValue(s_allowPrograms);
-        AnnounceCode(invitation, file, isAllowed);
-        return isAllowed && !parsed.GetValue(s_dryRun)
-            ? Accept(parsed, invitation, file)
-            : Consent.Withheld(HowToConsent, () => Accept(parsed, invitation, file));
-    }
-
-    private static int Accept(ParseResult parsed, Invitation invitation, string file)
-    {
-        string? data = s_data.Of(parsed) is { } given ? Path.GetFullPath(UserPath.Combine("", given)) : null;
-        if (parsed.GetValue(s_dryRun))
-            return DryRun(parsed, invitation, NameOf(parsed, InvitedSecurity.ListedKey(invitation, NodeOptions.Key.Of(parsed))), data);
-        ClusterSecurity security = InvitedSecurity.Of(invitation, NodeOptions.Security(parsed));
-        string name = NameOf(parsed, security.Certificate);
-        if (parsed.GetValue(s_relay))
-            return Relay(parsed, invitation, name, security);
-        string folder = parsed.GetValue(s_out) ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
-        using FolderLock held = FolderLock.Take(folder);
-        RunFolder.KeepApart(folder, RunFolder.Sweep, "a sweep");
-        string unpacked = InvitationFiles.FolderFor(invitation, folder);
-        bool wasThere = Path.Exists(unpacked);
-        return ExitCode.UndoingBadInput(Join, code => code, RemoveUnpacked);
-
-        int Join() =>
-            new ClusterProcess(parsed, Open(parsed, invitation, unpacked, data), name)
-            {
-                Address = AddressOf(parsed, invitation),
-                Security = security,
-                Out = folder,
-                Invitation = invitation.Id,
-                Data = data,
-                Guards = GuardOptions.Of(parsed),
-            }.Run();
-
-        void RemoveUnpacked()
+        GossipNodeOptions options = NodeOptions.Of(parsed, s_name, s_host, s_port) with
         {
-            if (!wasThere && Directory.Exists(unpacked))
-                Directory.Delete(unpacked, recursive: true);
-        }
+            Data = s_data.Of(parsed),
+            Folder = parsed.GetValue(s_out),
+            AllowPrograms = parsed.GetValue(s_allowPrograms),
+            Guards = GuardOptions.Of(parsed),
+            Changes = [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption)],
+        };
+        AnnounceCode(invitation, file, options.AllowPrograms);
+        if (parsed.GetValue(s_dryRun))
+            return Consent.Withheld(HowToConsent, () => DryRun(invitation, file, options, parsed.GetValue(s_relay)));
+        if (parsed.GetValue(s_relay))
+            return options.AllowPrograms
+                ? Relay(invitation, file, options)
+                : Consent.Withheld(HowToConsent, () => Relay(invitation, file, options));
+        using GossipNode node = GossipNode.Invited(invitation, file, options, HowToConsent);
+        return new ClusterProcess(parsed, node).Run();
     }
 
-    private static SiteAddress AddressOf(ParseResult parsed, Invitation invitation) =>
-        NodeOptions.WithoutPort(parsed, invitation.Seeds, s_host, NodeOptions.PublicHost, s_port)
-        ?? SiteAddress.Of(invitation.Seeds, s_host.Host(parsed), NodeOptions.PublicHost.Host(parsed), s_port.Port(parsed));
-
-    /// <summary>A site with its own certificate goes by a name that the certificate bears, so that no other site can pose as it.</summary>
-    private static string NameOf(ParseResult parsed, ClusterCertificate? certificate)
+    private static int Relay(Invitation invitation, string file, GossipNodeOptions options)
     {
-        if (InvitedSecurity.ListedName(certificate, s_name.Of(parsed), s_name.Place(parsed), parsed.GetValue(s_relay)) is { } listed)
-            return listed;
-        string[]? names = certificate is { IsShared: false } ? certificate.NamesOf(certificate.Own) : null;
-        string usual = names?[0] ?? (parsed.GetValue(s_relay) ? "relay-" : "") + Environment.MachineName;
-        string name = ProcessSettings.Name(s_name.Of(parsed) ?? usual, s_name.Place(parsed));
-        return names is null || certificate!.Bears(name)
-            ? name
-            : throw InputException.At(s_name.Place(parsed), $"'{name}'", $"a name that the certificate bears: {string.Join(", ", names)}");
-    }
-
-    private static int Relay(ParseResult parsed, Invitation invitation, string name, ClusterSecurity security)
-    {
-        SiteAddress address = AddressOf(parsed, invitation);
-        if (address.IsOutboundOnly || s_data.Of(parsed) is not null)
+        // The digest of a study leaves out the name of the table.
+        InvitedProcess relay = new(invitation, file, options with { Data = "none.csv" });
+        ClusterSecurity security = InvitedSecurity.Of(invitation, options.Security);
+        string name = relay.Name(security.Certificate, isRelay: true);
+        SiteAddress address = relay.Address();
+        if (address.IsOutboundOnly || options.Data is not null)
             throw InputException.At(s_relay.Name, address.IsOutboundOnly ? "--outbound-only too" : "--data too", "one of the two");
         if (address.Port == 0)
             throw InputException.At(
@@ -162,22 +124,23 @@ internal static class JoinCommand
                 "nothing",
                 $"the port at which the sites call this relay, such as {invitation.Seeds[0].Port}"
             );
-        // The digest of a study leaves out the name of the table.
-        byte[] digest = InvitationFiles.InScratch(folder => StudyDigest.Of(Open(parsed, invitation, folder, data: "none.csv")));
+        byte[] digest = InvitationFiles.InScratch(folder => StudyDigest.Of(relay.Open(folder)));
         return RelayProcess.Run(name, address, security, digest).GetAwaiter().GetResult();
     }
 
-    private static int DryRun(ParseResult parsed, Invitation invitation, string name, string? data) =>
+    private static int DryRun(Invitation invitation, string file, GossipNodeOptions options, bool isRelay) =>
         InvitationFiles.InScratch(folder =>
         {
-            if (OpenWithoutPlugins(parsed, invitation, folder, data) is not { } experiment)
+            InvitedProcess site = new(invitation, file, options);
+            string name = site.Name(InvitedSecurity.ListedKey(invitation, options.Key), isRelay);
+            if (OpenWithoutPlugins(invitation, file, options, folder) is not { } experiment)
             {
                 ShowExperiment(invitation, YamlText.Of(invitation.Experiment));
                 Console.Out.WriteLine("Only its plug-ins can tell what would leave the site, and a dry run does not load them.");
                 return ExitCode.Done;
             }
             SiteTable table = ProgressView.Watch(experiment.Name, "reading", (progress, stop) =>
-                SiteTable.Describe(experiment, name, data, GuardOptions.Of(parsed), new(progress, stop) { Cache = new() })
+                SiteTable.Describe(experiment, name, site.Data, options.Guards, new(progress, stop) { Cache = new() })
             );
             if (table.Refusal is { } refusal)
                 throw refusal;
@@ -204,15 +167,15 @@ internal static class JoinCommand
     }
 
     /// <summary>The experiment of a dry run; null if it cannot be read without the invitation's plug-ins.</summary>
-    private static Experiment? OpenWithoutPlugins(ParseResult parsed, Invitation invitation, string folder, string? data)
+    private static Experiment? OpenWithoutPlugins(Invitation invitation, string file, GossipNodeOptions options, string folder)
     {
         if (!InvitationFiles.HasPlugins(invitation.Experiment))
-            return Open(parsed, invitation, folder, data);
-        InvitationFiles.RefuseLocal(invitation.Experiment, parsed.GetValue(s_file)!);
+            return new InvitedProcess(invitation, file, options).Open(folder);
+        InvitationFiles.RefuseLocal(invitation.Experiment, file);
         Invitation without = invitation with { Experiment = new(invitation.Experiment.Where(key => $"{key.Key}" != PluginKey.Name)) };
         try
         {
-            return Open(parsed, without, folder, data);
+            return new InvitedProcess(without, file, options).Open(folder);
         }
         catch (InputException mistake)
         {
@@ -220,13 +183,6 @@ internal static class JoinCommand
             return null;
         }
     }
-
-    private static Experiment Open(ParseResult parsed, Invitation invitation, string folder, string? data) =>
-        NodeOptions.OnDevice(parsed, more =>
-        {
-            IEnumerable<Change> changes = (parsed.GetValue(Execution.Set) ?? []).Concat(more).Select(Change.OfOption);
-            return Invitations.Open(invitation, folder, data, changes, parsed.GetValue(s_file)!);
-        });
 
     /// <summary>Names all code of an invitation at once. <see cref="Consent"/> guards each place where code is loaded or started.</summary>
     private static void AnnounceCode(Invitation invitation, string file, bool isAllowed)

@@ -1,8 +1,6 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
-using Gossip.Experiments.Processes;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Live;
@@ -39,34 +37,30 @@ internal static class NodeCommand
         string file = parsed.GetValue(File)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         NodeAssignment? layout = NodeOptions.LayoutOf(parsed);
-        Experiment experiment = NodeOptions.OnDevice(parsed, set => Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Concat(set).Select(Change.OfOption), Invitations.OnCluster("gossip node")]));
+        Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), Invitations.OnCluster("gossip node")]);
         bool isVirtual = experiment.Runtime.IsVirtualCluster;
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");
-        ClusterSecurity security = ClusterSecurity.Of(experiment, NodeOptions.Security(parsed));
-        // a server's noise follows from the secret, so that a new leader repeats a round with the same noise
-        if (security.SecondSecret is not null && experiment is { Privacy: not null, Profile.HasServer: true })
-            throw InputException.At(NodeOptions.SecondSecret.Place(parsed), "a second secret in a private run with a server", "none: another secret could release a round twice");
         string? events = NodeOptions.Events.Of(parsed), folder = parsed.GetValue(Out);
         if (isVirtual && events is not null) throw InputException.At(NodeOptions.Events.Place(parsed), "a file", "none: in virtual time, the seed fixes all events");
         if (events is not null) OutputFile.Of(parsed, NodeOptions.Events.Place(parsed), events, Experiments.Results.FileMark.Events);
         if (isVirtual && folder is not null) throw InputException.At(Out.Name, "a folder", "none: in virtual time, 'gossip cluster' writes the results");
         bool hasPage = SiteSettings.Of(parsed) is not null;
         if (parsed.GetValue(Measure) && (!hasPage || isVirtual)) throw InputException.At("--measure", hasPage ? "a run in virtual time" : "no page", hasPage ? "a run in real time" : "--http as well");
-        using FolderLock? held = folder is null ? null : FolderLock.Take(folder);
-        if (parsed.GetValue(WithParent)) experiment = experiment with { DeviceNotes = [] };
-        return new ClusterProcess(parsed, experiment, NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout))
+        using GossipNode node = new(experiment, NodeOptions.Of(parsed, NodeOptions.Name, NodeOptions.Host, NodeOptions.Port) with
         {
-            Address = NodeOptions.WithoutPort(parsed, NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host, NodeOptions.PublicHost, NodeOptions.Port)
-                ?? new(NodeOptions.SeedAddresses(parsed, layout), NodeOptions.Host.Host(parsed) ?? "127.0.0.1", NodeOptions.PublicHost.Host(parsed), NodeOptions.Port.Port(parsed)),
-            Security = security,
+            Name = NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout),
+            NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             Layout = layout,
-            Out = folder,
+            Seeds = NodeOptions.Seeds.Of(parsed),
+            Replicas = NodeOptions.ReplicasOf(parsed, layout),
+            Folder = folder,
+            IsEndless = folder is null,
             Events = events,
             IsInsecure = parsed.GetValue(NodeOptions.Insecure),
-            MeasuresError = parsed.GetValue(Measure),
             WithParent = parsed.GetValue(WithParent),
             // in virtual time rates must be the very bits of whoever drives the run, who left its plan beside the file
             Plans = isVirtual ? new(Path.GetDirectoryName(Path.GetFullPath(file))!) : null,
-        }.Run();
+        });
+        return new ClusterProcess(parsed, node) { MeasuresError = parsed.GetValue(Measure) }.Run();
     }
 }

@@ -4,7 +4,6 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Cluster.Sites;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -46,11 +45,27 @@ internal static class NodeOptions
 
     public static SecuritySources Security(ParseResult parsed) => ProcessSettings.Security(name => All.Append(Key).Single(option => option.Option.Name == $"--{name}").Of(parsed));
 
-    /// <summary>The address of a process that is to listen on nothing; null for other processes.</summary>
-    public static SiteAddress? WithoutPort(ParseResult parsed, IReadOnlyList<PeerAddress> seeds, params NodeOption[] listening) =>
-        parsed.GetValue(OutboundOnly) || ProcessSettings.IsOn("outbound-only")
-            ? SiteAddress.OutboundOnly(seeds, listening.FirstOrDefault(option => parsed.GetValue(option.Option) is not null)?.Option.Name)
-            : null;
+    /// <summary>The options that both commands have. A command has its own options for the name, the host and the port.</summary>
+    public static GossipNodeOptions Of(ParseResult parsed, NodeOption name, NodeOption host, NodeOption port)
+    {
+        bool isOutboundOnly = parsed.GetValue(OutboundOnly) || ProcessSettings.IsOn("outbound-only");
+        return new()
+        {
+            Name = name.Of(parsed),
+            OutboundOnly = isOutboundOnly,
+            Host = Counts(host) ? host.Of(parsed) : null,
+            PublicHost = Counts(PublicHost) ? PublicHost.Of(parsed) : null,
+            Port = Counts(port) ? port.Port(parsed) : 0,
+            LanePort = DataPort.Port(parsed),
+            Device = Device.Of(parsed),
+            Checkpoint = Checkpoint.Of(parsed),
+            Security = Security(parsed),
+            Place = setting => All.Prepend(name).Prepend(host).Prepend(port).FirstOrDefault(option => option.Option.Name == $"--{setting}")?.Place(parsed) ?? (setting == "folder" ? "--out" : $"--{setting}"),
+        };
+
+        // a process that listens on nothing ignores the variables of those that do
+        bool Counts(NodeOption listening) => !isOutboundOnly || parsed.GetValue(listening.Option) is not null;
+    }
 
     /// <summary>The process's place among equal ones; null where its nodes were given instead.</summary>
     public static NodeAssignment? LayoutOf(ParseResult parsed)
@@ -73,20 +88,7 @@ internal static class NodeOptions
         return given.Contains('-', StringComparison.Ordinal) ? given : $"p{layout.Replica}";
     }
 
-    /// <summary>Those that were given, or those that follow from the process's own name among equal ones.</summary>
-    public static IReadOnlyList<PeerAddress> SeedAddresses(ParseResult parsed, NodeAssignment? layout = null) =>
-        Seeds.Of(parsed) is not { } text ? layout is not null && PublicHost.Of(parsed) is { } own && Port.Port(parsed) is > 0 and var port ? PodIdentity.Peers(own, port, layout.Replicas) : []
-            : PeerAddress.ParseAll(text, Seeds.Place(parsed));
-
-    /// <summary>Reads an experiment, given more settings, so that rows, networks and programs are on this process's device.</summary>
-    public static Experiment OnDevice(ParseResult parsed, Func<IReadOnlyList<string>, Experiment> read)
-    {
-        Experiment experiment = read([]);
-        if (Device.Of(parsed) is not { } device) return experiment;
-        if (experiment.Problem.Network is not null) return read([$"problem.device={device}"]);
-        if (experiment.Problem.Program is not null) return read([$"problem.devices={device}"]);
-        if (experiment.Problem.Stream?.Program is not null) return read([$"problem.stream.devices={device}"]);
-        if (experiment.Problem is { IsOfNodes: false, Stream: null or { File: not null } }) return read([$"problem.device={device}"]);
-        return device is "cpu" or "auto" ? experiment : throw InputException.At(Device.Place(parsed), $"'{device}'", "cpu, the only device for objectives without rows; see 'gossip doctor --help'");
-    }
+    /// <summary>The seeds that follow from the process's own name among equal ones.</summary>
+    public static IReadOnlyList<PeerAddress> ReplicasOf(ParseResult parsed, NodeAssignment? layout) =>
+        layout is not null && PublicHost.Of(parsed) is { } own && Port.Port(parsed) is > 0 and var port ? PodIdentity.Peers(own, port, layout.Replicas) : [];
 }

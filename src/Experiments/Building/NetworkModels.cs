@@ -46,7 +46,10 @@ internal static class NetworkModels
         return new()
         {
             Model = settings.Model,
-            Script = settings.Module is { } file ? experiment.Locate(file) : null,
+            Module = (Func<TorchSharp.torch.nn.Module<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>>?)experiment.Given.Module,
+            Loss = (Func<TorchSharp.torch.Tensor, TorchSharp.torch.Tensor, TorchSharp.torch.Tensor>?)experiment.Given.Loss,
+            SeedsModule = true,
+            Script = settings.Module is { } file && experiment.Given.Module is null ? experiment.Locate(file) : null,
             ReturnsLoss = settings.ReturnsLoss,
             Hidden = settings.Hidden ?? [128],
             Shape = settings.Shape,

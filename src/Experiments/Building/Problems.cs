@@ -46,14 +46,18 @@ internal static class Problems
 
     private static LocalProblem ReadFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions? setup) =>
         experiment.Problem.IsDispatch ? LocalProblem.Of(Dispatch.Read(experiment, setup), own)
-        : experiment.Problem.Program is null ? OnDevices(experiment, nodes, setup?.Sites, own is [var first, ..] ? first : 0).BuildFor(own, needsConstants, setup?.Reading)
+        : experiment.Problem.Program is null ? WithGiven(experiment, OnDevices(experiment, nodes, setup?.Sites, own is [var first, ..] ? first : 0).BuildFor(own, needsConstants, setup?.Reading))
         : ProgramProblems.BuildFor(experiment, nodes, own, needsConstants, setup ?? new());
+
+    /// <summary>The caller's objectives, if any, in the place of those of the data.</summary>
+    private static LocalProblem WithGiven(Experiment experiment, LocalProblem part) => experiment.Given.Objectives is not { } given ? part
+        : part with { Objectives = [.. given.Select(f => f.Fitting(part.Dimension, part.Mu, part.L, $"in {experiment.Problem.Data}"))] };
 
     /// <summary>The own nodes' part with the numbers of all nodes' rows, where the other nodes' data are at other processes; else null.</summary>
     public static LocalProblem? Gathered(Experiment experiment, int nodes, bool needsConstants, SetupOptions setup)
     {
-        if (setup.Sites is not { } sites || experiment.Problem.IsOfNodes) return null;
-        if (experiment.Problem.Program is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);
+        if (setup.Sites is not { } sites || experiment is { Problem.IsOfNodes: true, Given.Objectives: null }) return null;
+        if (experiment.Problem.Program is not null || experiment.Given.Objectives is not null) return BuildFor(experiment, nodes, sites.Own, needsConstants, setup);
         return Objectives.Shares.SiteProblem.OwnFiles(Options(experiment, nodes, sites)) is not { } mine ? null
             : PublicCurvature.For(experiment, Objectives.Shares.SiteProblem.Of(OnDevices(experiment, nodes, sites, sites.Own[0]), mine, needsConstants && !experiment.HasSecretNoise, setup.Reading));
     }
@@ -99,7 +103,7 @@ internal static class Problems
     public static ProblemOptions Options(Experiment experiment, int? nodes, ISites? sites = null)
     {
         ProblemSettings settings = experiment.Problem;
-        DataSource data = DataSource.Find(experiment.Locate(settings.Data));
+        DataSource data = experiment.Given.Rows is { } rows ? new([.. rows.Select(own => own.Name)], true, experiment.Locate(settings.Data)) : DataSource.Find(experiment.Locate(settings.Data));
         if (settings.Loss is null && !(data.PerNode && ProblemFacts.TryRead(data.Folder)?.Task is not null))
             throw InputException.At(experiment.Place("problem", "loss"), "nothing", $"one of {string.Join(", ", ProblemOptions.Losses)}");
         if (data.PerNode && settings.Split is { } split)

@@ -34,14 +34,28 @@ internal static partial class ProgramProblems
     public static LocalProblem BuildFor(Experiment experiment, int nodes, IReadOnlyList<int> own, bool needsConstants, SetupOptions setup)
     {
         bool isKnown = !needsConstants || experiment.Problem is { Mu: not null, L: not null };
-        int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
-        IReadOnlyList<int> asked = isKnown || setup.Sites is not null ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
-        ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup);
-        (double mu, double l) = Constants(experiment, program.Objectives);
+        LocalProblem part = experiment.Given.Objectives is { } given ? OfCaller(experiment, given) : OfProgram(experiment, nodes, own, isKnown || setup.Sites is not null, setup);
+        (double mu, double l) = (part.Mu, part.L);
         // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
         bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
         if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
+        return new(part.Objectives, mu, l, part.Start, part.Notes);
+    }
+
+    private static LocalProblem OfProgram(Experiment experiment, int nodes, IReadOnlyList<int> own, bool asksOnlyOwn, SetupOptions setup)
+    {
+        int threads = experiment.Runtime.IsReal ? Environment.ProcessorCount : experiment.Runtime.ThreadsEach(nodes);
+        IReadOnlyList<int> asked = asksOnlyOwn ? own : [.. own, .. Enumerable.Range(0, nodes).Except(own)];
+        ObjectiveProgram program = Start(experiment, nodes, asked, Math.Min(threads, own.Count), setup);
+        (double mu, double l) = Constants(experiment, program.Objectives);
         return new([.. program.Objectives.Take(own.Count)], mu, l, [.. own.Select(_ => program.Start)], [.. Notes(experiment, program)]);
+    }
+
+    /// <summary>The program that hosts the nodes serves their objectives itself.</summary>
+    private static LocalProblem OfCaller(Experiment experiment, IReadOnlyList<Config.GivenObjective> given)
+    {
+        (double mu, double l) = Constants(experiment, given);
+        return new([.. given.Select(f => f.Fitting(given[0].Dimension, 0, double.PositiveInfinity, $"in {given[0].Place}"))], mu, l, null, []);
     }
 
     /// <summary>The program whose losses so many learners meet.</summary>

@@ -165,6 +165,9 @@ public sealed record Experiment
     /// <summary>Collects the notes of the devices that are opened for the experiment; null where nobody asks for them apart.</summary>
     internal System.Collections.Concurrent.ConcurrentBag<string>? DeviceNotes { get; init; }
 
+    /// <summary>What the program that hosts this process brings.</summary>
+    internal Config.GivenParts Given { get; init; } = new();
+
     /// <summary>Whether χ₁ and χ₂ are computed exactly however long that takes, as earlier releases did.</summary>
     internal bool NeedsExactChi { get; init; }
 
@@ -216,13 +219,21 @@ public sealed record Experiment
     internal static string TextOf(string path, string expected) => InputFile.Text(path, expected, MostBytes);
 
     /// <summary>The experiment of a document, as if it stood in the file <paramref name="path"/>.</summary>
-    internal static Experiment Of(Document document, string path) => ExperimentReader.Read(document, path);
+    internal static Experiment Of(Document document, string path)
+    {
+        Experiment read = ExperimentReader.Read(document, path);
+        read.Source.AsRead = read;
+        return read;
+    }
 
     /// <summary>The same on actors, if it is for a cluster.</summary>
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };
 
     /// <summary>The same with a key that was left open.</summary>
-    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes, Auto = Auto, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi };
+    internal Experiment With(string key, object value) => Of(Source.With([Source.Default(key, value)]), Source.Name) with { Record = Record, Choices = Choices, Defaults = Defaults, Audit = Audit, OnlyMeasures = OnlyMeasures, Processes = Processes, Auto = Auto, DeviceNotes = DeviceNotes, NeedsExactChi = NeedsExactChi, Given = Given };
+
+    /// <summary>The experiment that its keys give with one more change.</summary>
+    internal Experiment With(Change change) => Of(Source.With([change]), Source.Name) is var read && Defaults.Count > 0 ? read with { Defaults = Defaults } : read;
 
     /// <summary>
     /// Everything that decides the numbers of a run, key by key: two experiments with equal settings, on equal data, give
@@ -303,6 +314,7 @@ public sealed record Experiment
     {
         Cluster = (Method as Methods.Fits.NewtonOptions)?.Cluster,
         IsOfFit = Profile.IsFit,
+        Given = Given.Rows,
         RowWeights = Problem.RowWeights,
         AdmitsNoFeatures = Profile.IsFit && Problem.Bias,
         AdmitsProportions = Problem is { OfRows: LogisticLoss, RowWeights: not null },

@@ -133,7 +133,7 @@ internal static class Sites
     {
         if (experiment.Problem is not { Data: { } data, IsOfNodes: false, Table: var options })
             return [];
-        if (data == Cluster.Sites.Invitation.OwnTable)
+        if (data == Cluster.Sites.Invitation.OwnTable || GivenRows.IsName(data))
             return [];
         DataSource source = DataSource.Find(experiment.Locate(data), options);
         if (source.PerNode)

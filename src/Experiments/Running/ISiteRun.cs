@@ -32,7 +32,10 @@ internal interface ISiteContext
     /// <summary>The host of the nodes, for methods that have one; known before the training.</summary>
     ProcessHost Host { get; }
 
-    /// <summary>The output folder; null for a process that runs beyond <c>stop</c>.</summary>
+    /// <summary>Whether the site wants a result; else it runs beyond <c>stop</c>.</summary>
+    bool Ends { get; }
+
+    /// <summary>The output folder; null for none.</summary>
     RunFolder? Folder { get; }
 
     /// <summary>Whether the files in <see cref="Folder"/> are those of an earlier start of this study.</summary>
@@ -46,6 +49,9 @@ internal interface ISiteContext
 
     /// <summary>Says what the site is doing now.</summary>
     void Progress(string line);
+
+    /// <summary>Shows a measurement to the program that hosts the site, with the d numbers of its model or with none.</summary>
+    void Show(Measures.Row row, double[] model);
 }
 
 /// <summary>A result as sites send and store it: its facts as one line of JSON, then the bytes of its model.</summary>

@@ -53,6 +53,9 @@ internal sealed record Outcome
     /// <summary>What the reader should know before trusting the numbers, beside what was known before the run.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>The parameters that processes have agreed on; empty for other runs.</summary>
+    public Func<double[]> Model { get; init; } = () => [];
+
     /// <summary>The outcome of processes that have measured their run themselves.</summary>
     public static Outcome Agreed(IWitness witness, StopReason reason, IReadOnlyList<Row> rows, double seconds) => new()
     {

@@ -32,7 +32,10 @@ public static class Trainer
                 nameof(experiment)
             );
         if (experiment.Runtime.Kind == RuntimeSettings.Cluster)
-            throw experiment.Refusal("runtime.kind", "sequential or actors: 'gossip cluster' starts the processes of a cluster");
+            throw experiment.Refusal(
+                "runtime.kind",
+                "sequential or actors: 'gossip cluster' starts the processes of a cluster, and GossipNode is one of them"
+            );
         options ??= new();
         TrainingResult result = options.Folder is { } folder
             ? InFolder(experiment, folder, options, stop)

@@ -4,7 +4,7 @@ using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments;
 
-/// <summary>What a run of the <see cref="Trainer"/> came to.</summary>
+/// <summary>What a run of the <see cref="Trainer"/>, or of a node of a cluster, came to.</summary>
 public sealed class TrainingResult
 {
     private TrainingResult(Summary summary) => Summary = summary;
@@ -24,13 +24,31 @@ public sealed class TrainingResult
     /// <summary>What to know before trusting the numbers, a sentence each: the warnings of the report.</summary>
     public IReadOnlyList<string> Warnings { get; private init; } = [];
 
-    internal static TrainingResult Of(Setup setup, Runnable run, Outcome outcome, Summary summary)
+    internal static TrainingResult Of(Setup setup, Runnable run, Outcome outcome, Summary summary) =>
+        Of(setup, run.Result[..setup.Dimension], outcome, summary);
+
+    /// <summary>The result that the members of a study have agreed on, with its summary if one was written. Several models have only that.</summary>
+    internal static TrainingResult OfStudy(Setup setup, byte[] agreed, Summary? written)
     {
-        double[] x = run.Result[..setup.Dimension];
+        if (setup.Experiment.EachModel.Count > 0)
+            return new(written!) { Warnings = setup.Warnings };
+        Outcome outcome = setup.OutcomeOf(agreed);
+        if (outcome.Missing.Length > 0)
+            outcome = outcome with { Warnings = [outcome.Missing, .. outcome.Warnings] };
+        return Of(
+            setup,
+            outcome.Model(),
+            outcome,
+            written ?? Summaries.Of(setup, outcome, "", outcome.Privacy ?? Trust.PrivacyFacts.Of(setup, default), default)
+        );
+    }
+
+    private static TrainingResult Of(Setup setup, double[] x, Outcome outcome, Summary summary)
+    {
         return new(summary)
         {
             Parameters = x,
-            Model = Array.TrueForAll(x, double.IsFinite) ? setup.LinearModel(x) : null,
+            Model = x.Length > 0 && Array.TrueForAll(x, double.IsFinite) ? setup.LinearModel(x) : null,
             Measurements = outcome.Points,
             Warnings = [.. Summaries.Warnings(setup, outcome, summary)],
         };

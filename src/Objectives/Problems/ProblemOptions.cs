@@ -274,7 +274,9 @@ public sealed record ProblemOptions
         : TableSet.Read(mine, null, Table, null).NeedsAll ? $"all of them: text columns and gaps need the rows of all nodes{OrSums}"
         : $"problem.mu and problem.l as well, or a {ProblemFacts.FileName}: nodes do not know each other's";
 
-    internal DataSource Find() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
+    internal DataSource Find() => Table.Given is { } rows ? DataSource.Given(rows, UserPath.Combine(Folder, Data), Nodes, FindFiles) : FindFiles();
+
+    private DataSource FindFiles() => DataSource.Find(UserPath.Combine(Folder, Data), Table) is var found && NodeNames is { } names ? found.For(names, Table) : found;
 
     /// <summary>
     /// The nodes' rows, and those of a test set, as objectives are made of them. Quadratics have none.

@@ -72,7 +72,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
     /// <summary>The sums of all nodes from a folder; null where there are none.</summary>
     public static IReadOnlyList<RowSums>? TryRead(string folder, int nodes, string settings)
     {
-        if (!Directory.EnumerateFiles(folder, $"*{Ending}").Any()) return null;
+        if (!Directory.Exists(folder) || !Directory.EnumerateFiles(folder, $"*{Ending}").Any()) return null;
         RowSums[] all = new RowSums[nodes];
         for (int node = 0; node < nodes; node++)
         {

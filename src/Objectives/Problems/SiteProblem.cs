@@ -54,7 +54,7 @@ internal static class SiteProblem
             file => SiteRows.Of(options, Read(options, file.Value, reading), file.Key, reading)
         );
         string outcome = columns.Targets is [var target] ? target : "of the labels";
-        IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, sites, own, files, Misfits);
+        IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, options, own, files, Misfits);
         IReadOnlyList<NodeShare<SiteRows>> rows = options.IsPrivate ? [] : MaskedRows.WithTotal(told);
         string[] ofClasses = SiteClasses.Differences(SiteRows.ClassesOf(rows), outcome, options);
         AllSums? all = options.IsPrivate ? null : SiteRows.Together(rows, columns.Shape is not null);
@@ -95,7 +95,7 @@ internal static class SiteProblem
         Dictionary<int, Table> byNode = nodes.Zip(tables).ToDictionary();
         Dictionary<int, SiteRows> own = byNode.ToDictionary(node => node.Key, node => RowsOf(node.Value));
         Dictionary<int, string> files = byNode.ToDictionary(node => node.Key, node => node.Value.Source);
-        return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options.Sites!, own, files, SiteRows.Misfits)));
+        return SiteRows.Together(MaskedRows.WithTotal(GatherRows(TermsTopic, options, own, files, SiteRows.Misfits)));
 
         // The tables are scaled already, and the sums of a set-up are not.
         SiteRows RowsOf(Table table) => new(table.Rows, table.Columns.Zip(FeatureSums.Of(table).Select(Unscaled)).ToDictionary(), [], []);
@@ -155,13 +155,17 @@ internal static class SiteProblem
     /// <summary>The totals of all rows, and then what each node has told beside its sums. Earlier releases stored each node's sums.</summary>
     private static IReadOnlyList<NodeShare<SiteRows>> GatherRows(
         string topic,
-        ISites sites,
+        ProblemOptions options,
         Dictionary<int, SiteRows> rows,
         Dictionary<int, string> files,
         Func<IReadOnlyList<NodeShare<SiteRows>>, IEnumerable<(string Site, string Why)>> misfits
     )
     {
-        Dictionary<int, SiteRows> own = rows.ToDictionary(node => node.Key, node => node.Value.BoundTo(files[node.Key]));
+        ISites sites = options.Sites!;
+        Dictionary<int, SiteRows> own = rows.ToDictionary(
+            node => node.Key,
+            node => node.Value.BoundTo(DataFile.Hash(files[node.Key], options.Table))
+        );
         if (!sites.IsMasked)
             return sites.Gather(topic, node => own[node], misfits, IsOwn, kept: SiteRows.Kept);
         return sites.Gather(

@@ -66,13 +66,12 @@ internal sealed record SiteRows(
     }
 
     /// <summary>The same with its <see cref="Digest"/>.</summary>
-    public SiteRows BoundTo(string file)
+    public SiteRows BoundTo(byte[] hashOfTable)
     {
-        using FileStream table = DiskFile.OpenRead(file);
         byte[] sums = Encoding.UTF8.GetBytes(
             string.Join('\n', Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
         );
-        return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. SHA256.HashData(table), .. sums])) };
+        return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. hashOfTable, .. sums])) };
     }
 
     /// <summary>All that sites without masks store: the total first, as behind masks, and then their shares without any sums.</summary>

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Exports;
@@ -11,12 +10,14 @@ using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Studies;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
-using Gossip.Objectives.Shares;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>A real process as a member of a <see cref="Study"/>: its clock, its disk, its nodes and the person who watches it.</summary>
-internal sealed class Site : ISite, ISiteContext, IDisposable
+/// <summary>
+/// A real process as a member of a <see cref="Study"/>: its clock, its disk and the person who watches it. It gains two things, in either
+/// order: a seat among the members, and the <see cref="SiteWork"/> of its nodes.
+/// </summary>
+internal sealed class Site : ISite, IDisposable
 {
     /// <summary>Seconds that processes on one machine wait for each other, and the least that a finished site waits for a latecomer.</summary>
     private const double ShortWait = 60;
@@ -24,209 +25,160 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
     /// <summary>Seconds for which a site that is alone looks for the others, before it says that they are missing.</summary>
     private const double FirstContact = 4;
 
-    private readonly Experiment _experiment;
-    private readonly SiteRequest _request;
-    private readonly RunFolder? _folder;
     private readonly StudyStateFile? _file;
     private readonly StudyState? _earlier;
     private readonly SiteLog? _log;
-    private readonly string _id;
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began;
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<string> _said = [];
-    private SetupExchange? _exchange;
-    private SumLane? _lane;
-    private Study? _study;
-    private ProcessHost? _host;
-    private Setup? _setup;
-    private ISiteRun? _run;
-    private bool _hasBegun;
+    private volatile Seat? _seat;
+    private volatile SiteWork? _work;
     private bool _isLeaving;
-    private volatile string? _settingsHash;
     private string _standing = "";
 
     /// <exception cref="InputException">The checkpoints belong to other data or keys, or the results would replace a file of the user.</exception>
     public Site(Experiment experiment, SiteRequest request)
     {
-        (_experiment, _request, Digest) = (experiment, request, StudyDigest.Of(experiment));
-        _folder = request.Out is null ? null : new(request.Out);
+        (Experiment, Request, Digest, _began) = (experiment, request, StudyDigest.Of(experiment), request.Wall.GetTimestamp());
+        Folder = request.Out is null ? null : new(request.Out);
         string digest = StoredDigest() ?? Convert.ToHexStringLower(Digest);
-        string id = $"{digest} {request.Invitation} {(request.Out is null ? "" : StudyDigest.OfEnd(experiment))}";
+        string id = $"{digest} {request.Invitation} {(request.Ends ? StudyDigest.OfEnd(experiment) : "")}";
         _file = request.Checkpoints is null ? null : new(request.Checkpoints.Folder, request.Name, id);
         _earlier = _file?.Read();
-        _id = StudyDigest.OfEnd(experiment, request.Invitation ?? digest);
+        Id = StudyDigest.OfEnd(experiment, request.Invitation ?? digest);
         _log = request is { Invitation: not null, Out: not null } ? new(experiment, request) : null;
-        Continues = _folder is not null && HasOwnFiles(_folder);
-        if (_folder is not null && !request.WithParent)
+        Continues = Folder is not null && HasOwnFiles(Folder);
+        if (Folder is not null && !request.WithParent)
         {
-            RunOutput.Check(experiment, _folder, isNew: !Continues, atSite: true);
+            RunOutput.Check(experiment, Folder, isNew: !Continues, atSite: true);
             RunExports.Check(experiment);
         }
         request.Checkpoints?.RequireSameData();
-        State = new() { EndsWithResult = request.Out is not null, Pause = request.Out is null ? null : SiteWords.Starting };
+        State = new() { EndsWithResult = request.Ends, Pause = request.Ends ? SiteWords.Starting : null };
+        if (SiteCount.Of(experiment) is { } nodes)
+            Others = new(request, PlanOf(nodes), request.Given is { } given ? () => given(nodes) : null, Decided, Ask)
+            {
+                IsMasked = experiment.Exchange.Secure == true,
+            };
     }
+
+    public Experiment Experiment { get; }
+
+    public SiteRequest Request { get; }
 
     /// <summary>The digest by which members know each other before they have built their nodes.</summary>
     public byte[] Digest { get; }
 
+    /// <summary>What marks the files of this study.</summary>
+    public string Id { get; }
+
     /// <summary>What the process's hosts know of the study.</summary>
     public SiteState State { get; }
+
+    /// <summary>The other processes, for the builder; null where only the data tell how many nodes there are.</summary>
+    public SetupExchange? Others { get; }
+
+    /// <inheritdoc cref="ISiteContext.Folder"/>
+    public RunFolder? Folder { get; }
+
+    /// <inheritdoc cref="ISiteContext.Continues"/>
+    public bool Continues { get; }
 
     /// <summary>Whether an earlier start of the same command has finished the run.</summary>
     public bool WasOver => _earlier is { IsOver: true };
 
     /// <summary>Whether an earlier start has told the other sites of the rows.</summary>
-    public bool HasToldRows => Decided(SiteRows.Topic) is not null;
+    public bool HasToldRows => Decided(Objectives.Shares.SiteRows.Topic) is not null;
 
     /// <summary>Done when the study is over for this site; faulted where it cannot go on.</summary>
     public Task Ended => field ??= _running.Task.Unwrap();
 
-    /// <summary>The summary that was written; null before the end, and where the site has no folder.</summary>
-    public Summary? Summary { get; private set; }
+    /// <summary>The training and its result; null until the nodes are ready.</summary>
+    public SiteWork? Work => _work;
 
-    public bool Continues { get; }
+    /// <inheritdoc cref="ISiteContext.Lane"/>
+    public SumLane Lane => _seat!.Lane;
 
-    public RunFolder? Folder => _folder;
+    public double Now => Request.Wall.GetElapsedTime(_began).TotalSeconds;
 
-    public SumLane Lane => _lane!;
-
-    public ProcessHost Host => _host!;
-
-    public double Now => Stopwatch.GetElapsedTime(_began).TotalSeconds;
-
-    public string? SettingsHash => _settingsHash;
-
-    /// <summary>The other processes, for the builder; null where only the data tell how many nodes there are.</summary>
-    /// <param name="given">The nodes that the process was given, out of so many; null for a site that the roster seats.</param>
-    /// <param name="enter">Makes the process a member with these of so many nodes. It is called when the builder first needs the others.</param>
-    /// <param name="stop">Ends the waiting for the others.</param>
-    public SetupExchange? Others(
-        Func<int, IReadOnlyList<int>>? given,
-        Func<IReadOnlyList<int>, int, ClusterHost> enter,
-        CancellationToken stop
-    )
-    {
-        if (SiteCount.Of(_experiment) is not { } nodes)
-            return null;
-        Enter = () =>
-        {
-            State.Pause = SiteWords.Starting;
-            Attend(enter(given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);
-        };
-        return _exchange = new(_request, PlanOf(nodes), given is null ? null : () => given(nodes), Decided, Ask)
-        {
-            IsMasked = _experiment.Exchange.Secure == true,
-        };
-
-        Decision Ask(Question question)
-        {
-            if (WasOver)
-                return Decided(question.Topic)
-                    ?? throw InputException.At(_request.Checkpoints!.Folder, "a finished run on other data", "another --out");
-            if (_study is null)
-                Enter();
-            return _lane!.Run(() => _study!.Ask(question with { Sending = Sending })).WaitAsync(stop).GetAwaiter().GetResult();
-
-            void Sending(SumRound round, Quorum quorum)
-            {
-                if (question.Total is not null)
-                    SiteFit.RequireCover(_experiment, round, quorum);
-                _log?.SetUp(question, quorum);
-            }
-        }
-    }
+    public string? SettingsHash => _work?.SettingsHash;
 
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
     public Task Withdraw(string trouble)
     {
         _isLeaving = true;
-        Notice($"{_request.Name}: {trouble}; telling the other sites");
-        Join();
-        return _lane!.Run(() => _study!.Withdraw(trouble));
+        Request.Notice($"{Request.Name}: {trouble}; telling the other sites");
+        Seat seat = Join();
+        return seat.Lane.Run(() => seat.Study.Withdraw(trouble));
     }
 
     /// <summary>
-    /// The process has built its nodes. It becomes a member now if it will need no host for them: for a fit, for peers, or to hand the
-    /// result of a finished study to latecomers.
+    /// Takes nodes that need no host: those of a fit, of peers, or of a finished study. The site becomes a member, unless it has finished
+    /// and nobody lacks the result.
     /// </summary>
-    public void Prepare(NodeSetup setup)
+    public void Begin(NodeSetup setup)
     {
-        State.Roster = _exchange?.Seats;
-        _setup = setup.InLobby ?? new SiteSetup(setup.Model!, setup.Warnings, _request.Ledger);
-        (_setup.Study, _run) = (_id, _setup.AtSite(this));
-        if (setup.InLobby is null && !WasOver)
-            return;
-        _settingsHash = StudyDigest.OfEnd(_experiment, _run.MustMatch);
+        SiteWork work = _work = new(this, SetupOf(setup), host: null);
         if (!WasOver)
         {
             Join();
         }
-        else if (_earlier!.Latecomers is [_, ..] late && Enter is not null && !_request.WithParent)
+        else if (_earlier!.Latecomers is [_, ..] late && Others is not null && !Request.WithParent)
         {
-            string wait = SiteWords.Duration(PlanOf(_setup.Nodes).WaitForReturn);
-            Notice($"the result has not reached {WordList.Of(late, 8)}; this site offers it for {wait}, or until Ctrl-C");
+            string wait = SiteWords.Duration(PlanOf(work.Setup.Nodes).WaitForReturn);
+            Request.Notice($"the result has not reached {WordList.Of(late, 8)}; this site offers it for {wait}, or until Ctrl-C");
             Join();
         }
     }
 
-    /// <summary>The nodes have their host, and can train.</summary>
-    public void Begin(ProcessHost host)
+    /// <summary>Takes nodes that have their host, and can train.</summary>
+    public void Begin(NodeSetup setup, ProcessHost host)
     {
-        _host = host;
-        if (_study is null)
-            Attend(host, _setup!.Nodes, keepsState: _folder is not null);
-        _settingsHash = StudyDigest.OfEnd(_experiment, _run!.MustMatch);
+        SiteWork work = _work = new(this, SetupOf(setup), host);
+        if (_seat is null)
+            Attend(host, work.Setup.Nodes, keepsState: Folder is not null);
     }
 
     /// <summary>Writes the result of a run that <see cref="WasOver"/> again.</summary>
     public Task WriteAgain() => Write(Decided(Decision.Result)!.Value);
 
-    public void BeginOutput()
-    {
-        if (_hasBegun || _folder is null)
-            return;
-        _hasBegun = true;
-        _request.Checkpoints?.BindToData();
-        if (!_request.WithParent)
-            RunOutput.Prepare(_setup!, _folder, Output(), isNew: !Continues, keepsNodes: true);
-    }
+    public Task Write(byte[] result) => _work!.Write(result);
 
-    public void Notice(string line) => _request.Notice(line);
-
-    public void Progress(string line) => _request.Progress(line);
-
-    public Task Delay(double seconds, CancellationToken stop) => Task.Delay(TimeSpan.FromSeconds(seconds), stop);
+    public Task Delay(double seconds, CancellationToken stop) => Task.Delay(TimeSpan.FromSeconds(seconds), Request.Wall, stop);
 
     public void Store(StudyState state)
     {
-        if (KeepsState)
+        if (_seat is { KeepsState: true })
             _file?.Write(state);
     }
 
     public void Stand(Quorum quorum, double patience, bool ends)
     {
+        Request.Members(quorum.Present);
         if (_isLeaving)
             return;
         string standing = State.Standing = SiteWords.Waiting(quorum);
-        if (ends)
-            (_host is null ? null : _run)?.Pause($"paused: {standing}");
-        else if (_host is not null)
-            return;
+        if (_work is { IsHosted: true } hosted)
+        {
+            if (!ends)
+                return;
+            hosted.Run.Pause($"paused: {standing}");
+        }
         if (_standing.Length == 0 && quorum is { IsAlone: true, IsComplete: false } && Now < FirstContact)
         {
-            _request.Progress("looking for the other sites");
+            Request.Progress("looking for the other sites");
             return;
         }
-        _request.Progress(standing + SiteWords.Patience(quorum, patience));
+        Request.Progress(standing + SiteWords.Patience(quorum, patience));
         if (standing != _standing)
-            _request.Notice(standing + SiteWords.Patience(quorum, patience));
+            Request.Notice(standing + SiteWords.Patience(quorum, patience));
         _standing = standing;
     }
 
     public void Tell(string line)
     {
         if (_said.Add(line))
-            _request.Notice(line);
+            Request.Notice(line);
     }
 
     public Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
@@ -237,54 +189,80 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
         else if (ends)
             Tell($"going on without {string.Join(", ", quorum.Missing)}");
         _log?.Training(quorum);
-        return _run!.Train(round, quorum, ends);
-    }
-
-    public async Task Write(byte[] result)
-    {
-        _request.Progress("writing the results");
-        BeginOutput();
-        if (_request.WithParent)
-            AtomicFile.WriteBytes(_folder![SiteRequest.ResultFile], to => to.Write(result));
-        else if (_folder is not null)
-            Summary = await Task.Run(() => _setup!.Conclude(result, _folder, Output()));
-        _request.Progress("waiting until the other sites have their results");
+        return _work!.Run.Train(round, quorum, ends);
     }
 
     public void Dispose()
     {
-        KeepsState = false;
-        _lane?.Dispose();
-        _run?.Dispose();
+        if (_seat is { } seat)
+        {
+            _seat = seat with { KeepsState = false };
+            seat.Lane.Dispose();
+        }
+        _work?.Run.Dispose();
     }
 
-    private Action? Enter { get; set; }
+    private Setup SetupOf(NodeSetup setup) => setup.InLobby ?? new SiteSetup(setup.Model!, setup.Warnings, Request.Ledger);
 
-    private bool KeepsState { get; set; }
+    private Decision? Decided(string topic) => (_seat?.Study.StudyState ?? _earlier)?.Log.On(topic);
 
-    private Decision? Decided(string topic) => (_study?.StudyState ?? _earlier)?.Log.On(topic);
+    /// <summary>Blocks the builder until the members have decided on its question.</summary>
+    private Decision Ask(Question question)
+    {
+        if (WasOver)
+            return Decided(question.Topic)
+                ?? throw InputException.At(Request.Checkpoints!.Folder, "a finished run on other data", "another --out");
+        Seat seat = Join();
+        Task<Decision> asked = seat.Lane.Run(() => seat.Study.Ask(question with { Sending = Sending }));
+        return asked.WaitAsync(Request.Stop).GetAwaiter().GetResult();
+
+        void Sending(SumRound round, Quorum quorum)
+        {
+            if (question.Total is not null)
+                SiteFit.RequireCover(Experiment, round, quorum);
+            _log?.SetUp(question, quorum);
+        }
+    }
+
+    /// <summary>Makes the process a member without a host for its nodes, unless it is one.</summary>
+    private Seat Join()
+    {
+        if (_seat is { } seat)
+            return seat;
+        int nodes = SiteCount.Of(Experiment)!.Value;
+        State.Pause = SiteWords.Starting;
+        return Attend(Request.Enter(this, Request.Given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);
+    }
+
+    private Seat Attend(ClusterHost host, int nodes, bool keepsState)
+    {
+        StudyState state = _earlier ?? StudyState.Blank;
+        Seat seat = _seat = new(new(host, state.Attempt), new(PlanOf(nodes), state, this), keepsState);
+        _running.SetResult(seat.Lane.Run(() => seat.Study.Run(seat.Lane.Sums)));
+        return seat;
+    }
 
     private StudyPlan PlanOf(int nodes)
     {
-        StudyPlan usual = new(nodes, SiteCount.GraphOf(_experiment))
+        StudyPlan usual = new(nodes, SiteCount.GraphOf(Experiment))
         {
-            WantsResult = _folder is not null,
-            TrainsWithoutAbsent = _experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
+            WantsResult = Request.Ends,
+            TrainsWithoutAbsent = Experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
         };
-        if (_request.WithParent)
+        if (Request.WithParent)
             usual = usual with { WaitToStart = ShortWait, WaitForReturn = ShortWait };
-        double waitForReturn = _experiment.Cluster.WaitForReturn ?? usual.WaitForReturn;
+        double waitForReturn = Experiment.Cluster.WaitForReturn ?? usual.WaitForReturn;
         return usual with
         {
-            WaitToStart = _experiment.Cluster.WaitToStart ?? usual.WaitToStart,
+            WaitToStart = Experiment.Cluster.WaitToStart ?? usual.WaitToStart,
             WaitForReturn = WasOver ? Math.Max(ShortWait, waitForReturn) : waitForReturn,
         };
     }
 
     /// <summary>The digest by which an earlier release named this study in the checkpoints; null where none did.</summary>
     private string? StoredDigest() =>
-        _request.Checkpoints is { } checkpoints && StudyStateFile.HashesIn(checkpoints.Folder, _request.Name) is { } stored
-            ? StudyDigest.Earlier(_experiment).Select(digest => Convert.ToHexStringLower(digest)).FirstOrDefault(stored.Contains)
+        Request.Checkpoints is { } checkpoints && StudyStateFile.HashesIn(checkpoints.Folder, Request.Name) is { } stored
+            ? StudyDigest.Earlier(Experiment).Select(digest => Convert.ToHexStringLower(digest)).FirstOrDefault(stored.Contains)
             : null;
 
     /// <summary>Whether the files in the output folder are this study's. Earlier releases did not stamp them.</summary>
@@ -293,25 +271,11 @@ internal sealed class Site : ISite, ISiteContext, IDisposable
         if (_earlier is null || !Directory.Exists(folder.Path))
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
-            return study == _id;
+            return study == Id;
         bool hasResult = _earlier.Log.On(Decision.Result) is not null;
         return RunFiles.IsOwn(folder, RunFolder.Metrics) && (hasResult || !File.Exists(folder[RunFolder.Experiment]));
     }
 
-    private RunOptions Output() => new() { Folder = _request.Out!, Notice = note => Notice($"note: {note}") };
-
-    /// <summary>Makes the process a member, unless a question has done so.</summary>
-    private void Join()
-    {
-        if (_study is null)
-            Enter!();
-    }
-
-    private void Attend(ClusterHost host, int nodes, bool keepsState)
-    {
-        KeepsState = keepsState;
-        StudyState state = _earlier ?? StudyState.Blank;
-        (_lane, _study) = (new(host, state.Attempt), new(PlanOf(nodes), state, this));
-        _running.SetResult(_lane.Run(() => _study.Run(_lane.Sums)));
-    }
+    /// <summary>The site's place among the members, and whether their decisions are stored.</summary>
+    private sealed record Seat(SumLane Lane, Study Study, bool KeepsState);
 }

@@ -21,7 +21,7 @@ internal sealed class SiteRecord : IDisposable
 
     public Columns Columns { get; }
 
-    /// <summary>All measurements; only the last one where there is no folder, since such a run may go on for ever.</summary>
+    /// <summary>All measurements; only the last one of a run that may go on for ever.</summary>
     public IReadOnlyList<Row> Rows => _rows;
 
     /// <summary>How many measurements the site has seen.</summary>
@@ -32,7 +32,7 @@ internal sealed class SiteRecord : IDisposable
         _site.BeginOutput();
         if (_site.Folder is { } folder)
             _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
-        else
+        else if (!_site.Ends)
             _rows.Clear();
         _rows.Add(row);
         Count++;

@@ -1,6 +1,6 @@
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>What a command asks of its process as a site.</summary>
+/// <summary>What is asked of a process as a site.</summary>
 /// <param name="Name">The name of the process.</param>
 /// <param name="Notice">Takes each notice for the person at the site.</param>
 /// <param name="Progress">Takes the line that says what the site is doing now.</param>
@@ -12,8 +12,29 @@ internal sealed record SiteRequest(string Name, Action<string> Notice, Action<st
     /// <summary>Whether the process writes only <see cref="ResultFile"/> to its folder.</summary>
     public bool WithParent { get; init; }
 
-    /// <summary>The folder for the results; null for a process that runs beyond <c>stop</c>.</summary>
+    /// <summary>The folder for the results; null writes none.</summary>
     public string? Out { get; init; }
+
+    /// <summary>Whether the site wants a result; else it runs beyond <c>stop</c>.</summary>
+    public bool Ends { get; init; }
+
+    /// <summary>The nodes that the process was given, out of so many; null for a site that the roster seats.</summary>
+    public Func<int, IReadOnlyList<int>>? Given { get; init; }
+
+    /// <summary>Makes the site a member with some of so many nodes, before these are built.</summary>
+    public required Func<Site, IReadOnlyList<int>, int, Nodes.Live.ClusterHost> Enter { get; init; }
+
+    /// <summary>Takes each measurement of the common model; null for nobody.</summary>
+    public Action<SiteSight>? Measured { get; init; }
+
+    /// <summary>Takes the names of the members whenever they are counted.</summary>
+    public Action<IReadOnlyList<string>> Members { get; init; } = _ => { };
+
+    /// <summary>The clock of the site's patience.</summary>
+    public TimeProvider Wall { get; init; } = TimeProvider.System;
+
+    /// <summary>Ends the waiting for the others while the nodes are built.</summary>
+    public CancellationToken Stop { get; init; }
 
     /// <summary>The site's checkpoints; null keeps none.</summary>
     public StudyCheckpoints? Checkpoints { get; init; }

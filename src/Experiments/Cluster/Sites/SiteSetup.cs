@@ -52,6 +52,7 @@ internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings,
         return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, _record!.Close(agreed.Last), agreed.Seconds) with
         {
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
+            Model = () => agreed.Model,
             Warnings = [.. RealTimeNotes.OfWeights(agreed.Underweighted)],
             Privacy = ledger?.Account is { } account ? SitePrivacy.Facts(account, agreed) : null,
         };
@@ -72,6 +73,9 @@ internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings,
             StateFile.WriteRow(text, "all", 0, "x", numbers);
         });
     }
+
+    internal override TrainedModel? LinearModel(ReadOnlySpan<double> x) =>
+        model.Problem is { OfRows: { } loss, Features: { } features } ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
 
     /// <summary>The coefficients of a model with a penalty or a domain; none for other models.</summary>
     internal override Coefficient[] CoefficientsOf(double[] x) => model.Problem is { Term: not null } own ? Coefficient.Of(own, x) : [];

@@ -64,7 +64,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
     {
         if (OptionsOf(experiment) is not { } options)
             return guards is { MinCount: null, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
-        if (!File.Exists(data))
+        if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
             throw InputException.At(data!, Directory.Exists(data) ? "a folder" : "no such file", "this site's table, as one file");
         ModelFormula? formula = options.Table.Formula is { } given
             ? given with

@@ -44,7 +44,16 @@ internal sealed class SiteTraining : ISiteRun
         _limiter = new(_ => StopAtLimit());
     }
 
-    public IEnumerable<string> MustMatch => [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures];
+    public IEnumerable<string> MustMatch =>
+        [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures, .. Shapes];
+
+    /// <summary>The shapes of a network's parameters, which tell two networks of one size apart.</summary>
+    private IEnumerable<string> Shapes =>
+        _model.Problem is { } problem
+        && Experiment.Problem.Network is not null
+        && Objectives.Minibatch.WholeOf(problem.Objectives[0]) is Objectives.INamedParameters network
+            ? network.Parameters.Select(array => string.Join('x', array.Shape))
+            : [];
 
     private Experiment Experiment => _model.Experiment;
 
@@ -164,6 +173,7 @@ internal sealed class SiteTraining : ISiteRun
         }
         _record.Add(row);
         _site.State.Measured = row.Cells();
+        _site.Show(row, measured.Model);
         return (measured, row, verdict);
     }
 

@@ -23,12 +23,23 @@ internal sealed class StudyCheckpoints
     /// <param name="data">The site's table; null for none.</param>
     public StudyCheckpoints(string root, string site, string? invitation, string? data)
     {
-        (_site, _data, _dataHash) = (site, data, new(() => data is null ? null : InputHashes.OfFile(data)));
+        (_site, _data, _dataHash) = (
+            site,
+            data,
+            new(() =>
+                data is null ? null
+                : Rows is [var rows] ? Convert.ToHexStringLower(rows.Hash())
+                : InputHashes.OfFile(data)
+            )
+        );
         Folder = invitation is null ? root : FolderOf(root, invitation);
         _isUnused = invitation is not null && !StudyStateFile.IsIn(Folder, site);
     }
 
     public string Folder { get; }
+
+    /// <summary>The arrays that stand for the site's table; null for a file.</summary>
+    public IReadOnlyList<Objectives.GivenRows>? Rows { get; init; }
 
     private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
 

@@ -44,6 +44,9 @@ public sealed partial class Document
     /// <summary>What its words have chosen so far: what belongs beside a method of one kind does not belong beside all.</summary>
     internal List<object> Chosen { get; } = [];
 
+    /// <summary>The experiment that was read from it, which tells copies with other values from it; null before that.</summary>
+    internal object? AsRead { get; set; }
+
     /// <summary>The plug-ins that it names.</summary>
     internal IReadOnlyList<Plugin> Plugins { get; private set; } = [];
 

@@ -69,13 +69,17 @@ internal sealed class FitSetup : Setup
         new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.MinCount);
 
     internal override ISiteRun AtSite(ISiteContext site) =>
-        new SiteFit(this, site.BeginOutput, line => site.Progress(site.State.Standing = line)) { WithholdsHistogram = _minCount > 1 };
+        new SiteFit(this, site.BeginOutput, line => site.Progress(site.State.Standing = line))
+        {
+            WithholdsHistogram = _minCount > 1,
+            Show = site.Show,
+        };
 
     internal override Outcome OutcomeOf(byte[] result)
     {
         FitResult fit = FitResult.Parse(result);
         Measures.Row[] rows = [.. fit.Progress.Rows.Select(values => new Measures.Row(Columns, values))];
-        return Outcome.Agreed(new FitWitness(this, fit), fit.Reason, rows, fit.Seconds);
+        return Outcome.Agreed(new FitWitness(this, fit), fit.Reason, rows, fit.Seconds) with { Model = () => fit.X };
     }
 
     internal override Runnable Begin(IProcesses? processes = null) => new FitRun(this);

@@ -26,6 +26,9 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     /// <summary>Whether the histogram for the AUC stays here, since its bins may hold single rows.</summary>
     public bool WithholdsHistogram { get; init; }
 
+    /// <summary>Told each pass, with the best parameters so far.</summary>
+    public Action<Row, double[]>? Show { get; init; }
+
     /// <summary>In virtual time the root adds the answers of single nodes in their order, as one process does.</summary>
     private bool IsExact => setup.Experiment.Runtime.IsVirtualCluster;
 
@@ -124,6 +127,7 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
             double distance = row[FitLeader.Distance];
             string away = double.IsNaN(distance) ? "" : $", {NumberFormat.Number(distance)} standard errors from the optimum";
             progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{away}");
+            Show?.Invoke(row, _best);
         }
         return message.Request;
     }

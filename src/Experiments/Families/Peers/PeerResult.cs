@@ -30,6 +30,7 @@ internal sealed record PeerResult(StopReason Reason, IReadOnlyList<double[]> Row
     public Outcome OutcomeOf(PeerSetup setup) =>
         Outcome.Agreed(new Witness(setup, this), Reason, [.. Rows.Select(values => new Row(setup.Columns, values))], Seconds) with
         {
+            Model = () => [.. Model.Take(setup.Dimension).Select(number => (double)number)],
             Missing = Lacking.Count == 0 ? "" : $"the final mean lacks {string.Join(", ", Lacking)}",
         };
 

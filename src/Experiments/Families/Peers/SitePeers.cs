@@ -82,6 +82,7 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
         PeerPulse pulse = await _log.Take(round, _group?.Loops ?? [], hasEnded, _isStopping);
         _group?.IsFinishing = pulse.IsStopping;
         site.State.Measured = _log.Last.Cells();
+        site.Show(_log.Last, []);
         site.Progress(site.State.Standing = _log.Words());
         return pulse;
     }

@@ -30,6 +30,7 @@ public static class DataFile
     {
         try
         {
+            if (options.GivenAs(path) is { } given) return TextValues.Of(given.Read(), options);
             if (Directory.Exists(path)) return TextValues.Of(TableParts.Read(path, options, reading), options);
             string? kind = FileKind.Of(path);
             TextDecoding decoding = new(options.Encoding, "problem.encoding");
@@ -61,6 +62,14 @@ public static class DataFile
         {
             throw InputException.At(path, "more numbers than fit in memory", "a smaller file");
         }
+    }
+
+    /// <summary>The SHA-256 of a table.</summary>
+    internal static byte[] Hash(string path, ColumnOptions options)
+    {
+        if (options.GivenAs(path) is { } given) return given.Hash();
+        using FileStream table = DiskFile.OpenRead(path);
+        return System.Security.Cryptography.SHA256.HashData(table);
     }
 
     /// <summary>Whether a file holds samples by its name, and is not the labels to another file's samples.</summary>

@@ -39,6 +39,15 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
         return isOneTable ? new([found.Folder], false, found.Folder) : found;
     }
 
+    /// <summary>Arrays in the place of some nodes' files. The files of the other nodes count only where a folder has one for every node.</summary>
+    internal static DataSource Given(IReadOnlyList<GivenRows> rows, string path, int? nodes, Func<DataSource> files)
+    {
+        bool hasAll = Directory.Exists(path) && In(path, "*").OfType<string>().Count() == nodes;
+        return hasAll && files() is var all
+            ? all with { Files = [.. all.Files.Select((file, node) => rows.FirstOrDefault(own => own.Node == node)?.Name ?? file)] }
+            : new([.. rows.Select(own => own.Name)], true, path);
+    }
+
     /// <summary>The files in the order of nodes that are named like them; as they are where they have other names.</summary>
     public DataSource For(IReadOnlyList<string> nodes) =>
         !PerNode || Files.Count != nodes.Count ? this : Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) ?? Arranged(nodes, Sites) ?? this;

@@ -26,7 +26,7 @@ internal static partial class FileKind
     }
 
     /// <summary>The kind of a file that can be opened; null where it is none of these.</summary>
-    public static string? Of(string path) => Directory.Exists(path) ? null : OfName(path) ?? OfContent(path);
+    public static string? Of(string path) => Directory.Exists(path) || GivenRows.IsName(path) ? null : OfName(path) ?? OfContent(path);
 
     private static string? OfContent(string path)
     {

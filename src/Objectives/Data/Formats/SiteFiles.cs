@@ -68,7 +68,12 @@ internal static class SiteFiles
     /// <summary>A name for each path: the first part in which the paths differ, without a file's ending and without a partition's key.</summary>
     public static string[] Names(IReadOnlyList<string> paths, string folder)
     {
-        string[][] parts = [.. paths.Select(path => Path.GetRelativePath(folder, path).Split(Path.DirectorySeparatorChar))];
+        string[][] parts =
+        [
+            .. paths.Select(path =>
+                (GivenRows.IsName(path) ? path : Path.GetRelativePath(folder, path)).Split(Path.DirectorySeparatorChar)
+            ),
+        ];
         int depth = 0;
         while (parts.Length > 1 && parts.All(each => each.Length > depth + 1 && each[depth] == parts[0][depth]))
             depth++;

@@ -106,6 +106,12 @@ public sealed record ColumnOptions
     /// <summary>The names of the feature columns, in the order in which every file's are taken; null: the order of the first file.</summary>
     internal IReadOnlyList<string>? Order { get; init; }
 
+    /// <summary>The tables that a program has given as arrays, in the order of their nodes; null where all are files.</summary>
+    internal IReadOnlyList<GivenRows>? Given { get; init; }
+
+    /// <summary>The arrays that a path stands for; null for a file.</summary>
+    internal GivenRows? GivenAs(string path) => Given?.FirstOrDefault(rows => rows.Name == path);
+
     /// <summary>What files of new rows are read by.</summary>
     internal ColumnOptions ForNewRows(int? firstIndex) =>
         new() { Header = Header, Decimal = Decimal, Categories = Categories, Missing = Missing == MissingValues.Drop ? MissingValues.Drop : MissingValues.Refuse, FirstIndex = firstIndex, Encoding = Encoding, Edition = Edition };

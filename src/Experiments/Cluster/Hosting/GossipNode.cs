@@ -1,0 +1,196 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Results;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Vitals;
+using Gossip.Objectives.Models;
+using Gossip.Objectives.Programs;
+
+namespace Gossip.Experiments;
+
+/// <summary>
+/// A member of a cluster inside your program, as <c>gossip node</c> and <c>gossip join</c> run one. It has an actor system of its own,
+/// writes nothing to the console, and never ends the process. Each instance runs once.
+/// </summary>
+/// <example>
+/// <code>
+/// using GossipNode node = new(experiment, new() { Nodes = [1], Objectives = [own], Seeds = "127.0.0.1:4053" });
+/// TrainingResult result = await node.RunAsync(stop);
+/// </code>
+/// </example>
+public sealed class GossipNode : IDisposable
+{
+    private readonly FolderLock? _held;
+    private readonly TaskCompletionSource<TrainingResult> _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _disposed = new();
+    private volatile SiteSight? _sight;
+    private volatile IReadOnlyList<string> _members = [];
+    private int _starts;
+
+    /// <summary>Prepares a member that hosts some nodes of an experiment, and locks its folder. It reads no files of data yet.</summary>
+    /// <param name="experiment">The same at all members, from <see cref="Experiment.Read(string, IEnumerable{string})"/> or <see cref="Experiment.From"/>.</param>
+    /// <param name="options">The nodes, and all else that is this member's own.</param>
+    /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
+    public GossipNode(Experiment experiment, GossipNodeOptions options)
+        : this(ProcessPlan.Of(experiment, options), options.Folder is { } folder ? FolderLock.Take(folder) : null) { }
+
+    private GossipNode(ProcessPlan plan, FolderLock? held) => (Plan, _held) = (plan, held);
+
+    /// <summary>The name by which the other members know this one.</summary>
+    public string Name => Plan.Name;
+
+    /// <summary>The names of the members that are present, with this one; empty until it has joined.</summary>
+    public IReadOnlyList<string> Members => _members;
+
+    /// <summary>The time and the loss at the last measurement of the common model; null before the first.</summary>
+    public Progress? Progress => _sight?.Progress;
+
+    /// <summary>The d parameters of the common model at that measurement; empty before the first, and for <c>method: peers</c>.</summary>
+    public IReadOnlyList<double> Parameters => _sight?.Parameters ?? [];
+
+    /// <summary>The same as a linear model, in the units of the data; null for other models.</summary>
+    public TrainedModel? Model => _sight?.Model;
+
+    /// <summary>The task of <see cref="RunAsync"/>, also before that is called, as by a hosted service.</summary>
+    public Task<TrainingResult> Completion => _completion.Task;
+
+    internal ProcessPlan Plan { get; }
+
+    /// <summary>What probes report of it.</summary>
+    internal Health Health { get; } = new();
+
+    /// <summary>Hears all that <see cref="GossipNodeOptions.Notice"/> does.</summary>
+    internal Action<string>? Log { get; set; }
+
+    /// <summary>The folder that was made for the files of an invitation; null where there is none, or it was there before.</summary>
+    private string? Unpacked { get; init; }
+
+    /// <summary>How to allow the code that an invitation names; null where it may run.</summary>
+    private string? Withheld { get; init; }
+
+    /// <summary>Prepares a site of the study that an invitation describes, and locks its folder.</summary>
+    /// <param name="invitation">The file that <c>gossip invite</c> wrote.</param>
+    /// <param name="options">The site's data, and all else that is its own.</param>
+    /// <exception cref="InputException">The invitation or an option is wrong.</exception>
+    public static GossipNode Invited(string invitation, GossipNodeOptions options) =>
+        Invited(Invitation.Read(invitation), invitation, options, "AllowPrograms = true, once you have read it in the invitation");
+
+    /// <summary>
+    /// Joins the other members, trains until the experiment's <c>stop</c> ends the run, and returns the model that all have agreed on.
+    /// When the task ends, the port and the folder are free again.
+    /// </summary>
+    /// <param name="stop">Makes this member save its nodes and leave. With a folder, the next start continues.</param>
+    /// <exception cref="InputException">The data are wrong, the port is taken, or this member does not fit the others.</exception>
+    /// <exception cref="RunFailedException">The run diverged, an objective threw, or too few members came.</exception>
+    /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled, or the node disposed of.</exception>
+    public Task<TrainingResult> RunAsync(CancellationToken stop = default)
+    {
+        if (Interlocked.Increment(ref _starts) > 1)
+            throw new InvalidOperationException("this GossipNode has run or is disposed of; make a new one");
+        _ = Task.Run(() => Train(stop), CancellationToken.None).ContinueWith(_completion.SetFromTask, TaskScheduler.Default);
+        return Completion;
+    }
+
+    /// <summary>Frees the folder of a node that has not run. One that runs begins to leave; <see cref="Completion"/> says when it has.</summary>
+    public void Dispose()
+    {
+        _disposed.Cancel();
+        if (Interlocked.Increment(ref _starts) > 1)
+            return;
+        _held?.Dispose();
+        _completion.SetCanceled();
+    }
+
+    /// <summary>Prepares a site. Unless it allows programs, <paramref name="remedy"/> tells how to.</summary>
+    internal static GossipNode Invited(Invitation invitation, string file, GossipNodeOptions options, string remedy)
+    {
+        string folder = options.Folder ?? Path.Combine("runs", Invitations.NameOf(invitation, file));
+        string? withheld = options.AllowPrograms ? null : remedy;
+        FolderLock held = FolderLock.Take(folder);
+        string? made = null;
+        try
+        {
+            RunFolder.KeepApart(folder, RunFolder.Sweep, "a sweep");
+            string unpacked = InvitationFiles.FolderFor(invitation, folder);
+            made = Path.Exists(unpacked) ? null : unpacked;
+            ProcessPlan plan = Guarded(withheld, () =>
+                new InvitedProcess(invitation, file, options with { Folder = folder }).Plan(unpacked)
+            );
+            return new(plan, held) { Unpacked = made, Withheld = withheld };
+        }
+        catch
+        {
+            Remove(made);
+            held.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>Runs the process to its end. One that is refused for bad input leaves nothing behind.</summary>
+    internal async Task<ProcessEnd> Run(ProcessObserver observer, CancellationToken stop)
+    {
+        using FolderLock? held = _held;
+        using Health health = Health;
+        StudyCheckpoints? checkpoints = null;
+        Background.Failed += observer.Tell;
+        try
+        {
+            checkpoints = ProcessFiles.CheckpointsOf(Plan);
+            ProcessEnd end;
+            using (ProcessFiles files = new(Plan, checkpoints, stop))
+                end = await Guarded(Withheld, new ProcessStages(Plan, files, observer, health, stop).Run);
+            if (end.Failure is { Code: ProcessEnd.BadInput })
+                Undo();
+            if (end.Work?.Summary is { StopReason: not StopReason.Diverged } && Plan.KeptCheckpoints is null)
+                NodeCheckpoints.Remove(checkpoints!.Folder);
+            return end;
+        }
+        catch (InputException)
+        {
+            Undo();
+            throw;
+        }
+        finally
+        {
+            Background.Failed -= observer.Tell;
+        }
+
+        void Undo()
+        {
+            checkpoints?.DiscardUnused(isShared: Plan.KeptCheckpoints is not null);
+            Remove(Unpacked);
+        }
+    }
+
+    private static T Guarded<T>(string? remedy, Func<T> work) => remedy is null ? work() : Consent.Withheld(remedy, work);
+
+    private static void Remove(string? folder)
+    {
+        if (Directory.Exists(folder))
+            Directory.Delete(folder, recursive: true);
+    }
+
+    private async Task<TrainingResult> Train(CancellationToken stop)
+    {
+        using CancellationTokenSource either = CancellationTokenSource.CreateLinkedTokenSource(stop, _disposed.Token);
+        ProcessObserver observer = new(Plan.Options.Notice + Log) { Measured = See, Members = names => _members = names };
+        ProcessEnd end = await Run(observer, either.Token);
+        _members = [];
+        if (end.Failure is { } failure)
+            throw Cluster.Peers.PeerStart.FailureOf(failure with { Line = failure.Line.ReplaceLineEndings(" ") });
+        if (end.Work is not { Agreed: { } agreed } work)
+            throw new OperationCanceledException(stop);
+        TrainingResult result = TrainingResult.OfStudy(work.Setup, agreed, work.Summary);
+        return result.Summary.StopReason == StopReason.Diverged
+            ? throw new RunFailedException($"{result.Summary.Name}: {result.Summary.Outcome}")
+            : result;
+    }
+
+    private void See(SiteSight sight)
+    {
+        _sight = sight;
+        Plan.Options.Progress?.Report(sight.Progress);
+    }
+}

@@ -1,0 +1,87 @@
+using Gossip.Core;
+using Gossip.Experiments.Config;
+using Gossip.Experiments.Yaml;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>Puts into an experiment what only one process has: its device, and the rows, objectives and network of its caller.</summary>
+internal static class OwnParts
+{
+    /// <exception cref="InputException">A part does not suit the experiment, or the nodes.</exception>
+    public static Experiment Into(Experiment experiment, GossipNodeOptions options)
+    {
+        experiment = OnDevice(experiment, options);
+        Refuse(experiment, options);
+        GivenParts given = options.Given with
+        {
+            Rows = ByNode(options.Rows, options, "rows", (rows, node, _) => rows with { Node = node }),
+            Objectives = ByNode(options.Objectives, options, "objectives", (f, _, k) => new GivenObjective(f, $"Objectives[{k}]")),
+        };
+        // A mistake in the arrays is told before any connection.
+        foreach (GivenRows rows in given.Rows ?? [])
+            _ = rows.Read();
+        return experiment with { Given = given, EachModel = [.. experiment.EachModel.Select(model => model with { Given = given })] };
+    }
+
+    private static Experiment OnDevice(Experiment experiment, GossipNodeOptions options)
+    {
+        if (options.Device is not { } device)
+            return experiment;
+        string? key = experiment.Problem switch
+        {
+            { Network: not null } => "problem.device",
+            { Program: not null } => "problem.devices",
+            { Stream.Program: not null } => "problem.stream.devices",
+            { IsOfNodes: false, Stream: null or { File: not null } } => "problem.device",
+            _ => null,
+        };
+        if (key is not null)
+            return experiment.With(new Change(key, device, options.Place("device")));
+        return device is "cpu" or "auto"
+            ? experiment
+            : throw InputException.At(
+                options.Place("device"),
+                $"'{device}'",
+                "cpu, the only device for objectives without rows; see 'gossip doctor --help'"
+            );
+    }
+
+    private static void Refuse(Experiment experiment, GossipNodeOptions options)
+    {
+        Settings.ProblemSettings problem = experiment.Problem;
+        if (options.Rows is not null && problem is not { IsOfNodes: false, Program: null, Stream: null })
+            throw InputException.At("Rows", "arrays", "none, or an experiment whose problem has a loss of rows, such as logistic or torch");
+        if (options.Rows is not null && (problem.ClientColumn is not null || options.Data is not null))
+            throw InputException.At("Rows", $"arrays beside {(options.Data is null ? "problem.client-column" : "Data")}", "one of the two");
+        if (options.Objectives is not null && problem is not ({ Program: not null } or { Loss: "quadratic" }))
+            throw experiment.Refusal("problem", "{ loss: process, command: given }, since this node has Objectives of its own");
+        if (options.Objectives is not null && experiment.Privacy is { IsOfRows: true })
+            throw experiment.Refusal("privacy", "none: the Objectives of this node have no rows that could be clipped");
+        if (options.Given.Module is not null && problem.Network?.Module is null)
+            throw experiment.Refusal("problem", "{ loss: torch, module: given }, since this node has a Module of its own");
+        if (options.Given is { Module: null, Loss: not null })
+            throw InputException.At("Loss", "a loss without a Module", "both");
+        if (options.Given.Module is not null && problem.Network!.ReturnsLoss != options.Given.Loss is not null)
+            throw experiment.Refusal(
+                "problem.returns",
+                options.Given.Loss is null ? "scores, or a Loss" : "loss, since this node has a Loss"
+            );
+    }
+
+    /// <summary>One part for each node, in the order of the nodes' numbers. A site has one part, and no number yet.</summary>
+    private static TOut[]? ByNode<TIn, TOut>(
+        IReadOnlyList<TIn>? parts,
+        GossipNodeOptions options,
+        string setting,
+        Func<TIn, int?, int, TOut> own
+    )
+    {
+        if (parts is null)
+            return null;
+        int?[] nodes = options.Nodes.Count == 0 ? [null] : [.. options.Nodes.Cast<int?>()];
+        if (parts.Count(part => part is not null) is var found && (found != nodes.Length || found != parts.Count))
+            throw InputException.At(options.Place(setting), $"{found}", $"{nodes.Length}, one for each node of this process");
+        return [.. Enumerable.Range(0, nodes.Length).OrderBy(k => nodes[k]).Select(k => own(parts[k], nodes[k], k))];
+    }
+}

@@ -1,0 +1,72 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Federated;
+using Gossip.Experiments.Results;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>What a process keeps open while it runs: the locks of its checkpoints and events, its log of events, and its privacy ledger.</summary>
+internal sealed class ProcessFiles : IDisposable
+{
+    /// <summary>How long an earlier process may still write that has lost its parent.</summary>
+    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(20);
+
+    private readonly Stack<IDisposable> _open = [];
+
+    /// <exception cref="InputException">Another process writes there, or a file cannot be written.</exception>
+    public ProcessFiles(ProcessPlan plan, StudyCheckpoints? checkpoints, CancellationToken stop)
+    {
+        Checkpoints = checkpoints;
+        try
+        {
+            if (checkpoints is not null)
+                Hold(FolderLock.Take(checkpoints.Folder, plan.Name, s_endPatience, stop));
+            if (plan.Options.Events is { } events)
+            {
+                Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events)));
+                if (plan.HasServer)
+                    Updates = Hold(new UpdateLog(events));
+                else
+                    Recorder = Hold(new EventRecorder(events));
+            }
+            Ledger = checkpoints is null || plan.IsVirtual ? null : new(checkpoints.Folder);
+        }
+        catch
+        {
+            Dispose();
+            throw;
+        }
+    }
+
+    public StudyCheckpoints? Checkpoints { get; }
+
+    public EventRecorder? Recorder { get; }
+
+    public UpdateLog? Updates { get; }
+
+    public Ledger? Ledger { get; }
+
+    /// <summary>The checkpoints of a process; null where it keeps none.</summary>
+    public static StudyCheckpoints? CheckpointsOf(ProcessPlan plan)
+    {
+        string? beside = plan.Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null;
+        return (plan.KeptCheckpoints ?? beside) is { } folder
+            ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation, plan.Data) { Rows = plan.Experiment.Given.Rows }
+            : null;
+    }
+
+    public void Dispose()
+    {
+        while (_open.TryPop(out IDisposable? each))
+            each.Dispose();
+    }
+
+    private T Hold<T>(T opened)
+        where T : IDisposable
+    {
+        _open.Push(opened);
+        return opened;
+    }
+}

@@ -1,0 +1,55 @@
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Vitals;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>
+/// Whoever looks on while a process of a cluster runs. This one only passes lines on. The command line has one with a console, a page
+/// and a parent.
+/// </summary>
+internal class ProcessObserver(Action<string>? tell = null)
+{
+    /// <summary>Done when a parent ends the run, and with it all processes at once.</summary>
+    public virtual Task Parent { get; } = Task.Delay(Timeout.Infinite);
+
+    /// <summary>Whether the operating system's process ends with the run, so that nobody needs to wait for threads and ports to be freed.</summary>
+    public virtual bool EndsProcess => false;
+
+    /// <summary>Makes traces of exchanges; null makes none.</summary>
+    public virtual ExchangeTraces? Traces => null;
+
+    /// <summary>Takes each measurement of the common model; null keeps no model for that.</summary>
+    public Action<SiteSight>? Measured { get; init; }
+
+    /// <summary>Takes the names of the members whenever they are counted.</summary>
+    public Action<IReadOnlyList<string>> Members { get; init; } = _ => { };
+
+    /// <summary>Says a line that stays.</summary>
+    public virtual void Tell(string line) => tell?.Invoke(line);
+
+    /// <summary>Hears of every notice of the run, also of those that are not told.</summary>
+    public virtual void Note(string line) { }
+
+    /// <summary>Says what the process is doing now.</summary>
+    public virtual void Progress(string line) { }
+
+    /// <summary>Does work that reports its progress.</summary>
+    public virtual T Show<T>(Func<Action<string>, T> work) => work(Progress);
+
+    /// <summary>Asks whether to go on after the warnings of a site's guards, and throws if not.</summary>
+    public virtual void Confirm() { }
+
+    /// <summary>Sees the nodes before they get a host, and throws if they must not.</summary>
+    public virtual void Admit(NodeSetup setup) { }
+
+    /// <summary>A process that was given its nodes listens.</summary>
+    public virtual void Announce(ClusterHost host) => Tell($"{host.Name} listens at {host.Address}");
+
+    /// <summary>Follows a host, until the result is disposed of.</summary>
+    public virtual IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host) => null;
+
+    /// <summary>Hears at once that the host cannot go on.</summary>
+    public virtual void Fail(HostExit end) { }
+}

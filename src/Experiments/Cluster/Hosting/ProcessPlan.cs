@@ -1,0 +1,144 @@
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Trust;
+using Gossip.Methods.Messages;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>All that a process of a cluster is started with, checked and complete. No data have been read, and no port is open.</summary>
+/// <param name="Experiment">The experiment, on this process's device and with what its caller brings.</param>
+/// <param name="Options">The caller's options.</param>
+/// <param name="Name">The process's name.</param>
+/// <param name="Address">Where it listens, and whom it contacts first.</param>
+/// <param name="Security">What lets it in.</param>
+internal sealed record ProcessPlan(
+    Experiment Experiment,
+    GossipNodeOptions Options,
+    string Name,
+    SiteAddress Address,
+    ClusterSecurity Security
+)
+{
+    /// <inheritdoc cref="SiteRequest.Invitation"/>
+    public string? Invitation { get; init; }
+
+    /// <inheritdoc cref="SiteRequest.Data"/>
+    public string? Data { get; init; }
+
+    /// <summary>The folder for checkpoints that the user has named; null where they go with the results.</summary>
+    public string? KeptCheckpoints => Options.Checkpoint ?? (Experiment.Cluster.Checkpoint is { } path ? Experiment.Locate(path) : null);
+
+    public bool HasServer => Experiment.Profile.HasServer;
+
+    public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
+
+    /// <summary>The plan of a process that was given its nodes.</summary>
+    /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
+    public static ProcessPlan Of(Experiment experiment, GossipNodeOptions options)
+    {
+        if (options is { NodeText: "", Layout: null })
+            throw InputException.At(options.Place("nodes"), "nothing", "the numbers of the nodes to host, such as [0]");
+        if (OfSites(options) is { } setting)
+            throw InputException.At(options.Place(setting), "an option of a site", "an invitation as well, or no such option");
+        experiment = OwnParts.Into(OnCluster(experiment), options);
+        if (experiment.Runtime.IsVirtualCluster && !options.IsEndless)
+            throw experiment.Refusal("runtime.time", "real: only 'gossip cluster' drives a run in virtual time");
+        ClusterSecurity security = ClusterSecurity.Of(experiment, options.Security);
+        // A server's noise follows from the secret, so that a new leader repeats a round with the same noise.
+        if (security.SecondSecret is not null && experiment is { Privacy: not null, Profile.HasServer: true })
+            throw InputException.At(
+                options.Place("second-secret"),
+                "a second secret in a private run with a server",
+                "none: another secret could release a round twice"
+            );
+        SiteAddress address = AddressOf(options, options.Replicas, (seeds, host, outer) =>
+            new(seeds, host ?? "127.0.0.1", outer, options.Port)
+        );
+        experiment = options.WithParent ? experiment with { DeviceNotes = [] } : experiment;
+        return new(experiment, options, options.Name ?? $"n{options.NodeText}", address, security);
+    }
+
+    /// <summary>The address that some options give.</summary>
+    /// <param name="options">The options.</param>
+    /// <param name="usualSeeds">The seeds of options that name none.</param>
+    /// <param name="listening">Makes the address of a process that listens, from its seeds, its host and its public host.</param>
+    public static SiteAddress AddressOf(
+        GossipNodeOptions options,
+        IReadOnlyList<PeerAddress> usualSeeds,
+        Func<IReadOnlyList<PeerAddress>, string?, string?, SiteAddress> listening
+    )
+    {
+        IReadOnlyList<PeerAddress> seeds = options.Seeds is { } text ? PeerAddress.ParseAll(text, options.Place("seeds")) : usualSeeds;
+        _ = ProcessSettings.Port($"{options.Port}", options.Place("port"));
+        if (!options.OutboundOnly)
+            return listening(seeds, Host(options.Host, "host"), Host(options.PublicHost, "public-host"));
+        string? setting = options switch
+        {
+            { Host: not null } => "host",
+            { PublicHost: not null } => "public-host",
+            { Port: not 0 } => "port",
+            _ => null,
+        };
+        return SiteAddress.OutboundOnly(seeds, setting is null ? null : options.Place(setting));
+
+        string? Host(string? given, string name) => given is null ? null : PeerAddress.ParseHost(given, options.Place(name));
+    }
+
+    /// <summary>The process's nodes in a layout; null for a site, which the roster seats.</summary>
+    public NodeSetup.OwnOf? NodesIn(NodeAssignment? layout) =>
+        Invitation is not null ? null
+        : layout is null ? NodeSetup.NodesOf(Options.NodeText, Options.Place("nodes"))
+        : NodeSetup.NodesOf(layout, Options.Place("replicas"));
+
+    /// <summary>The options of its hosts, without nodes and listeners.</summary>
+    public HostOptions HostOptions(string? checkpoints, Ledger? ledger) =>
+        Address.OptionsOf(Name, Security) with
+        {
+            Layout = Options.Layout,
+            SiteNames = (Invitation is null ? null : SiteCount.GraphOf(Experiment))?.Names ?? [],
+            LanePort = Options.LanePort,
+            Insecure = Options.IsInsecure,
+            Float32 = !IsVirtual && (Experiment.Cluster.Float32 || Experiment.Messages is SinglePrecision),
+            Speeds = NodeSetup.Speeds(Experiment),
+            Screening = Experiment.Cluster.Screening ?? new(),
+            Epsilon = ofServer => ledger?.Epsilon(ofServer),
+            Spending = ledger?.Share(Experiment),
+            StableAfter = Experiment.Cluster.StableAfter,
+            CheckpointFolder = checkpoints,
+            CheckpointEvery = Experiment.Cluster.CheckpointEvery,
+            Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
+            LeastUnit = Experiment.Cluster.MinTimeScale,
+            IsUnattended = Options is { IsEndless: true, WithParent: false },
+            DivergenceAdvice = Families.Graphs.GraphDescription.CureOfDivergence(Experiment, problem: null),
+            EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,
+            Wall = Options.TimeProvider,
+        };
+
+    /// <summary>Some defaults depend on the runtime, so an experiment for another one is read again from its keys.</summary>
+    private static Experiment OnCluster(Experiment experiment)
+    {
+        if (experiment.Source is null || !ReferenceEquals(experiment, experiment.Source.AsRead))
+            throw new ArgumentException(
+                "expected an experiment as Experiment.Read, Parse or From returns it: members compare their keys, so change these instead",
+                nameof(experiment)
+            );
+        return experiment.Runtime.Kind == Settings.RuntimeSettings.Cluster
+            ? experiment
+            : experiment.With(Invitations.OnCluster("GossipNode"));
+    }
+
+    /// <summary>The first setting that only an invited site has; null for none.</summary>
+    private static string? OfSites(GossipNodeOptions options) =>
+        options switch
+        {
+            { Data: not null } => "data",
+            { MinCount: not null } => "min-count",
+            { Columns: not null } => "columns",
+            _ => null,
+        };
+}

@@ -1,0 +1,396 @@
+using System.Net;
+using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Federated.Live;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Virtual;
+using Gossip.Nodes.Vitals;
+using Gossip.Objectives;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>How a process has ended.</summary>
+/// <param name="Failure">Why it could not go on; null where it has finished, or was stopped.</param>
+/// <param name="Work">Its part in a study, with the result if there is one.</param>
+internal sealed record ProcessEnd(HostExit? Failure = null, SiteWork? Work = null)
+{
+    /// <summary>The code of a failure that is the user's mistake.</summary>
+    public const int BadInput = 2;
+}
+
+/// <summary>
+/// The three stages of a cluster process: it builds its nodes, hosts them, and ends. When another number of processes gives it other
+/// nodes, it leaves with those that it had, and goes through the stages again at the same address.
+/// </summary>
+/// <param name="plan">What the process is started with.</param>
+/// <param name="files">Its checkpoints and logs.</param>
+/// <param name="observer">Whoever looks on.</param>
+/// <param name="health">The state that its probes report.</param>
+/// <param name="stop">Makes it leave.</param>
+internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, ProcessObserver observer, Health health, CancellationToken stop)
+{
+    private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan s_movePatience = TimeSpan.FromSeconds(60);
+
+    /// <summary>How long a site whose table does not fit tries to tell the others.</summary>
+    private static readonly TimeSpan s_withdrawalPatience = TimeSpan.FromSeconds(20);
+
+    /// <summary>How long the last total of a study is given to reach the other members.</summary>
+    private static readonly TimeSpan s_linger = TimeSpan.FromSeconds(1.5);
+
+    private readonly Experiment _experiment = plan.Experiment;
+    private readonly GossipNodeOptions _asked = plan.Options;
+    private readonly Task _stopped = Task.WhenAny(observer.Parent, Task.Delay(Timeout.Infinite, stop));
+    private bool _isAnnounced;
+
+    /// <summary>Whether the process takes sums with the others. Else <c>gossip cluster</c> measures it from outside.</summary>
+    private bool IsSite => _experiment.Profile.EndsByItself || !(_asked.WithParent || plan.IsVirtual);
+
+    public async Task<ProcessEnd> Run()
+    {
+        bool hasFolder = _asked.Folder is not null || (_asked.WithParent && files.Checkpoints is not null);
+        if (!hasFolder && ((_experiment.Profile.EndsByItself && _asked.IsEndless) || _experiment.EachModel.Count > 0))
+            throw InputException.At(
+                _asked.Place("folder"),
+                "nothing",
+                $"a folder for the results: {_experiment.Method.Name} ends by itself"
+            );
+        HostOptions options = plan.HostOptions(files.Checkpoints?.Folder, files.Ledger) with
+        {
+            Notice = line => Notice(NoticeKind.General, line),
+            NoticeOfKind = Notice,
+            Record = files.Recorder is { } recorder ? recorder.Add : null,
+            Traces = observer.Traces,
+        };
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            if (options.Layout is { } layout && layout.Replica >= layout.Replicas)
+                return await StandBy($"process {layout.Replica} of {layout.Replicas} has no nodes; standing by");
+            (ProcessEnd end, HostOptions? next) = await Live(options, isFirst);
+            if (next is null)
+                return end;
+            options = next;
+        }
+    }
+
+    /// <summary>Goes through the stages once. Returns the options of the next time, where the process goes on with other nodes.</summary>
+    private async Task<(ProcessEnd End, HostOptions? Next)> Live(HostOptions options, bool isFirst)
+    {
+        using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        Lobby lobby = new(options, health, Announce);
+        using Site? site = IsSite ? new(_experiment, RequestOf(options, lobby, building.Token)) : null;
+        Task<NodeSetup> built = OnOwnThread(() => observer.Show(progress => Build(options.Layout, site, progress, building.Token)));
+        ClusterHost? host = null;
+        try
+        {
+            Task first = await Task.WhenAny(built, _stopped, lobby.Ended, EndOf(site));
+            if (!built.IsCompletedSuccessfully)
+                return (await GiveUp(lobby, first), null);
+            NodeSetup setup = built.Result;
+            if (isFirst)
+                Introduce(setup, site);
+            if (site is { WasOver: true } && lobby.Host is null)
+            {
+                await site.WriteAgain();
+                return (new(Work: site.Work), null);
+            }
+
+            options = options with { Site = site?.State };
+            CheckpointTransfer? transfer = await Fetch(options, setup);
+            host = NeedsHost(setup, site) ? await Start(options, setup, lobby.Host) : lobby.Host!;
+            Connect(host, setup, site, transfer);
+            await using IAsyncDisposable? watching = observer.Watch(setup, options, host);
+            TimeSpan saving =
+                ClusterClient.TimeFor((long)setup.OwnNodes.Count * DimensionOf(setup)) + (transfer?.Patience ?? TimeSpan.Zero);
+            HostExit? exit = await End(host, site, saving);
+
+            if (exit?.Next is { } layout && !stop.IsCancellationRequested)
+                return (new(), options with { Layout = layout, Known = host.Known, Port = host.Address.Port });
+            if (FailureIn(exit) is null && site?.Request.Ends != true)
+                observer.Tell("left");
+            return (new(FailureIn(exit), site?.Work), null);
+        }
+        finally
+        {
+            await building.CancelAsync();
+            await Free(built, () => host ?? lobby.Host);
+        }
+    }
+
+    private SiteRequest RequestOf(HostOptions options, Lobby lobby, CancellationToken building)
+    {
+        NodeSetup.OwnOf? given = plan.NodesIn(options.Layout);
+        string? said = plan.HasServer && _experiment.Clients.Count is { } clients ? $"there are {clients} clients" : null;
+        return new(plan.Name, options.Notice, observer.Progress)
+        {
+            Out = _asked.Folder ?? (_asked.WithParent ? Path.Combine(files.Checkpoints!.Folder, plan.Name) : null),
+            Ends = !_asked.IsEndless || _asked.WithParent,
+            WithParent = _asked.WithParent,
+            Checkpoints = files.Checkpoints,
+            Ledger = files.Ledger,
+            Invitation = plan.Invitation,
+            Data = plan.Data,
+            Given = given is null ? null : all => given(all, said),
+            Enter = lobby.Enter,
+            Measured = observer.Measured,
+            Members = observer.Members,
+            Wall = _asked.TimeProvider,
+            Stop = building,
+        };
+    }
+
+    /// <summary>Builds the nodes on the calling thread. Where its own data do not suffice, the site first joins the others in the lobby.</summary>
+    private NodeSetup Build(NodeAssignment? layout, Site? site, Action<string> progress, CancellationToken building)
+    {
+        NodeSetup.Refuse(_experiment, files.Ledger);
+        bool isInvited = site?.Others is { IsInvited: true };
+        SetupOptions setup = new()
+        {
+            Folder = _asked.Plans,
+            Log = observer.Tell,
+            Told = progress,
+            Ledger = files.Ledger,
+            Guards = _asked.Guards,
+            Advises = !_asked.WithParent,
+            Secret = plan.Security.Secret,
+            Sites = site?.Others,
+            Parsed = isInvited ? new() : null,
+            Stop = building,
+        };
+        bool isChecked = false;
+        try
+        {
+            // A site finds the mistakes of its own table before it waits for anybody.
+            SiteTable? table = isInvited ? Describe(site!, setup.Reading) : null;
+            isChecked = true;
+            Admit(table, site);
+            NodeSetup built = NodeSetup.Of(_experiment, plan.NodesIn(layout) ?? ((_, _) => site!.Others!.Own), setup);
+            setup.Parsed?.Clear();
+            site?.State.Roster = site.Others?.Seats;
+            if (!NeedsHost(built, site))
+                site!.Begin(built);
+            return built;
+        }
+        catch (InputException mistake) when (isInvited && !site!.WasOver && HasTable && (!isChecked || mistake.Column is not null))
+        {
+            // The others hear the column, and none of its values.
+            string trouble =
+                mistake.Column is { } column && _asked.Guards.MayLeave(column)
+                    ? $"its table has a problem with column '{column}'"
+                    : "its table cannot be used";
+            progress("telling the other sites why this one cannot take part");
+            site.Withdraw(trouble).Wait(s_withdrawalPatience, building);
+            throw;
+        }
+    }
+
+    private bool HasTable => File.Exists(plan.Data) || GivenRows.IsName(plan.Data);
+
+    /// <summary>A study that goes on tells no names again, so one of an earlier release needs no <c>--allow-ids</c>.</summary>
+    private SiteTable Describe(Site site, ReadOptions reading) =>
+        SiteTable.Describe(_experiment, plan.Name, plan.Data, _asked.Guards with { HasToldRows = site.HasToldRows }, reading);
+
+    /// <summary>Applies the site's guards. Their refusals name no <see cref="InputException.Column"/>, so no other site hears of them.</summary>
+    private void Admit(SiteTable? table, Site? site)
+    {
+        if (table?.Refusal is { } refusal)
+            throw refusal;
+        if (table is not { Warnings.Count: > 0 } || site!.HasToldRows)
+            return;
+        foreach (string warning in table.Warnings)
+            observer.Tell($"warning: {warning}");
+        observer.Confirm();
+    }
+
+    /// <summary>Leaves the lobby without nodes, because of the task that has ended first.</summary>
+    private async Task<ProcessEnd> GiveUp(Lobby lobby, Task first)
+    {
+        if (lobby.Host is { } host)
+            await Within(s_endPatience, host.Stop());
+        if (_stopped.IsCompleted)
+            return new();
+        await first;
+        return new(Told(await lobby.Ended));
+    }
+
+    /// <summary>Says what the user should know before the first training.</summary>
+    private void Introduce(NodeSetup setup, Site? site)
+    {
+        if (_asked.WithParent)
+            DeviceServer.Offer(setup);
+        // A parent has printed all notes, but it opens no device.
+        foreach (string note in setup.Warnings.Where(note => _experiment.DeviceNotes?.Contains(note) ?? true))
+            observer.Tell($"note: {note}");
+        if (site is { Request.Ends: false })
+            observer.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
+        if (site is { WasOver: true })
+            observer.Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
+    }
+
+    /// <summary>Fetches the checkpoints that other processes have of these nodes.</summary>
+    private async Task<CheckpointTransfer?> Fetch(HostOptions options, NodeSetup setup)
+    {
+        observer.Admit(setup);
+        ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
+        CheckpointTransfer? transfer = CheckpointTransfer.Of(options, digest, setup.OwnNodes, DimensionOf(setup));
+        if (transfer is not null)
+            await transfer.FetchOwn();
+        return transfer;
+    }
+
+    /// <summary>Starts the host for the nodes' kind of run, in the place of the lobby if there is one.</summary>
+    private async Task<ClusterHost> Start(HostOptions options, NodeSetup setup, LobbyHost? lobby)
+    {
+        Handover? place = lobby is null ? null : await lobby.Yield();
+        HostOptions own = options with { Nodes = setup.OwnNodes, NameOf = setup.NameOf, Handover = place };
+        if (setup.Federated is { Federation.Graph: not null } servers)
+            return await NeighbourhoodHost.Start(servers, setup.OwnNodes, own);
+        if (setup.Federated is { } federation)
+            return await FederatedHost.Start(federation, setup.OwnNodes, own, files.Updates?.Recording);
+        if (setup.Virtual is not { } all)
+            return await LiveHost.Start(setup.Live!, setup.Own, own);
+        int threads = _experiment.Runtime.ThreadsEach(all.Nodes);
+        return await VirtualHost.Start(all, setup.Own, own, new(threads, _experiment.Actors.NodesPerActor ?? 0));
+    }
+
+    /// <summary>Lets the probes, the visitors and the study reach a host.</summary>
+    private void Connect(ClusterHost host, NodeSetup setup, Site? site, CheckpointTransfer? transfer)
+    {
+        if (host is ProcessHost live)
+        {
+            setup.ForgetStarts();
+            health.Watch(live);
+            RequestChannel.Open(live, request => ModelExport.Answer(setup.Model!, request));
+            transfer?.Open(live);
+            site?.Begin(setup, live);
+        }
+        else
+            health.Trust();
+        files.Ledger?.Exhausted = () => ((ProcessHost)host).Hold(Trust.Ledger.Spent);
+        Announce(host);
+    }
+
+    /// <summary>Waits for a reason to end, and stops the host. Returns the host's own reason, if it had one.</summary>
+    private async Task<HostExit?> End(ClusterHost host, Site? site, TimeSpan saving)
+    {
+        Task study = EndOf(site);
+        await Task.WhenAny(host.Ended, _stopped, study);
+        HostExit? end = host.Ended.IsCompletedSuccessfully ? host.Ended.Result : null;
+        Told(end);
+        bool moves = end?.Next is not null;
+        health.Wait(moves ? "it is switching to other nodes" : "it is leaving");
+        if (study.IsCompleted)
+            await Task.Delay(s_linger, _asked.TimeProvider, CancellationToken.None);
+        bool withAll = observer.Parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully;
+        await Within((moves ? s_movePatience : s_endPatience) + saving, moves ? host.DisposeAsync().AsTask() : host.Stop(withAll));
+        if (study.IsFaulted)
+            await study;
+        return end;
+    }
+
+    /// <summary>Ends the nodes' programs, and frees the port and the threads. A builder that is still at work may yet open the lobby.</summary>
+    private async Task Free(Task<NodeSetup> built, Func<ClusterHost?> host)
+    {
+        if (!observer.EndsProcess)
+            await Within(s_endPatience, FreeHost());
+        if (built.IsCompletedSuccessfully)
+            built.Result.Release();
+
+        async Task FreeHost()
+        {
+            await Task.WhenAny(built);
+            if (host() is { } open)
+                await open.DisposeAsync();
+        }
+    }
+
+    private async Task<ProcessEnd> StandBy(string reason)
+    {
+        health.StandBy(reason);
+        observer.Tell(reason);
+        await _stopped;
+        return new();
+    }
+
+    /// <summary>Says once where the process listens.</summary>
+    private void Announce(ClusterHost host)
+    {
+        if (_isAnnounced)
+            return;
+        _isAnnounced = true;
+        (string name, HostOptions options) = (plan.Name, host.Options);
+        bool isLoopback = IPAddress.TryParse(host.Address.Host, out IPAddress? address) && IPAddress.IsLoopback(address);
+        if (plan.Invitation is null)
+            observer.Announce(host);
+        else if (options.OutboundOnly)
+            observer.Tell($"{name} listens on nothing, and is called through the members that do");
+        else
+            observer.Tell($"{name} listens at {host.Address}{(isLoopback ? "; only sites on this machine can reach that address" : "")}");
+        if (options is { Port: > 0, LanePort: > 0 })
+            observer.Tell($"note: the data port {options.LanePort} is not used; port {options.Port} carries all traffic");
+        if (options.Certificate is { IsShared: false } certificate && !certificate.Bears(name))
+            observer.Tell(
+                $"note: the certificate does not bear the name '{name}', so this process does not check the names of listening members"
+            );
+    }
+
+    private void Notice(NoticeKind kind, string line)
+    {
+        // A site says by name who is there. Its nodes' words on members, pauses and connections would only repeat that.
+        if (plan.Invitation is null || kind == NoticeKind.General)
+            observer.Tell(line);
+        observer.Note(line);
+    }
+
+    /// <summary>The failure in a host's end, of which the observer has then heard; null for none.</summary>
+    private HostExit? Told(HostExit? end)
+    {
+        if (FailureIn(end) is { } failure)
+            observer.Fail(failure);
+        return FailureIn(end);
+    }
+
+    /// <summary>Waits for some work, but not for longer than the patience lasts.</summary>
+    private async Task Within(TimeSpan patience, Task work) =>
+        await work.WaitAsync(patience, _asked.TimeProvider, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    /// <summary>Fits, peers and finished studies stay in the lobby.</summary>
+    private static bool NeedsHost(NodeSetup setup, Site? site) => setup.InLobby is null && site is not { WasOver: true };
+
+    private static HostExit? FailureIn(HostExit? end) => end is { Code: not 0 } ? end : null;
+
+    private static int DimensionOf(NodeSetup setup) => setup.Model?.Dimension ?? 0;
+
+    private static Task EndOf(Site? site) => site?.Ended ?? Task.Delay(Timeout.Infinite);
+
+    private static Task<T> OnOwnThread<T>(Func<T> work) =>
+        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    /// <summary>The host of a process that needs the other members before it has nodes. It opens when the site first asks for it.</summary>
+    private sealed class Lobby(HostOptions options, Health health, Action<ClusterHost> announce)
+    {
+        private readonly TaskCompletionSource<LobbyHost> _entered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        /// <summary>Null until it is open.</summary>
+        public LobbyHost? Host => _entered.Task.IsCompleted ? _entered.Task.Result : null;
+
+        public Task<HostExit> Ended => field ??= _entered.Task.ContinueWith(lobby => lobby.Result.Ended, TaskScheduler.Default).Unwrap();
+
+        /// <summary>Opens it, with some of so many nodes. Blocks the calling thread.</summary>
+        public LobbyHost Enter(Site site, IReadOnlyList<int> nodes, int all)
+        {
+            HostOptions waiting = options.For(all, Math.Max(1, nodes.Count), 0) with { Nodes = nodes, Site = site.State };
+            LobbyHost host = LobbyHost.Start(waiting, all, site.Digest).GetAwaiter().GetResult();
+            health.StandBy("it is setting the run up with the other processes");
+            announce(host);
+            _entered.SetResult(host);
+            return host;
+        }
+    }
+}

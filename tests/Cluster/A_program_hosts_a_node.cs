@@ -1,0 +1,352 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Net;
+using System.Net.Sockets;
+using Akka.Actor;
+using Gossip.Core;
+using Gossip.Experiments;
+using Gossip.Objectives;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+using static TorchSharp.torch;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>All members here are in the test's process, except those that <see cref="Lab"/> starts.</summary>
+public sealed class A_program_hosts_a_node : IDisposable
+{
+    private const string OwnObjectives = "problem: { loss: process, command: given }\n";
+    private const string Pair = OwnObjectives + "graph: complete:2\n";
+    private const string Endless = "stop: { time: 1e9 }";
+
+    private readonly Lab _lab = new();
+    private readonly ConcurrentQueue<string> _notices = [];
+    private readonly int _port = FreePort();
+    private readonly TextWriter _out = Console.Out;
+    private readonly TextWriter _error = Console.Error;
+    private readonly StringWriter _console = new();
+
+    public A_program_hosts_a_node()
+    {
+        Console.SetOut(_console);
+        Console.SetError(_console);
+    }
+
+    private static CancellationToken Never => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        Console.SetOut(_out);
+        Console.SetError(_error);
+        _lab.Dispose();
+        _console.ToString().ShouldBeEmpty();
+        _console.Dispose();
+    }
+
+    [Theory]
+    [InlineData("graph: complete:2\nstop: { error: 1e-12 }", 1e-5)]
+    [InlineData("graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.02 }\nstop: { time: 400 }", 0.15)]
+    [InlineData("clients: 2\nmethod: fedavg\nstop: { error: 1e-12 }", 1e-5)]
+    public async Task With_its_own_objective_beside_its_own_actor_system(string keys, double tolerance)
+    {
+        using ActorSystem own = ActorSystem.Create("gossip", "akka { loglevel = OFF, stdout-loglevel = OFF }");
+        Experiment experiment = Parse(OwnObjectives + keys);
+        TrainingResult[] results = await Ends(Member(experiment, 0), Member(experiment, 1));
+        results[0].Parameters.ShouldBe([2.0 / 3, 4.0 / 3], tolerance);
+        results[1].Parameters.ShouldBe(results[0].Parameters);
+        results[0].Measurements.Count.ShouldBeGreaterThan(1);
+        own.WhenTerminated.IsCompleted.ShouldBeFalse();
+        using TcpListener again = new(IPAddress.Loopback, _port);
+        again.Start();
+    }
+
+    [Fact]
+    public async Task Reads_it_while_it_runs_and_goes_on_after_a_stop()
+    {
+        Experiment experiment = Parse(Pair + Endless);
+        using GossipNode first = Member(experiment, 0);
+        using GossipNode second = Member(experiment, 1, options => options with { Folder = _lab["second"] });
+        using CancellationTokenSource stop = new();
+        (first.Members.Count, first.Progress, first.Parameters.Count).ShouldBe((0, null, 0));
+        _ = first.RunAsync(Never);
+        Task leaving = second.RunAsync(stop.Token);
+        Until(() => first.Parameters is [var x, _] && Math.Abs(x - 2.0 / 3) < 1e-6);
+        first.Members.ShouldBe(["n0", "n1"], ignoreOrder: true);
+        first.Progress!.Value.ShouldBe(5.0 / 6, 1e-5);
+        await stop.CancelAsync();
+        await Should.ThrowAsync<OperationCanceledException>(leaving);
+        Until(() => first.Members.Count == 1);
+        double time = first.Progress.Time;
+
+        using GossipNode again = Member(experiment, 1, options => options with { Folder = _lab["second"] });
+        _ = again.RunAsync(Never);
+        Until(() => again.Progress?.Time > time);
+        _notices.ShouldContain(line => line.StartsWith("node 1 resumes from its checkpoint", StringComparison.Ordinal));
+        await Leave(first, again);
+    }
+
+    /// <summary>With all files, <c>gossip node</c> asks nobody. With only its own, it learns L from the others.</summary>
+    [FullTheory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task With_arrays_beside_gossip_node(bool hasAllFiles)
+    {
+        int[] own = [7, 4, 5, 6];
+        GivenRows[] rows = [.. own.Select(RowsOf)];
+        foreach (int node in hasAllFiles ? [] : own)
+            File.Delete(_lab[$"shards/node-{node:00}.csv"]);
+        _lab.Write("run.yaml", "problem: { loss: least-squares, data: shards, l2: 4 }\ngraph: exponential:8\nstop: { error: 1e-12 }\n");
+        Running command = _lab.Start("node", "run.yaml", "--nodes", "0-3", "--port", $"{_port}", "--out", "out");
+        TrainingResult result = (await Ends(new GossipNode(Experiment.Read(_lab["run.yaml"]), Options(own) with { Rows = rows })))[0];
+        command.Code().ShouldBe(0, command.Said);
+        Lab.Distance(
+                [
+                    [.. result.Model!.Terms[0].Coefficients],
+                ],
+                Enumerable.Range(0, Lab.Nodes)
+            )
+            .ShouldBeLessThan(1e-5);
+        result.Summary.Digest.ShouldBe(_lab.Summary("out")["digest"]!.GetValue<string>());
+    }
+
+    [FullFact]
+    public async Task By_an_invitation_beside_gossip_join()
+    {
+        _lab.Write("fit.yaml", "problem: { loss: least-squares, l2: 4 }\nmethod: newton\ngraph: complete:2\n");
+        _lab.Start("invite", "fit.yaml", "--seeds", $"127.0.0.1:{_port}", "--out", "fit.invitation").Code().ShouldBe(0);
+        Running command = _lab.Start("join", "fit.invitation", "--data", "shards/node-00.csv", "--name", "a", "--port", $"{_port}");
+        GossipNodeOptions options = new()
+        {
+            Name = "b",
+            Rows = [RowsOf(1)],
+            Folder = _lab["b"],
+        };
+        TrainingResult result = (await Ends(GossipNode.Invited(_lab["fit.invitation"], options)))[0];
+        command.Code().ShouldBe(0, command.Said);
+        Lab.Distance(
+                [
+                    [.. result.Model!.Terms[0].Coefficients],
+                ],
+                [0, 1]
+            )
+            .ShouldBeLessThan(1e-8);
+        File.ReadAllText(_lab["b/model.json"]).ShouldBe(File.ReadAllText(_lab["runs/fit/model.json"]));
+    }
+
+    /// <summary>A linear layer with the squared error is least squares, whose optimum the lab knows.</summary>
+    [FullTheory]
+    [InlineData("graph: complete:2\nmethod: dadao")]
+    [InlineData("clients: 2\nmethod: { name: fedavg, local: { step-size: 0.05, steps: 1 } }")]
+    public async Task With_a_module_and_a_loss(string keys)
+    {
+        string problem = "{ loss: torch, data: given, module: given, returns: loss, dtype: float64, l2: 4, mu: 4, l: 10, batch: full }";
+        Experiment experiment = Parse($"problem: {problem}\n{keys}\nstop: {{ time: 200 }}");
+        GossipNode WithModule(int node) =>
+            new(
+                experiment,
+                Options(node) with
+                {
+                    Rows = [RowsOf(node)],
+                    Module = () => nn.Linear(Lab.Dimension, 1, hasBias: false),
+                    Loss = (outputs, targets) => (outputs.squeeze(1) - targets).square(),
+                }
+            );
+        TrainingResult[] results = await Ends(WithModule(0), WithModule(1));
+        Lab.Distance(
+                [
+                    [.. results[0].Parameters],
+                ],
+                [0, 1]
+            )
+            .ShouldBeLessThan(1e-4);
+    }
+
+    [FullFact]
+    public async Task Is_refused_by_name_if_its_objective_does_not_fit_the_others()
+    {
+        Experiment experiment = Parse(OwnObjectives + "graph: complete:3\n" + Endless);
+        using GossipNode first = Member(experiment, 0);
+        using GossipNode second = Member(experiment, 1);
+        _ = Task.WhenAll(first.RunAsync(Never), second.RunAsync(Never));
+        Until(() => first.Members.Count == 2);
+        GossipNode wide = Member(experiment, 2, options => options with { Name = "wide", Objectives = [new Bowl(2) { Dimension = 3 }] });
+        (await Should.ThrowAsync<InputException>(Ends(wide))).Message.ShouldMatch("^wide has .* a model of another size than n[01];");
+        first.Progress.ShouldBeNull();
+        await Leave(first, second);
+    }
+
+    [Fact]
+    public async Task Hears_of_a_gradient_that_throws()
+    {
+        GossipNodeOptions options = Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(1) { Throws = true }] };
+        RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(new GossipNode(Parse(Pair + Endless), options)));
+        failure.Message.ShouldBe("node 1: its gradient failed: FormatException: a mistake");
+    }
+
+    [Fact]
+    public async Task Gives_up_on_absent_members_by_its_own_clock()
+    {
+        FakeTimeProvider wall = new();
+        using GossipNode alone = Member(Parse(Pair + "cluster: { wait-to-start: 86400 }"), 0, options =>
+            options with
+            {
+                TimeProvider = wall,
+            }
+        );
+        Task run = alone.RunAsync(Never);
+        Until(() => alone.Members.Count == 1);
+        Until(() =>
+        {
+            wall.Advance(TimeSpan.FromHours(1));
+            return run.IsCompleted;
+        });
+        (await Should.ThrowAsync<RunFailedException>(run)).Message.ShouldStartWith("only 1 of 2 sites are present after");
+    }
+
+    [Fact]
+    public void Tells_each_mistake_in_one_line()
+    {
+        Experiment rows = Parse("problem: { loss: logistic, data: given, l2: 1 }\ngraph: complete:2");
+        GivenRows table = new(
+            [
+                [1, 2],
+                [3, 4],
+            ],
+            [0, 1]
+        );
+        Refusal(rows, Options()).ShouldStartWith("Nodes: found nothing");
+        Refusal(rows, Options(0, 1) with { Rows = [table] }).ShouldBe("Rows: found 1, expected 2, one for each node of this process");
+        Refusal(
+                rows,
+                Options(1) with
+                {
+                    Rows =
+                    [
+                        table with
+                        {
+                            Features =
+                            [
+                                [1, 2],
+                                [3],
+                            ],
+                        },
+                    ],
+                }
+            )
+            .ShouldBe("the given rows of node 1, record 2: found 1 features, expected 2, as in the first row");
+        Refusal(rows, Options(1) with { Rows = [table with { Targets = [0, double.PositiveInfinity] }] }).ShouldContain("a finite number");
+        Refusal(rows, Options(0) with { Objectives = [new Bowl(0)] }).ShouldContain("{ loss: process, command: given }");
+        Refusal(rows, Options(0) with { Module = () => nn.Linear(1, 1) }).ShouldContain("{ loss: torch, module: given }");
+        Refusal(Parse(Pair), Options(0) with { Objectives = [new Bowl(-3)] }).ShouldStartWith("Objectives[0]: found Mu -2 and L -2");
+        Refusal(Parse(Pair), Options(0) with { Port = 70000 }).ShouldStartWith("Port: found '70000'");
+        Should.Throw<ArgumentException>(() => new GossipNode(rows with { Seed = 2 }, Options(0)));
+
+        static string Refusal(Experiment experiment, GossipNodeOptions options) =>
+            Should.Throw<InputException>(() => new GossipNode(experiment, options)).Message;
+    }
+
+    [Fact]
+    public async Task As_two_hosted_services_with_a_log_and_a_health_check()
+    {
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Logging.AddProvider(new Lines(_notices));
+        foreach (int node in Enumerable.Range(0, 2))
+            builder.Services.AddGossipNode(Parse(Pair + Endless), Options(node) with { Objectives = [new Bowl(node)], Notice = null });
+        using IHost host = builder.Build();
+        HealthCheckService checks = host.Services.GetRequiredService<HealthCheckService>();
+        HealthReportEntry Health() => checks.CheckHealthAsync(Never).GetAwaiter().GetResult().Entries["gossip"];
+        Health().Status.ShouldBe(HealthStatus.Degraded);
+        await host.StartAsync(Never);
+        GossipNode[] nodes = [.. host.Services.GetServices<GossipNode>()];
+        Until(() => Health().Status == HealthStatus.Healthy && nodes[1].Parameters is [var x, _] && Math.Abs(x - 2.0 / 3) < 1e-6);
+        await host.StopAsync(Never);
+        nodes.ShouldAllBe(node => node.Completion.IsCanceled);
+        Health().Description.ShouldBe("n0: it has left; n1: it has left");
+        _notices.ShouldContain($"Gossip.Experiments.GossipNode n0: n0 listens at 127.0.0.1:{_port}");
+    }
+
+    private static int FreePort()
+    {
+        using TcpListener listener = new(IPAddress.Loopback, 0);
+        listener.Start();
+        return ((IPEndPoint)listener.LocalEndpoint).Port;
+    }
+
+    private static async Task Leave(params GossipNode[] nodes)
+    {
+        Array.ForEach(nodes, node => node.Dispose());
+        await Should.ThrowAsync<OperationCanceledException>(Task.WhenAll(nodes.Select(node => node.Completion)));
+    }
+
+    private static Task<TrainingResult[]> Ends(params GossipNode[] nodes) =>
+        Task.WhenAll(nodes.Select(node => node.RunAsync(Never))).WaitAsync(Effort.Patience(20), Never);
+
+    private Experiment Parse(string text) => Experiment.Parse(text, _lab["own.yaml"]);
+
+    private void Until(Func<bool> holds) => Wait.Until(holds, 20, () => string.Join('\n', _notices));
+
+    private GossipNodeOptions Options(params int[] nodes) =>
+        new()
+        {
+            Nodes = nodes,
+            Seeds = $"127.0.0.1:{_port}",
+            Port = nodes is [0, ..] ? _port : 0,
+            Notice = _notices.Enqueue,
+        };
+
+    private GossipNode Member(Experiment experiment, int node, Func<GossipNodeOptions, GossipNodeOptions>? change = null)
+    {
+        GossipNodeOptions options = Options(node) with { Objectives = [new Bowl(node)] };
+        return new(experiment, change?.Invoke(options) ?? options);
+    }
+
+    private GivenRows RowsOf(int node)
+    {
+        string[][] lines = [.. File.ReadLines(_lab[$"shards/node-{node:00}.csv"]).Select(line => line.Split(','))];
+        double[][] rows =
+        [
+            .. lines[1..].Select(cells => Array.ConvertAll(cells, cell => double.Parse(cell, CultureInfo.InvariantCulture))),
+        ];
+        return new([.. rows.Select(row => row[..^1])], [.. rows.Select(row => row[^1])]) { Columns = lines[0] };
+    }
+
+    /// <summary>(1 + i)/2 · |x − (i, 2i)|². Its gradient carelessly fills the padding too.</summary>
+    private sealed class Bowl(int node) : IObjective
+    {
+        public int Dimension { get; init; } = 2;
+
+        public bool Throws { get; init; }
+
+        public double Mu => 1 + node;
+
+        public double L => 1 + node;
+
+        public double Value(ReadOnlySpan<double> x) => L / 2 * (Math.Pow(x[0] - node, 2) + Math.Pow(x[1] - 2 * node, 2));
+
+        public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+        {
+            if (Throws && draw > 3)
+                throw new FormatException("a mistake");
+            for (int k = 0; k < gradient.Length; k++)
+                gradient[k] = L * (x[k] - (k + 1) * node);
+        }
+    }
+
+    private sealed class Lines(ConcurrentQueue<string> lines, string category = "") : ILoggerProvider, ILogger
+    {
+        public ILogger CreateLogger(string categoryName) => new Lines(lines, categoryName);
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(LogLevel level, EventId id, TState state, Exception? error, Func<TState, Exception?, string> format) =>
+            lines.Enqueue($"{category} {format(state, error)}");
+
+        public void Dispose() { }
+    }
+}
