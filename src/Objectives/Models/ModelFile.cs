@@ -15,6 +15,8 @@ public static class ModelFile
 {
     private const string Expected = "model.json of a run";
 
+    /// <summary>The key by which a Cox model records <see cref="ModelFormula.EditionOfR"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
+    private const string TiesNearTimes = "ties_near_times";
 
     /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, or the formula of the third.</summary>
     private const int Plain = 1, Gated = 2, WithFormula = 3;
@@ -40,8 +42,7 @@ public static class ModelFile
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
         json["preparation"] = PreparationOf(features, names);
-        // from this edition on, near times are tied, with or without a formula
-        if (model.Loss is CoxLoss && features.Reading.Edition >= ModelFormula.EditionOfR) json["preparation"]!["reading"] = ModelFormula.EditionOfR;
+        if (model.Loss is CoxLoss && features.Reading.Edition >= ModelFormula.EditionOfR) json["preparation"]![TiesNearTimes] = true;
         return json.ToJsonString(s_options) + "\n";
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
@@ -114,7 +115,9 @@ public static class ModelFile
                 AdmitsProportions = (bool?)preparation?["admits_proportions"] == true,
                 FirstIndex = (int?)preparation?["first_index"],
                 Encoding = (string?)preparation?["encoding"],
-                Edition = preparation is null ? ColumnOptions.LatestEdition : (int?)preparation["reading"] ?? 1,
+                Edition = preparation is null ? ColumnOptions.LatestEdition
+                    : (bool?)preparation[TiesNearTimes] == true ? ModelFormula.EditionOfR
+                    : (int?)preparation["reading"] ?? 1,
             },
         };
 
