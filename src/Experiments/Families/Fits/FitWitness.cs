@@ -44,7 +44,7 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         if (Descriptives.Count > 0)
             folder.Write(RunFolder.Descriptives, FirstTable());
         if (HasTerm)
-            folder.Write(RunFolder.Coefficients, Coefficient.Writer(setup.CoefficientsOf(result.X), each => each));
+            folder.Write(RunFolder.Coefficients, WithStrata(setup.CoefficientsOf(result.X), Coefficient.Columns<Coefficient>(each => each)));
         else if (_facts.Coefficients.Count > 0)
             folder.Write(RunFolder.Coefficients, Table());
         if (result.Covariance is { } covariance)
@@ -133,8 +133,12 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         bool IsKnown(int k) => all[k] is { StandardError: not null } or { State: FitCoefficient.Reference };
     }
 
+    /// <summary>A table of coefficients. That of Cox's model names its strata in a last column.</summary>
+    private Action<TextWriter> WithStrata<T>(IEnumerable<T> rows, params TableColumn<T>[] columns) =>
+        TableColumn<T>.Writer(rows, _facts.StrataText is { } strata ? [.. columns, TableColumn<T>.Text("strata", _ => strata)] : columns);
+
     private Action<TextWriter> Table() =>
-        TableColumn<FitCoefficient>.Writer(
+        WithStrata(
             _facts.Coefficients,
             TableColumn<FitCoefficient>.Text("feature", each => each.Label),
             TableColumn<FitCoefficient>.Number("coefficient", each => each.Estimate),

@@ -12,8 +12,11 @@ namespace Gossip.Experiments.Constraints;
 internal sealed record Coefficient(string Name, double Scaled, double Value)
 {
     /// <summary>What writes a CSV file with a coefficient in each row, after some other columns.</summary>
-    public static Action<TextWriter> Writer<T>(IEnumerable<T> rows, Func<T, Coefficient> of, params IEnumerable<TableColumn<T>> before) => TableColumn<T>.Writer(rows,
-        [.. before, TableColumn<T>.Text("feature", row => of(row).Name), TableColumn<T>.Number("coefficient", row => of(row).Value), TableColumn<T>.Number("scaled", row => of(row).Scaled)]);
+    public static Action<TextWriter> Writer<T>(IEnumerable<T> rows, Func<T, Coefficient> of, params IEnumerable<TableColumn<T>> before) => TableColumn<T>.Writer(rows, [.. before, .. Columns(of)]);
+
+    /// <summary>The columns of a coefficient in a CSV file.</summary>
+    public static TableColumn<T>[] Columns<T>(Func<T, Coefficient> of) =>
+        [TableColumn<T>.Text("feature", row => of(row).Name), TableColumn<T>.Number("coefficient", row => of(row).Value), TableColumn<T>.Number("scaled", row => of(row).Scaled)];
 
     /// <summary>All of a model x, without intercepts.</summary>
     public static Coefficient[] Of(Problem problem, double[] x) =>
