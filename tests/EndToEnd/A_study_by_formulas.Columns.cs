@@ -97,6 +97,7 @@ public sealed partial class A_study_by_formulas
     [InlineData("site and sex", " + strata(sex)", "problem.data=tables")]
     [InlineData("stage", "", "problem.client-column=stage")]
     [InlineData("none", "")]
+    [InlineData("stage", " + strata(stage)", "problem.regulariser.l1=0.001")]
     public void Names_the_strata_of_every_Cox_table(string strata, string term, params string[] changes)
     {
         WritePooledTable();
@@ -106,6 +107,7 @@ public sealed partial class A_study_by_formulas
         said.ShouldContain($"Strata: {strata} (");
         said.ShouldContain(strata == "none" ? "the pooled fit in" : $"the pooled fit, stratified by {strata}, in");
         _shell.Read("out/report.html").ShouldContain($"Strata</th><td><span class=\"value\">{strata}<");
+        Rows("out/coefficients.csv").ShouldHaveSingleItem()["strata"].ShouldBe(strata);
     }
 
     [Theory]
@@ -132,16 +134,48 @@ public sealed partial class A_study_by_formulas
         _shell.ShouldRefuse($"column 'died' ({classes})…recode the column at graz", _shell.Inside, Arguments(formula, changes));
     }
 
-    [Fact]
-    public void Stops_a_site_that_counts_three_codes_from_one_unless_the_missing_code_may_be_a_rare_one()
+    /// <summary>The rows take their codes in turn. At graz, the rows from the sixth on first take one stray code each.</summary>
+    [Theory]
+    [InlineData("0 1 2", "1 2 3", "", "0, 1, 2 at bern, oslo; 1, 2, 3 at graz")]
+    [InlineData("0 1 2", "1 2 3", "99", "0, 1, 2 at bern, oslo; 1, 2, 3, others at graz")]
+    [InlineData("0 1 2", "1 2 3", "0", "1, 2, 3, others at graz")]
+    [InlineData("0 1 2", "1 2 3", "1.5", "1, 2, 3, others at graz")]
+    [InlineData("0 1", "1 2", "11 12 13 14 15 16 17 18 19 20", "0, 1 at bern, oslo; 1, 2, others at graz")]
+    [InlineData("0 1 2 9", "1 2 3 9", "", "1, 2, 3, 9 at graz")]
+    [InlineData("0 0.5 1", "1 1.5 2", "", "0, 0.5, 1 at bern, oslo; 1, 1.5, 2 at graz")]
+    [InlineData("0 1 2 3 4 5 6 7 8 9 10 11", "1 2 3 4 5 6 7 8 9 10 11 12", "", "at bern, oslo; 1, 2, 3")]
+    [InlineData("0 1 2 3 4 5 6 7 8 9 10 11", "1 2 3 4 5 6 7 8 9 10 11 12", "", "at bern, oslo; 1, 2, 3", "method=dadao")]
+    public void Stops_a_site_that_counts_its_codes_from_one(string usual, string own, string strays, string told, params string[] changes)
     {
-        const string Formula = "I(died == 2) ~ age";
+        string[] rare = strays.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         foreach (string site in s_sites)
-            Change(site, "died", (_, row) => $"{row % 3 + (site == "graz" ? 1 : 0)}");
-        _shell.ShouldRefuse("0, 1, 2 at bern, oslo; 1, 2, 3 at graz…recode the column at graz", _shell.Inside, Arguments(Formula, []));
+        {
+            string[] codes = (site == "graz" ? own : usual).Split(' ');
+            Change(site, "died", (_, row) => (site == "graz" ? rare.ElementAtOrDefault(row - 5) : null) ?? codes[row % codes.Length]);
+        }
 
-        Change("graz", "died", (cell, row) => row == 5 ? "0" : cell);
-        Run(Formula).Error.ShouldContain("1, 2, 3, others at graz");
+        _shell.ShouldRefuse($"{told}…recode the column at graz", _shell.Inside, Arguments("I(died == 1) ~ age", changes));
+    }
+
+    [Fact]
+    public void Compares_the_codes_of_the_others_beside_a_site_with_measurements()
+    {
+        const string Formula = "I(died > 0.5) ~ age";
+        Change("oslo", "died", (_, row) => FormattableString.Invariant($"{row / 100.0}"));
+        Run(Formula).Error.ShouldContain("0, 1 at bern, graz; many or rare values at oslo");
+
+        Change("graz", "died", (cell, _) => cell == "0" ? "1" : "2");
+        _shell.ShouldRefuse("0, 1 at bern; 1, 2 at graz…recode the column at graz", _shell.Inside, Arguments(Formula, []));
+    }
+
+    /// <summary>All sites have the counts 0 to 3. The outer ones have 6 rows where they are told, and 4 where they are not.</summary>
+    [Fact]
+    public void Takes_counts_whose_rare_ends_differ_for_one_coding()
+    {
+        foreach (string site in s_sites)
+            Change(site, "died", (_, row) => row is < 1 or > 10 ? $"{1 + row % 2}" : row <= (site == "graz" ? 4 : 6) ? "0" : "3");
+
+        Run("I(died > 1) ~ age").Error.ShouldContain("0, 1, 2, others at bern, oslo; 1, 2, 3, others at graz");
     }
 
     [Theory]

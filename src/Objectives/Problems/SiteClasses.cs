@@ -5,52 +5,65 @@ using Gossip.Objectives.Formulas;
 
 namespace Gossip.Objectives.Shares;
 
+/// <summary>The values that a site tells of the outcome's column.</summary>
+/// <param name="Values">The values; none for a column of measurements.</param>
+/// <param name="Common">The values with so many rows that another site would hardly keep them back by chance.</param>
+/// <param name="HasOthers">Whether the site keeps rare values back.</param>
+internal sealed record Coding(IReadOnlyList<string> Values, IReadOnlyList<string> Common, bool HasOthers)
+{
+    /// <summary>A common value has so many times the rows that a value needs to be told.</summary>
+    private const int CommonFactor = 3;
+
+    /// <summary>
+    /// The values of a column that a formula compares with a number; null for other outcomes. A value is told if it has enough rows, or is
+    /// a class by itself. The column holds measurements if such values are very many, or have at most half of the rows.
+    /// </summary>
+    public static Coding? Of(Table table, ProblemOptions options)
+    {
+        if (table.Keys.OutcomeCodes?.Where(double.IsFinite).CountBy(code => code).ToArray() is not { } counts)
+            return null;
+        long least = options.Guards?.MinCount ?? SiteGuards.UsualCount;
+        bool areClasses = counts.Length == 2 && table.Targets.Contains(0) && table.Targets.Contains(1);
+        KeyValuePair<double, int>[] told = [.. counts.Where(code => areClasses || code.Value >= least).OrderBy(code => code.Key)];
+        if (told.Length > ColumnOptions.MostTexts || 2L * told.Sum(code => code.Value) <= counts.Sum(code => code.Value))
+            told = [];
+        return new(
+            [.. told.Select(code => Key.Text(code.Key))],
+            [.. told.Where(code => code.Value >= CommonFactor * least).Select(code => Key.Text(code.Key))],
+            told.Length < counts.Length
+        );
+    }
+
+    /// <summary>Whether another site lacks one of these values, and not only because it keeps rare ones back.</summary>
+    public bool Exceeds(Coding other) => (HasOthers || other.HasOthers ? Common : Values).Except(other.Values).Any();
+
+    /// <summary>The first values, for a reader.</summary>
+    public string Words(int most) =>
+        Values.Count == 0 ? "many or rare values" : WordList.Of(HasOthers ? [.. Values, "others"] : Values, most);
+}
+
 /// <summary>
 /// The values of the outcome at one site, by which sites that code it differently are found. A site may lack classes. But if one has
 /// 0 and 1, another 1 and 2, and none all three, then any choice of a positive class inverts the outcome somewhere.
 /// </summary>
 /// <param name="Labels">The classes that occur; empty for proportions.</param>
-/// <param name="Codes">
-/// Where a formula compares the outcome's column with a number: the column's values, with <see cref="Others"/> in place of rare ones,
-/// or none if it holds measurements. Null for other outcomes.
-/// </param>
-internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<string>? Codes)
+/// <param name="Codes">The values of the outcome's column, where a formula compares it with a number; else null.</param>
+internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
 {
-    /// <summary>Beyond so many numbers, the nodes of a simulation have shards of the classes, and no codings of one outcome.</summary>
+    /// <summary>Beyond so many numbers, the nodes of a simulation may have shards of the classes, and no codings of one outcome.</summary>
     private const int FewClasses = 4;
 
     private const int MostSites = 10;
-
-    /// <summary>Stands for the codes that have too few rows to be told.</summary>
-    private const string Others = "others";
 
     /// <summary>The classes of a table's rows.</summary>
     public static SiteClasses Of(Table table, ProblemOptions options)
     {
         double[] labels = [.. table.Targets.Distinct().Where(double.IsFinite).Order()];
         IEnumerable<string> names = labels.Select(label => table.Texts?[(int)label] ?? Key.Text(label));
-        return new(Array.TrueForAll(labels, double.IsInteger) ? [.. names] : [], CodesOf(table, options));
+        return new(Array.TrueForAll(labels, double.IsInteger) ? [.. names] : [], Coding.Of(table, options));
     }
 
-    /// <summary>The <see cref="Codes"/> of a table. Codes that share a class are told only where each has enough rows.</summary>
-    public static string[]? CodesOf(Table table, ProblemOptions options)
-    {
-        if (table.Keys.OutcomeCodes?.Where(double.IsFinite).CountBy(code => code).ToArray() is not { } counts)
-            return null;
-        if (counts.Length > FirstTable.MostClasses || !Array.TrueForAll(counts, code => double.IsInteger(code.Key)))
-            return [];
-        int least = options.Guards?.MinCount ?? SiteGuards.UsualCount;
-        if (counts.Length > 2)
-        {
-            double[] frequent = [.. counts.Where(code => code.Value >= least).Select(code => code.Key).Order()];
-            return [.. frequent.Select(code => Key.Text(code)), .. frequent.Length < counts.Length ? [Others] : (string[])[]];
-        }
-        bool areClasses = table.Targets.Contains(0) && table.Targets.Contains(1);
-        bool areTold = counts.Length == 2 && (areClasses || Array.TrueForAll(counts, code => code.Value >= least));
-        return areTold ? [.. counts.Select(code => code.Key).Order().Select(code => Key.Text(code))] : null;
-    }
-
-    /// <summary>The sites whose coding is not the usual one, each with a message that has the classes of all.</summary>
+    /// <summary>The sites whose coding conflicts with the usual one, each with a message that has the classes of all.</summary>
     public static IEnumerable<(string Site, string Why)> Misfits(
         IReadOnlyList<NodeShare<SiteClasses>> sites,
         string column,
@@ -60,33 +73,35 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
         // A stored run goes on as it began, with the note of Differences.
         if (options.Table is { Edition: < ModelFormula.EditionOfR } and ({ Positive: not null } or { Formula.Response.IsComparison: true }))
             return [];
-        NodeShare<string[]>[] told = Told(sites);
-        NodeShare<string[]>[] whole = [.. told.Where(site => !HasOthers(site.Value))];
-        string[] all = [.. told.SelectMany(site => site.Value.Where(value => value != Others || !HasOthers(site.Value))).Distinct()];
-        // A site with rare codes may have any, so it is never the misfit. Beside many codes, it suggests that the column is a count.
-        if (told.Any(site => HasOthers(site.Value) && (all.Length > FewClasses || !all.Except(site.Value).Any())))
+        NodeShare<Coding>[] told = Told(sites);
+        if (!MayConflict([.. told.Select(site => site.Value)], options))
             return [];
-        if (!AreCodedDifferently([.. whole.Select(site => site.Value)], options))
-            return [];
-        NodeShare<string[]> usual = whole.MaxBy(one => (one.Value.Length > 1, whole.Count(other => other.Value.SequenceEqual(one.Value))))!;
-        return from site in whole
-            where site.Value.Except(usual.Value).Any()
+        Coding? usual = told.Select(site => (Coding: site.Value, Conflicts: told.Count(other => Conflict(site.Value, other.Value, options))))
+            .Where(site => site.Conflicts > 0)
+            .OrderBy(site => (site.Coding.Values.Count == 1, site.Conflicts))
+            .Select(site => site.Coding)
+            .FirstOrDefault();
+        return from site in told
+            where usual is not null && Conflict(usual, site.Value, options)
             select (
                 site.Site,
                 $"the table of {site.Site}: found other codes in column '{column}' ({Listed(told)}), "
                     + $"expected one coding at all sites; recode the column at {site.Site}"
             );
-
-        bool HasOthers(string[] values) => values.Contains(Others) && sites.Any(site => site.Value.Codes is not null);
     }
 
     /// <summary>The note on sites that put different classes against the positive one.</summary>
     /// <exception cref="InputException">No class is positive yet. Whoever chooses one should see the classes of each site.</exception>
     public static string[] Differences(IReadOnlyList<NodeShare<SiteClasses>> sites, string column, ProblemOptions options)
     {
-        NodeShare<string[]>[] told = Told(sites);
-        int classes = told.SelectMany(site => site.Value).Distinct().Count();
-        if (options.Targets != Objectives.Labels.Signs || classes <= 2 || told.All(site => site.Value.Length == classes))
+        NodeShare<Coding>[] told = Told(sites);
+        int classes = told.SelectMany(site => site.Value.Values).Distinct().Count();
+        // Of two classes, a site may well have only one.
+        bool areTwo = classes <= 2 && told.All(site => site.Value.Values.Count > 0);
+        if (options.Targets != Objectives.Labels.Signs || areTwo || told.All(site => site.Value.Values.Count == classes))
+            return [];
+        // Many numbers differ in their rare values by chance.
+        if (classes > FirstTable.MostClasses && !told.Any(site => told.Any(other => site.Value.Exceeds(other.Value))))
             return [];
         return options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
             ? [$"sites have different values in column '{column}' ({Listed(told)}); check that each means the same everywhere"]
@@ -97,53 +112,73 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, IReadOnlyList<s
             );
     }
 
-    /// <summary>The values of each site that has told some, with one spelling of true and false. None, if a site has measurements.</summary>
-    private static NodeShare<string[]>[] Told(IReadOnlyList<NodeShare<SiteClasses>> sites)
+    /// <summary>The coding of each site that has one. Labels get one spelling of true and false.</summary>
+    private static NodeShare<Coding>[] Told(IReadOnlyList<NodeShare<SiteClasses>> sites)
     {
-        bool areCodes = sites.Any(site => site.Value.Codes is not null);
         return
         [
-            .. from site in sites.Any(site => site.Value.Codes is []) ? [] : sites
-            let values = areCodes ? site.Value.Codes ?? [] : site.Value.Labels
-            where values.Count > 0
-            select new NodeShare<string[]>(site.Site, site.Node, [.. values.Select(Spelling).Order(StringComparer.Ordinal)]),
+            .. from site in sites
+            let coding = site.Value.Codes ?? new([.. site.Value.Labels.Select(Spelling).Order(StringComparer.Ordinal)], [], false)
+            where coding.Values.Count > 0 || coding.HasOthers
+            select new NodeShare<Coding>(site.Site, site.Node, coding),
         ];
 
         static string Spelling(string label) => SameText.Truth(label) is { } truth ? $"{truth}" : label;
     }
 
-    private static bool AreCodedDifferently(string[][] sites, ProblemOptions options)
+    /// <summary>False where a site has all classes, and where the sites seem to have shards of many.</summary>
+    private static bool MayConflict(Coding[] sites, ProblemOptions options)
     {
-        string[] all = [.. sites.SelectMany(site => site).Distinct()];
-        if (all.Length <= 2 || sites.Any(site => site.Length == all.Length))
+        string[] all = [.. sites.SelectMany(site => site.Values).Distinct()];
+        int most = sites.Select(site => site.Values.Count).DefaultIfEmpty().Max();
+        if (all.Length <= 2 || most == all.Length)
             return false;
-        string[][] sets = [.. sites.DistinctBy(site => string.Join('\n', site))];
         if (options.Targets != Objectives.Labels.Signs)
-            return options.Table.IsOfFit && sets is [{ Length: > 1 } one, var other] && AreRenamed(one, other);
-        if (!options.Table.IsOfFit && all.Length > FewClasses && all.All(label => double.IsFinite(ValueOf(label))))
-            return false;
-        return sets.Any(one => sets.Any(other => Conflict(one, other)));
+            return options.Table.IsOfFit && most > 1 && sites.DistinctBy(site => string.Join('\n', site.Values)).Count() == 2;
+        return options.Table.IsOfFit || all.Length <= Math.Max(FewClasses, most + 1) || !all.All(label => double.IsFinite(ValueOf(label)));
     }
 
-    /// <summary>Each of two sites has classes that the other lacks. That may be chance where they share two classes or more.</summary>
-    private static bool Conflict(string[] one, string[] other) =>
-        one.Except(other).Any() && other.Except(one).Any() && (one.Intersect(other).Count() < 2 || AreRenamed(one, other));
-
-    /// <summary>Whether the classes of two sites are counted from 0 and from 1, or differ only by letter case.</summary>
-    private static bool AreRenamed(string[] one, string[] other)
+    /// <summary>
+    /// Each of two sites has classes that the other lacks. That may be chance where they share two classes or more, and among the classes
+    /// of a softmax model.
+    /// </summary>
+    private static bool Conflict(Coding one, Coding other, ProblemOptions options)
     {
-        double[] shifts = [.. one.Select(ValueOf).Order().Zip(other.Select(ValueOf).Order(), (a, b) => a - b).Distinct()];
-        return one.Length == other.Length && (shifts is [1 or -1] || !one.Except(other, StringComparer.OrdinalIgnoreCase).Any());
+        (IReadOnlyList<string> a, IReadOnlyList<string> b) = (one.Values, other.Values);
+        if (!a.Except(b).Any() || !b.Except(a).Any())
+            return false;
+        bool isShifted = IsShifted(a, b) || IsShifted(b, a);
+        bool isRespelt = a.Count == b.Count && !a.Except(b, StringComparer.OrdinalIgnoreCase).Any();
+        if (options.Targets != Objectives.Labels.Signs)
+            return isRespelt || (isShifted && a.Count == b.Count);
+        return isShifted
+            ? one.Exceeds(other) || other.Exceeds(one)
+            : (isRespelt || a.Intersect(b).Count() < 2) && one.Exceeds(other) && other.Exceeds(one);
+    }
+
+    /// <summary>
+    /// Whether the least codes of a site, such as 0, 1 and 2, are each 1 more at another. Codes that stand apart, such as 9 for unknown,
+    /// do not count.
+    /// </summary>
+    private static bool IsShifted(IReadOnlyList<string> lower, IReadOnlyList<string> upper)
+    {
+        (double[] a, double[] b) = ([.. lower.Select(ValueOf).Order()], [.. upper.Select(ValueOf).Order()]);
+        if (b[0] - a[0] != 1)
+            return false;
+        double next = b[0];
+        while (a.Contains(next) && b.Contains(next) && next + 1 > next)
+            next++;
+        return (next > b[0] && b.Contains(next)) || a.Select(code => code + 1).SequenceEqual(b);
     }
 
     private static double ValueOf(string label) =>
         double.TryParse(label, CultureInfo.InvariantCulture, out double value) ? value : double.NaN;
 
-    private static string Listed(NodeShare<string[]>[] sites) =>
+    private static string Listed(NodeShare<Coding>[] sites) =>
         string.Join(
             "; ",
             sites
-                .GroupBy(site => WordList.Of(site.Value, FirstTable.MostClasses), site => site.Site)
+                .GroupBy(site => site.Value.Words(FirstTable.MostClasses), site => site.Site)
                 .Take(MostSites)
                 .Select(same => $"{same.Key} at {WordList.Of([.. same.Distinct()], MostSites)}")
         );

@@ -28,7 +28,7 @@ internal sealed record SiteRows(
 
     /// <inheritdoc cref="SiteClasses.Codes"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<string>? Codes { get; init; }
+    public Coding? Codes { get; init; }
 
     /// <summary>In a total without masks, the notes on how the sites differ; else null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -61,7 +61,7 @@ internal sealed record SiteRows(
             Described = FirstTable.Of(RowSums.HoldOut(options, read.Tables[0], node).Kept, read.Categories, options).Sums,
             Codes = read.Tables[0].Keys.OutcomeCodes is null
                 ? null
-                : SiteClasses.CodesOf(RowSums.Split(options, read.Tables[0], node).Training, options),
+                : Coding.Of(RowSums.Split(options, read.Tables[0], node).Training, options),
         };
     }
 

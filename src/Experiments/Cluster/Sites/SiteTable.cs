@@ -56,7 +56,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             IsExample = models[0].IsExample,
             Models = [.. several.Select(model => model with { Groups = [] })],
             Refusal = guards.CheckCells(few, data!, Cure),
-            Warnings = guards.MinCount is null ? [.. warnings, .. few.Take(room).Select(Warning)] : [],
+            Warnings = guards.MinCount is null ? [.. warnings, .. few.Select(Warning).Except(warnings).Take(room)] : [],
         };
     }
 
@@ -276,7 +276,9 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         if (rows.Labels.Count > 0)
             yield return $"classes: {string.Join(", ", rows.Labels)}";
         if (rows.Codes is { } codes)
-            yield return $"the values of the outcome's column: {(codes.Count == 0 ? "many, or fractions" : string.Join(", ", codes))}";
+            yield return $"the values of the outcome's column: {codes.Words(int.MaxValue)}";
+        if (rows.Codes is { Common: [_, ..] common })
+            yield return $"the common ones among them: {string.Join(", ", common)}";
         yield return isMasked
             ? "a hash of its table, and the names below; the numbers below only in the total of all sites"
             : "a hash of its table, and the numbers below, of which the others store only the total of all sites";
