@@ -183,6 +183,65 @@ public sealed class The_guards_of_a_site : IDisposable
         guarded.ShouldNotMatch(@"x: 0 missing\s+in class");
     }
 
+    /// <summary>The class y=1 has the odd rows. Two of them have their own values of x, and the even rows all differ.</summary>
+    [Theory]
+    [InlineData("", "only 2 values in 'x' among those with y=1", "problem.missing=mean")]
+    [InlineData("", "only 2 values in 'x' among those with y=1", "problem.missing=mean", "problem.formula=y ~ age + log(x)")]
+    [InlineData("0", "the same value of 'x' in all rows but 2 among those with y=1", "method=dadao", "problem.l2=0.1")]
+    [InlineData("2", "the same value of 'x' in all rows but 2 among those with y=1", "problem.row-weights=x")]
+    [InlineData("1", "the same value of 'x' in all rows but 2 among those with y=1", "problem.row-weights=x", "problem.formula=y ~ age")]
+    public void Refuse_a_class_with_few_values_of_a_number_or_a_weight(string usual, string refusal, params string[] changes)
+    {
+        Invite(changes);
+        // No row dominates the mean where two cancel, and a usual value need not be the least or the greatest.
+        string[] own = usual switch
+        {
+            "0" => ["-3", "3"],
+            "" => ["3", "3"],
+            _ => ["0.5", "3"],
+        };
+        WriteTable(40, row => row % 2 == 0 ? $"{10 + row}" : own.ElementAtOrDefault(row / 2) ?? usual);
+
+        DryRun().Error.ShouldContain(refusal);
+        ShouldRefuse(refusal, "--min-count", "3");
+        DryRun("--min-count", "2");
+    }
+
+    [Fact]
+    public void Refuse_a_level_with_few_values_of_a_number_if_a_Hessian_leaves()
+    {
+        WriteTable(60, row => row < 30 ? "a" : "b");
+        string[] formula = ["problem.formula=y ~ x + I((age > 57) * age)"];
+
+        Invite(formula);
+        ShouldRefuse("in all rows but 2 among those with x=a", "--min-count", "3");
+        Invite([.. formula, "method=dadao", "problem.l2=0.1"]);
+        DryRun("--min-count", "3");
+    }
+
+    [Fact]
+    public void Refuse_two_weights_whose_ratio_differs_in_few_rows()
+    {
+        Invite("models={ a: { formula: y ~ 1, row-weights: age }, b: { formula: y ~ 1, row-weights: x } }");
+        WriteTable(40, row => row == 7 ? "5" : $"{2 * (30 + row)}");
+
+        ShouldRefuse("the same value of 'x / age' in all rows but 1", "--min-count", "3");
+    }
+
+    [Fact]
+    public void Count_the_values_by_class_in_a_sparse_file()
+    {
+        File.WriteAllText(_shell["run.yaml"], "problem: { data: absent.svm, loss: logistic }\ngraph: ring:3\nmethod: lbfgs\n");
+        Invite();
+        IEnumerable<string> rows = Enumerable
+            .Range(0, 40)
+            .Select(row => $"{row % 2} 1:{30 + row}" + (row % 2 == 0 ? $" 50:{10 + row}" : row < 4 ? " 50:3" : ""));
+        File.WriteAllLines(_shell["own.svm"], rows);
+
+        string[] join = ["join", "run.gossip", "--data", "own.svm", "--name", "bern", "--dry-run", "--min-count", "3"];
+        _shell.ShouldRefuse("in all rows but 2 among those with", _shell.Inside, join);
+    }
+
     [Fact]
     public void Admit_models_that_differ_by_exactly_the_least_count()
     {

@@ -18,6 +18,12 @@ internal sealed class ModelGroups
     private readonly Table _training;
     private readonly int _bound;
 
+    /// <summary>The feature that has the row weights; −1 for none.</summary>
+    private readonly int _weights;
+
+    /// <summary>The columns and terms with more than two values whose sums leave by class, with the row weights.</summary>
+    private readonly FeatureValues[] _numbers;
+
     /// <param name="training">The training rows, before gaps are filled.</param>
     /// <param name="terms">The same rows with all levels of a formula's terms; null without a formula.</param>
     /// <param name="bound">A number above those of all rows in the file.</param>
@@ -25,6 +31,8 @@ internal sealed class ModelGroups
     public ModelGroups(Table training, Table? terms, int bound, ProblemOptions options)
     {
         (_training, _bound) = (training, bound);
+        _weights = training.Columns.ToList().IndexOf(options.Table.RowWeights!);
+        Weights = _weights < 0 ? null : options.Table.RowWeights;
         All = GroupOf("", Enumerable.Range(0, training.Rows));
         (string Name, int[] Rows)[] classes = [.. ClassesOf(options)];
         Classes = [.. classes.Select(each => GroupOf(each.Name, each.Rows))];
@@ -41,11 +49,12 @@ internal sealed class ModelGroups
                 .. Indicators.Where(group => group.Size > 0 && group.Size < All.Size).DistinctBy(group => (group.Size, group.Hash)),
             ];
         Observed = [.. features.Where(feature => feature.Gaps.Count > 0).Select(ValuesOf)];
-        Counted = CountedRows(options);
+        Counted = CountedRows();
         // Indicators are counted by class instead, and the gradient has no sums of times or weights.
         HashSet<string> numbers = [.. features.Where(feature => !feature.IsIndicator).Select(feature => feature.Name)];
         numbers.ExceptWith(options.Table.Formula?.Carried ?? []);
         Dominated = [.. classes.SelectMany(each => DominatedIn(terms ?? training, each, numbers, options)).Take(MostDominated)];
+        _numbers = [.. features.Where(feature => feature.HasMore && (numbers.Contains(feature.Name) || feature.Name == Weights))];
     }
 
     /// <summary>The model's name; empty for the only one.</summary>
@@ -55,6 +64,9 @@ internal sealed class ModelGroups
     public bool HasHessian { get; init; }
 
     public bool IsWide { get; }
+
+    /// <summary>The column of the row weights; null for none.</summary>
+    public string? Weights { get; }
 
     /// <summary>The training rows.</summary>
     public RowGroup All { get; }
@@ -79,6 +91,40 @@ internal sealed class ModelGroups
     /// <summary>Each pair of indicators, if a Hessian leaves.</summary>
     public IEnumerable<RowGroup> Pairs =>
         HasHessian && !IsWide ? Indicators.SelectMany((one, k) => Indicators.Skip(k + 1).Select(one.And)) : [];
+
+    /// <summary>The place in the table of each row of the file; −1 for a row that does not train.</summary>
+    private int[] Places => field ??= PlacesOfRows();
+
+    /// <summary>
+    /// The values of each column or term with more than two, in each group by which its sums leave. The gradient splits them by class,
+    /// and a Hessian by indicator. The first table splits the weights both ways. Zeros may be left out.
+    /// </summary>
+    public IEnumerable<(string Name, RowGroup Group, IEnumerable<double> Values)> Numbers()
+    {
+        RowGroup[] groups = [.. Parts(HasHessian).Select(group => Counted is null ? group : group.And(Counted))];
+        return from feature in _numbers
+            from part in feature.Name == Weights ? Parts(byIndicator: true) : groups
+            let rows = feature.Entries?.Where(row => part.Has(_training.NumberOf(row))) ?? part.Rows.Select(number => Places[number])
+            select (feature.Name, part, rows.Select(feature.At));
+    }
+
+    /// <summary>The ratios of another model's weights to these, in each group. They are rounded, so that a change of unit gives one ratio.</summary>
+    public IEnumerable<(string Name, RowGroup Group, IEnumerable<double> Values)> WeightsBeside(ModelGroups other) =>
+        from part in Parts(byIndicator: true)
+        select ($"{other.Weights} / {Weights}", part, part.Rows.Select(row => (double)(float)(other.WeightOf(row) / WeightOf(row))));
+
+    private IEnumerable<RowGroup> Parts(bool byIndicator) => [All, .. Classes, .. byIndicator && !IsWide ? Indicators : []];
+
+    private double WeightOf(int number) => number < _bound && Places[number] >= 0 ? _training.At(Places[number], _weights) : 0;
+
+    private int[] PlacesOfRows()
+    {
+        int[] places = new int[_bound];
+        Array.Fill(places, -1);
+        for (int row = 0; row < _training.Rows; row++)
+            places[_training.NumberOf(row)] = row;
+        return places;
+    }
 
     private static IEnumerable<string> DominatedIn(
         Table features,
@@ -141,10 +187,9 @@ internal sealed class ModelGroups
     }
 
     /// <summary>A row that is alone in its stratum adds nothing to Cox's sums.</summary>
-    private RowGroup? CountedRows(ProblemOptions options)
+    private RowGroup? CountedRows()
     {
-        int weights = _training.Columns.ToList().IndexOf(options.Table.RowWeights!);
-        int[] rows = [.. Enumerable.Range(0, _training.Rows).Where(row => weights < 0 || _training.At(row, weights) != 0)];
+        int[] rows = [.. Enumerable.Range(0, _training.Rows).Where(row => _weights < 0 || _training.At(row, _weights) != 0)];
         if (_training.Keys.Strata is { } strata)
             rows = [.. rows.GroupBy(row => strata[row]).Where(stratum => stratum.Count() > 1).SelectMany(stratum => stratum)];
         return rows.Length == _training.Rows ? null : GroupOf("a weight in the fit", rows);
@@ -152,11 +197,15 @@ internal sealed class ModelGroups
 }
 
 /// <summary>Which rows have which value of a feature, as long as it has at most two.</summary>
-internal sealed class FeatureValues(string name)
+internal sealed class FeatureValues(Table table, int column)
 {
-    private bool _hasMore;
+    public string Name { get; } = table.Columns[column];
 
-    public string Name => name;
+    /// <summary>Whether the feature has more than two values.</summary>
+    public bool HasMore { get; private set; }
+
+    /// <summary>In a sparse table, the rows in which the feature is not 0; else null.</summary>
+    public List<int>? Entries { get; } = table.Sparse is null ? null : [];
 
     /// <summary>The first value that is not 0.</summary>
     public double Marker { get; private set; }
@@ -171,7 +220,7 @@ internal sealed class FeatureValues(string name)
     public List<int> Gaps { get; } = [];
 
     /// <summary>Whether the feature has a value other than 0, and at most two values.</summary>
-    public bool IsIndicator => !_hasMore && Marked.Count > 0;
+    public bool IsIndicator => !HasMore && Marked.Count > 0;
 
     /// <summary>Whether all values are 0 or 1.</summary>
     public bool IsBinary => Marker is 0 or 1 && Others == 0;
@@ -181,7 +230,7 @@ internal sealed class FeatureValues(string name)
     /// <summary>All features of a table, in one pass over its entries.</summary>
     public static FeatureValues[] Of(Table table)
     {
-        FeatureValues[] features = [.. table.Columns.Select(name => new FeatureValues(name))];
+        FeatureValues[] features = [.. Enumerable.Range(0, table.Columns.Count).Select(column => new FeatureValues(table, column))];
         double[] dense = new double[table.Sparse is null ? table.Width : 0];
         int[] all = [.. Enumerable.Range(0, dense.Length)];
         for (int row = 0; row < table.Rows; row++)
@@ -194,15 +243,19 @@ internal sealed class FeatureValues(string name)
                 features[columns[e]].Add(row, entries[e]);
         }
         foreach (FeatureValues feature in features)
-            feature._hasMore |= feature.Others > 0 && feature.Marked.Count + feature.Others + feature.Gaps.Count < table.Rows;
+            feature.HasMore |= feature.Others > 0 && feature.Marked.Count + feature.Others + feature.Gaps.Count < table.Rows;
         return features;
     }
 
+    public double At(int row) => table.At(row, column);
+
     private void Add(int row, double value)
     {
+        if (value != 0)
+            Entries?.Add(row);
         if (double.IsNaN(value))
             Gaps.Add(row);
-        else if (value == 0 || _hasMore)
+        else if (value == 0 || HasMore)
             return;
         else if (Marked.Count == 0 || value == Marker)
         {
@@ -212,6 +265,6 @@ internal sealed class FeatureValues(string name)
         else if (Others++ == 0)
             Other = value;
         else
-            _hasMore = value != Other;
+            HasMore = value != Other;
     }
 }

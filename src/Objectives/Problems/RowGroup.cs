@@ -54,6 +54,8 @@ internal sealed class RowGroup
         return new(name, bits, bits);
     }
 
+    public bool Has(int row) => (this[row / 64] & (1UL << row)) != 0;
+
     /// <summary>The rows that are also in another group. Neither may be a cell itself.</summary>
     public RowGroup And(RowGroup other) =>
         new(Name == "" ? other.Name : $"{Name} and {other.Name}", _bits, other._bits) { SmallerPart = Math.Min(Size, other.Size) };

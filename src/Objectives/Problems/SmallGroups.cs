@@ -15,7 +15,8 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
     public IEnumerable<string> Find()
     {
         IEnumerable<string> dominated = models.SelectMany(model => model.Dominated);
-        return least < 2 ? [] : models.SelectMany(Cells).Concat(Differences()).Concat(Combinations()).Concat(dominated).Distinct();
+        IEnumerable<string> groups = models.SelectMany(Cells).Concat(Differences()).Concat(Combinations());
+        return least < 2 ? [] : groups.Concat(dominated).Concat(Numbers()).Distinct();
     }
 
     private static string Rows(int count) => count == 1 ? "1 row" : $"{count} rows";
@@ -32,6 +33,50 @@ internal sealed class SmallGroups(IReadOnlyList<ModelGroups> models, int least)
             : [];
         IEnumerable<RowGroup> cells = model.ByClass.Concat(model.Pairs).Where(cell => cell.SmallerPart >= least).Concat(counted);
         return cells.Where(cell => IsFew(cell.Size)).Select(cell => $"only {Rows(cell.Size)} with {cell.Name}");
+    }
+
+    /// <summary>Checks the columns with more than two values within each group, and the weights of each two models against each other.</summary>
+    private IEnumerable<string> Numbers()
+    {
+        ModelGroups[] weighted = [.. models.Where(model => model.Weights is not null)];
+        var ratios = from one in weighted from other in weighted where one.Weights != other.Weights select one.WeightsBeside(other);
+        return models
+            .Select(model => model.Numbers())
+            .Concat(ratios)
+            .SelectMany(numbers => numbers)
+            .Where(each => each.Group.Size >= least)
+            .Select(each => FewValues(each.Name, each.Group, each.Values))
+            .OfType<string>();
+    }
+
+    /// <summary>
+    /// The finding if only a few rows of a group have a value, or another than most of them; else null. Whoever guesses the usual value
+    /// can subtract it. If it is a weight, that leaves the sums of all columns over the few rows.
+    /// </summary>
+    /// <param name="name">The column or term.</param>
+    /// <param name="group">The rows.</param>
+    /// <param name="values">Their values, of which the zeros may be left out. Mostly, the first few decide.</param>
+    private string? FewValues(string name, RowGroup group, IEnumerable<double> values)
+    {
+        Dictionary<double, int> counts = [];
+        (int known, int seen, int usual) = (group.Size, 0, 0);
+        foreach (double value in values)
+        {
+            if (double.IsNaN(value))
+            {
+                known--;
+                continue;
+            }
+            counts[value] = counts.GetValueOrDefault(value) + 1;
+            usual = Math.Max(usual, counts[value]);
+            if (++seen - usual >= least)
+                return null;
+        }
+        int others = known - Math.Max(usual, known - seen);
+        string among = group.Name == "" ? "" : $" among those with {group.Name}";
+        return IsFew(known) ? $"only {known} values in '{name}'{among}"
+            : IsFew(others) && 2 * others < known ? $"the same value of '{name}' in all rows but {others}{among}"
+            : null;
     }
 
     /// <summary>Compares the plain groups within each model, and then all groups that no model has both of.</summary>
