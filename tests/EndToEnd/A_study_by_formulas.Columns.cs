@@ -173,7 +173,9 @@ public sealed partial class A_study_by_formulas
     public void Takes_counts_whose_rare_ends_differ_for_one_coding()
     {
         foreach (string site in s_sites)
-            Change(site, "died", (_, row) => row is < 1 or > 10 ? $"{1 + row % 2}" : row <= (site == "graz" ? 4 : 6) ? "0" : "3");
+            Change(site, "died", (_, row) => row is < 1 or > 10 ? $"{1 + row % 2}"
+                : row <= (site == "graz" ? 4 : 6) ? "0"
+                : "3");
 
         Run("I(died > 1) ~ age").Error.ShouldContain("0, 1, 2, others at bern, oslo; 1, 2, 3, others at graz");
     }

@@ -235,7 +235,14 @@ public sealed class The_guards_of_a_site : IDisposable
         Invite();
         IEnumerable<string> rows = Enumerable
             .Range(0, 40)
-            .Select(row => $"{row % 2} 1:{30 + row}" + (row % 2 == 0 ? $" 50:{10 + row}" : row < 4 ? " 50:3" : ""));
+            .Select(row =>
+                $"{row % 2} 1:{30 + row}"
+                + (
+                    row % 2 == 0 ? $" 50:{10 + row}"
+                    : row < 4 ? " 50:3"
+                    : ""
+                )
+            );
         File.WriteAllLines(_shell["own.svm"], rows);
 
         string[] join = ["join", "run.gossip", "--data", "own.svm", "--name", "bern", "--dry-run", "--min-count", "3"];

@@ -215,19 +215,26 @@ internal sealed record FirstTable(IReadOnlyDictionary<string, ColumnSums> Sums)
         ColumnSums[] moments = FeatureSums.Of(rows);
         double[]? w = weights < 0 ? null : WeightsOf(rows, weights);
         Dictionary<string, ColumnSums> columns = [];
-        foreach (var column in features.Origins.Index().Where(each => each.Item.Text != FeatureMap.Gap).GroupBy(each => each.Item.Column))
+        Dictionary<string, Dictionary<string, int>> indicators = [];
+        int feature = 0;
+        foreach ((string column, string? text) in features.Origins)
         {
-            if (column.Last() is { Item.Text: null, Index: var k })
+            int k = feature++;
+            if (text is null)
+                columns[column] = w is null || k == weights ? moments[k] : FeatureSums.Weighted(row => rows.At(row, k), w);
+            else if (text != FeatureMap.Gap)
             {
-                columns[column.Key] = w is null || k == weights ? moments[k] : FeatureSums.Weighted(row => rows.At(row, k), w);
-                continue;
+                // The column keeps its place until its levels are counted.
+                columns[column] = Counted(0);
+                indicators.TryAdd(column, []);
+                indicators[column].TryAdd(text, k);
             }
-            Dictionary<string, int> levels = column
-                .DistinctBy(each => each.Item.Text)
-                .ToDictionary(each => each.Item.Text!, each => each.Index);
+        }
+        foreach ((string column, Dictionary<string, int> levels) in indicators)
+        {
             Dictionary<string, long> counts = levels.ToDictionary(each => each.Key, each => CountOf(moments[each.Value]));
             Dictionary<string, double>? sizes = w is null ? null : levels.ToDictionary(each => each.Key, each => WeightOf(each.Value));
-            columns[column.Key] = new(counts.Values.Sum(), 0, 0, counts) { Weight = sizes?.Values.Sum(), TextWeights = sizes };
+            columns[column] = new(counts.Values.Sum(), 0, 0, counts) { Weight = sizes?.Values.Sum(), TextWeights = sizes };
         }
         return columns;
 

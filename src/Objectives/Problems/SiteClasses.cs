@@ -58,9 +58,14 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     /// <summary>The classes of a table's rows.</summary>
     public static SiteClasses Of(Table table, ProblemOptions options)
     {
-        double[] labels = [.. table.Targets.Distinct().Where(double.IsFinite).Order()];
-        IEnumerable<string> names = labels.Select(label => table.Texts?[(int)label] ?? Key.Text(label));
-        return new(Array.TrueForAll(labels, double.IsInteger) ? [.. names] : [], Coding.Of(table, options));
+        // Every fit comes here, and LINQ over doubles would have to be compiled first.
+        HashSet<double> seen = [.. table.Targets];
+        double[] labels = Array.FindAll([.. seen], double.IsFinite);
+        Array.Sort(labels);
+        string[] names = Array.TrueForAll(labels, double.IsInteger)
+            ? Array.ConvertAll(labels, label => table.Texts?[(int)label] ?? Key.Text(label))
+            : [];
+        return new(names, Coding.Of(table, options));
     }
 
     /// <summary>The sites whose coding conflicts with the usual one, each with a message that has the classes of all.</summary>
@@ -76,7 +81,9 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         NodeShare<Coding>[] told = Told(sites);
         if (!MayConflict([.. told.Select(site => site.Value)], options))
             return [];
-        Coding? usual = told.Select(site => (Coding: site.Value, Conflicts: told.Count(other => Conflict(site.Value, other.Value, options))))
+        Coding? usual = told.Select(site =>
+                (Coding: site.Value, Conflicts: told.Count(other => Conflict(site.Value, other.Value, options)))
+            )
             .Where(site => site.Conflicts > 0)
             .OrderBy(site => (site.Coding.Values.Count == 1, site.Conflicts))
             .Select(site => site.Coding)

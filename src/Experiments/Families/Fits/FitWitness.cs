@@ -44,7 +44,10 @@ internal sealed class FitWitness(FitSetup setup, FitResult result) : IWitness
         if (Descriptives.Count > 0)
             folder.Write(RunFolder.Descriptives, FirstTable());
         if (HasTerm)
-            folder.Write(RunFolder.Coefficients, WithStrata(setup.CoefficientsOf(result.X), Coefficient.Columns<Coefficient>(each => each)));
+            folder.Write(
+                RunFolder.Coefficients,
+                WithStrata(setup.CoefficientsOf(result.X), Coefficient.Columns<Coefficient>(each => each))
+            );
         else if (_facts.Coefficients.Count > 0)
             folder.Write(RunFolder.Coefficients, Table());
         if (result.Covariance is { } covariance)
