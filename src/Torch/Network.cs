@@ -16,6 +16,7 @@ namespace Gossip.Torch;
 /// </summary>
 public sealed class Network : IModel
 {
+    private static readonly System.Runtime.CompilerServices.ConditionalWeakTable<object, object> s_taken = [];
     private readonly NetworkOptions _options;
     private readonly Func<torch.Device, torch.nn.Module> _make;
     private readonly List<string> _notes = [];
@@ -188,7 +189,7 @@ public sealed class Network : IModel
 
     private static (Func<torch.Device, torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
     {
-        if (options.Module is { } own) return (_ => options.SeedsModule ? Seeded(own, options.Seed) : own(), "a module");
+        if (options.Module is { } own) return (_ => New(options.SeedsModule ? Seeded(own, options.Seed) : own()), "a module");
         if (options.Script is not { } path) return (_ => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
         Consent.Require("problem.module", Path.GetFileName(path));
         byte[] bytes = InputFile.Bytes(path, "a TorchScript file written by torch.jit.save");
@@ -204,6 +205,14 @@ public sealed class Network : IModel
         return (Load, Convert.ToHexStringLower(SHA256.HashData(bytes)));
 
         torch.nn.Module Load(torch.Device device) => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes, device) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes, device);
+    }
+
+    /// <summary>Refuses a module that shares a parameter with an earlier one: only the last of them would get x, and give a gradient.</summary>
+    private static torch.nn.Module New(torch.nn.Module module)
+    {
+        if (!module.parameters().Where(parameter => parameter.requires_grad).Distinct<object>(ReferenceEqualityComparer.Instance).All(parameter => s_taken.TryAdd(parameter, module)))
+            throw InputException.At("Module", "a module, or a layer, that an earlier call has returned", "a function that makes a new module at each call, and loads its weights if it has some");
+        return module;
     }
 
     /// <summary>Makes a module with libtorch's generator at a seed, and leaves the generator as it was.</summary>

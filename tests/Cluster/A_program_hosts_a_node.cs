@@ -178,12 +178,45 @@ public sealed class A_program_hosts_a_node : IDisposable
         await Leave(first, second);
     }
 
-    [Fact]
-    public async Task Hears_of_a_gradient_that_throws()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(4)]
+    public async Task Hears_of_a_gradient_that_throws(int draw)
     {
-        GossipNodeOptions options = Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(1) { Throws = true }] };
+        GossipNodeOptions options = Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(1) { ThrowsFrom = draw }] };
         RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(new GossipNode(Parse(Pair + Endless), options)));
-        failure.Message.ShouldBe("node 1: its gradient failed: FormatException: a mistake");
+        failure.Message.ShouldBe("Objectives[1]: its gradient failed: FormatException: a mistake");
+    }
+
+    [Fact]
+    public async Task Never_gets_the_result_of_other_objectives_or_rows()
+    {
+        Experiment own = Parse(Pair + "stop: { time: 5 }");
+        GossipNode OfBowls(int second) => new(own, Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(second)], Folder = _lab["a"] });
+        IReadOnlyList<double> first = (await Ends(OfBowls(1)))[0].Parameters;
+        (await Ends(OfBowls(1)))[0].Parameters.ShouldBe(first);
+        (await Should.ThrowAsync<InputException>(Ends(OfBowls(2)))).Message.ShouldContain("the checkpoints of other rows or objectives");
+
+        string keys = "clients: { count: 2, weights: samples }\nmethod: fedavg\nstop: { time: 5 }";
+        Experiment rows = Parse("problem: { loss: least-squares, data: given, l2: 4 }\n" + keys);
+        GossipNode OfRows(int second) => new(rows, Options(0, 1) with { Rows = [RowsOf(0), RowsOf(second)], Folder = _lab["b"] });
+        await Ends(OfRows(1));
+        (await Should.ThrowAsync<InputException>(Ends(OfRows(2)))).Message.ShouldContain("the checkpoints of other rows or objectives");
+    }
+
+    [FullFact]
+    public async Task Is_refused_if_it_makes_its_module_only_once()
+    {
+        string keys = "graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 5 }";
+        Experiment experiment = Parse("problem: { loss: torch, data: given, module: given, returns: loss }\n" + keys);
+        nn.Module<Tensor, Tensor>? only = null;
+        GossipNodeOptions options = Options(0, 1) with
+        {
+            Rows = [RowsOf(0), RowsOf(1)],
+            Module = () => only ??= nn.Linear(Lab.Dimension, 1),
+            Loss = (outputs, targets) => (outputs.squeeze(1) - targets).square(),
+        };
+        (await Should.ThrowAsync<InputException>(Ends(new GossipNode(experiment, options)))).Message.ShouldContain("a new module at each call");
     }
 
     [Fact]
@@ -318,7 +351,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     {
         public int Dimension { get; init; } = 2;
 
-        public bool Throws { get; init; }
+        public long ThrowsFrom { get; init; } = long.MaxValue;
 
         public double Mu => 1 + node;
 
@@ -328,7 +361,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
         {
-            if (Throws && draw > 3)
+            if (draw >= ThrowsFrom)
                 throw new FormatException("a mistake");
             for (int k = 0; k < gradient.Length; k++)
                 gradient[k] = L * (x[k] - (k + 1) * node);

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Gossip.Core;
 using Gossip.Objectives;
 
@@ -17,6 +19,13 @@ internal sealed record GivenParts
 
     /// <summary>The loss of the network's outputs and the targets.</summary>
     public Delegate? Loss { get; init; }
+
+    /// <summary>A hash that tells other rows and objectives from these; null where there are none.</summary>
+    public string? Hash()
+    {
+        byte[] parts = [.. Rows?.SelectMany(rows => rows.Hash()) ?? [], .. Objectives?.SelectMany(f => f.Sample()) ?? []];
+        return parts.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(parts));
+    }
 }
 
 /// <summary>A caller's objective. It stays the caller's, so the end of a run does not dispose of it.</summary>
@@ -43,14 +52,41 @@ internal sealed class GivenObjective : IObjective
 
     public double L { get; }
 
-    public double Value(ReadOnlySpan<double> x) => _own.Value(x);
+    public double Value(ReadOnlySpan<double> x)
+    {
+        try
+        {
+            return _own.Value(x);
+        }
+        catch (Exception cause)
+        {
+            throw Failure("value", cause);
+        }
+    }
 
     /// <summary>An objective may add to the gradient, or write beyond its dimension: it finds zeros, and the padding is cleared again.</summary>
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
         gradient.Clear();
-        _own.Gradient(x, draw, gradient);
+        try
+        {
+            _own.Gradient(x, draw, gradient);
+        }
+        catch (Exception cause)
+        {
+            throw Failure("gradient", cause);
+        }
         gradient[Dimension..].Clear();
+    }
+
+    /// <summary>Its values at two fixed points, rounded, since the last bits may follow the order of a parallel sum.</summary>
+    public byte[] Sample()
+    {
+        double[] x = new double[Padding.Of(Dimension)];
+        double atZero = Value(x);
+        for (int k = 0; k < Dimension; k++)
+            x[k] = Math.Sin(1 + k) / 10;
+        return Encoding.UTF8.GetBytes(FormattableString.Invariant($"{atZero:E8} {Value(x):E8}\n"));
     }
 
     /// <summary>Refuses this objective unless it has a dimension, and keeps within the constants that the steps of all nodes follow.</summary>
@@ -66,4 +102,7 @@ internal sealed class GivenObjective : IObjective
             )
             : this;
     }
+
+    private RunFailedException Failure(string what, Exception cause) =>
+        new($"{Place}: its {what} failed: {cause.GetType().Name}: {cause.Message.ReplaceLineEndings(" ")}");
 }

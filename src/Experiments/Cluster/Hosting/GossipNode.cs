@@ -79,7 +79,7 @@ public sealed class GossipNode : IDisposable
 
     /// <summary>
     /// Joins the other members, trains until the experiment's <c>stop</c> ends the run, and returns the model that all have agreed on.
-    /// When the task ends, the port and the folder are free again.
+    /// When the task ends, the port and the folder are free again, unless a gradient has kept it waiting for ten seconds.
     /// </summary>
     /// <param name="stop">Makes this member save its nodes and leave. With a folder, the next start continues.</param>
     /// <exception cref="InputException">The data are wrong, the port is taken, or this member does not fit the others.</exception>
@@ -99,6 +99,7 @@ public sealed class GossipNode : IDisposable
         _disposed.Cancel();
         if (Interlocked.Increment(ref _starts) > 1)
             return;
+        Remove(Unpacked);
         _held?.Dispose();
         _completion.SetCanceled();
     }
@@ -131,6 +132,7 @@ public sealed class GossipNode : IDisposable
     /// <summary>Runs the process to its end. One that is refused for bad input leaves nothing behind.</summary>
     internal async Task<ProcessEnd> Run(ProcessObserver observer, CancellationToken stop)
     {
+        Interlocked.Increment(ref _starts);
         using FolderLock? held = _held;
         using Health health = Health;
         StudyCheckpoints? checkpoints = null;

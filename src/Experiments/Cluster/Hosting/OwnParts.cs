@@ -15,12 +15,9 @@ internal static class OwnParts
         Refuse(experiment, options);
         GivenParts given = options.Given with
         {
-            Rows = ByNode(options.Rows, options, "rows", (rows, node, _) => rows with { Node = node }),
+            Rows = ByNode(options.Rows, options, "rows", (rows, node, _) => (rows with { Node = node }).Copy()),
             Objectives = ByNode(options.Objectives, options, "objectives", (f, _, k) => new GivenObjective(f, $"Objectives[{k}]")),
         };
-        // A mistake in the arrays is told before any connection.
-        foreach (GivenRows rows in given.Rows ?? [])
-            _ = rows.Read();
         return experiment with { Given = given, EachModel = [.. experiment.EachModel.Select(model => model with { Given = given })] };
     }
 
@@ -50,6 +47,8 @@ internal static class OwnParts
     private static void Refuse(Experiment experiment, GossipNodeOptions options)
     {
         Settings.ProblemSettings problem = experiment.Problem;
+        if ((options.Rows is not null || options.Objectives is not null) && Node.SiteCount.Of(experiment) is null)
+            throw experiment.Refusal("clients.count", "the number of all clients");
         if (options.Rows is not null && problem is not { IsOfNodes: false, Program: null, Stream: null })
             throw InputException.At("Rows", "arrays", "none, or an experiment whose problem has a loss of rows, such as logistic or torch");
         if (options.Rows is not null && (problem.ClientColumn is not null || options.Data is not null))

@@ -53,7 +53,7 @@ internal sealed class ProcessFiles : IDisposable
     {
         string? beside = plan.Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null;
         return (plan.KeptCheckpoints ?? beside) is { } folder
-            ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation, plan.Data) { Rows = plan.Experiment.Given.Rows }
+            ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation, plan.Data) { Given = plan.Experiment.Given }
             : null;
     }
 

@@ -294,20 +294,23 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
         return end;
     }
 
-    /// <summary>Ends the nodes' programs, and frees the port and the threads. A builder that is still at work may yet open the lobby.</summary>
+    /// <summary>Ends the nodes' programs, and frees the port and the threads. A builder that is still at work may be opening the lobby.</summary>
     private async Task Free(Task<NodeSetup> built, Func<ClusterHost?> host)
     {
-        if (!observer.EndsProcess)
-            await Within(s_endPatience, FreeHost());
-        if (built.IsCompletedSuccessfully)
-            built.Result.Release();
+        if (observer.EndsProcess)
+            Release();
+        else
+            await Within(s_endPatience, FreeAll());
 
-        async Task FreeHost()
+        async Task FreeAll()
         {
+            await (host()?.DisposeAsync() ?? default);
             await Task.WhenAny(built);
-            if (host() is { } open)
-                await open.DisposeAsync();
+            await (host()?.DisposeAsync() ?? default);
+            Release();
         }
+
+        void Release() => (built.IsCompletedSuccessfully ? built.Result : null)?.Release();
     }
 
     private async Task<ProcessEnd> StandBy(string reason)

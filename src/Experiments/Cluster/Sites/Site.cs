@@ -229,6 +229,7 @@ internal sealed class Site : ISite, IDisposable
     {
         if (_seat is { } seat)
             return seat;
+        Request.Stop.ThrowIfCancellationRequested();
         int nodes = SiteCount.Of(Experiment)!.Value;
         State.Pause = SiteWords.Starting;
         return Attend(Request.Enter(this, Request.Given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);

@@ -23,23 +23,16 @@ internal sealed class StudyCheckpoints
     /// <param name="data">The site's table; null for none.</param>
     public StudyCheckpoints(string root, string site, string? invitation, string? data)
     {
-        (_site, _data, _dataHash) = (
-            site,
-            data,
-            new(() =>
-                data is null ? null
-                : Rows is [var rows] ? Convert.ToHexStringLower(rows.Hash())
-                : InputHashes.OfFile(data)
-            )
-        );
+        (_site, _data) = (site, data);
+        _dataHash = new(() => Given?.Hash() ?? (data is null ? null : InputHashes.OfFile(data)));
         Folder = invitation is null ? root : FolderOf(root, invitation);
         _isUnused = invitation is not null && !StudyStateFile.IsIn(Folder, site);
     }
 
     public string Folder { get; }
 
-    /// <summary>The arrays that stand for the site's table; null for a file.</summary>
-    public IReadOnlyList<Objectives.GivenRows>? Rows { get; init; }
+    /// <summary>What the hosting program brings in the place of a table.</summary>
+    public Config.GivenParts? Given { get; init; }
 
     private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
 
@@ -48,18 +41,20 @@ internal sealed class StudyCheckpoints
     /// <exception cref="InputException">The site has trained on another table in this study, or a user's file is in the way.</exception>
     public void RequireSameData()
     {
-        if (_data is not null && !s_hash.Admits(HashFile))
+        if ((_data ?? _dataHash.Value) is not null && !s_hash.Admits(HashFile))
             throw InputException.At(
                 HashFile,
                 "a file that no run has written",
                 "another folder for checkpoints, or another name for that file"
             );
         if (_dataHash.Value is { } now && !_isUnused && StoredHash is { } then && then != now)
-            throw InputException.At(
-                _data!,
-                "another table than this site had when the study began",
-                "the same table; a study on changed data needs a new invitation"
-            );
+            throw _data is null
+                ? InputException.At(Folder, "the checkpoints of other rows or objectives", "the same ones, or new folders at all members")
+                : InputException.At(
+                    _data,
+                    "another table than this site had when the study began",
+                    "the same table; a study on changed data needs a new invitation"
+                );
     }
 
     /// <summary>The training begins, so the checkpoints now depend on the table.</summary>

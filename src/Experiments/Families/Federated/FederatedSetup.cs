@@ -292,7 +292,7 @@ public sealed class FederatedSetup : Setup
     {
         int? count = experiment.Clients.Count ?? graph?.Nodes;
         if (graph is not null && count != graph.Nodes) throw InputException.At(experiment.Place("clients", "count"), $"{count}", $"{graph.Nodes}, the number of nodes");
-        bool isWhole = experiment.Problem.Program is not null || experiment.Problem.ClientColumn is null && experiment.Problem.Loss != "quadratic" && !DataSource.Find(experiment.Locate(experiment.Problem.Data)).PerNode;
+        bool isWhole = experiment.Problem.Program is not null || experiment.Given.Rows is not null || experiment.Problem.ClientColumn is null && experiment.Problem.Loss != "quadratic" && !DataSource.Find(experiment.Locate(experiment.Problem.Data)).PerNode;
         if (isWhole && count is null)
             throw InputException.At(experiment.Place("clients", "count"), "nothing", experiment.Problem.Program is null ? "the number of clients that share the data, or problem.client-column" : "the number of clients");
         Problem problem = EarlierTasks.Before(Problems.Build(experiment, isWhole ? count : null, options), experiment, options);

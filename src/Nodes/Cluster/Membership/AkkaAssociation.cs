@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Collections.Concurrent;
 using Akka.Actor;
 using Akka.Remote.Transport;
 using Google.Protobuf;
@@ -17,8 +16,10 @@ internal sealed class AkkaAssociation : AssociationHandle
 
     private const int MostWaiting = 256;
 
-    private readonly BlockingCollection<ByteString> _waiting = [];
+    /// <summary>A blocking collection would spin before it sleeps, which costs a resting process a sixth of its time.</summary>
+    private readonly Queue<ByteString> _waiting = new();
     private readonly ServiceConnection _connection;
+    private bool _hasEnded;
 
     public AkkaAssociation(Address local, Address remote, ServiceConnection connection, CancellationToken ended)
         : base(local, remote)
@@ -32,7 +33,13 @@ internal sealed class AkkaAssociation : AssociationHandle
     public override bool Write(ByteString payload)
     {
         lock (_waiting)
-            return !_waiting.IsAddingCompleted && _waiting.Count < MostWaiting && _waiting.TryAdd(payload);
+        {
+            if (_hasEnded || _waiting.Count >= MostWaiting)
+                return false;
+            _waiting.Enqueue(payload);
+            Monitor.Pulse(_waiting);
+            return true;
+        }
     }
 
     /// <summary>What waits is still sent.</summary>
@@ -42,14 +49,28 @@ internal sealed class AkkaAssociation : AssociationHandle
     private void EndWriting()
     {
         lock (_waiting)
-            _waiting.CompleteAdding();
+        {
+            _hasEnded = true;
+            Monitor.Pulse(_waiting);
+        }
+    }
+
+    /// <summary>Waits for the next payload; null once all are sent.</summary>
+    private ByteString? Next()
+    {
+        lock (_waiting)
+        {
+            while (_waiting.Count == 0 && !_hasEnded)
+                Monitor.Wait(_waiting);
+            return _waiting.TryDequeue(out ByteString? payload) ? payload : null;
+        }
     }
 
     private void Send()
     {
         try
         {
-            foreach (ByteString payload in _waiting.GetConsumingEnumerable())
+            while (Next() is { } payload)
             {
                 byte[] frame = new byte[sizeof(int) + payload.Length];
                 BinaryPrimitives.WriteInt32LittleEndian(frame, payload.Length);

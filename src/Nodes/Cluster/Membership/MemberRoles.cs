@@ -49,7 +49,12 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
     ];
 
     /// <summary>A member's; null where it is none of ours.</summary>
-    public static MemberRoles? Of(Member member)
+    public static MemberRoles? Of(Member member) => s_parsed.GetValue(member, Parse);
+
+    /// <summary>Every member is looked at several times a second.</summary>
+    private static readonly System.Runtime.CompilerServices.ConditionalWeakTable<Member, MemberRoles?> s_parsed = [];
+
+    private static MemberRoles? Parse(Member member)
     {
         uint? incarnation = null, since = null;
         int? replica = null, replicas = null;
