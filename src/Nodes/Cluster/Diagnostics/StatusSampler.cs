@@ -23,7 +23,7 @@ public sealed class StatusSampler : IDisposable
     public StatusSampler(ProcessHost host)
     {
         Host = host;
-        _ = Feel(_stop.Token);
+        Cluster.Wire.Background.Start("asking the nodes for their health", Feel(_stop.Token), host.Notice);
     }
 
     /// <summary>The last answer; null before the first.</summary>

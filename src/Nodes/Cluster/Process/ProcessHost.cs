@@ -8,6 +8,7 @@ using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Programs;
@@ -131,7 +132,7 @@ public abstract class ProcessHost : ClusterHost
             foreach (int node in orders.Excluded.Except(before.Excluded).Where(node => node < AllNodes)) Notice($"{Options.NameOf(node)} is excluded");
             if (orders.State == before.State) return;
             if (orders.IsStopping && Options.Site is { EndsWithResult: true }) Hold("stopping on request");
-            else if (orders.IsStopping) _ = Quit();
+            else if (orders.IsStopping) Background.Start("stopping", Quit(), Notice);
             else if (orders.IsPaused) Hold("paused on request");
             else Release();
         }
@@ -183,7 +184,7 @@ public abstract class ProcessHost : ClusterHost
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
         await ClusterHost.Started(host).ConfigureAwait(false);
-        if (host.Options.CheckpointFolder is not null) _ = host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery));
+        if (host.Options.CheckpointFolder is not null) Background.Start("saving checkpoints", host.SaveEvery(TimeSpan.FromSeconds(host.Options.CheckpointEvery)), host.Notice);
         return host;
     }
 
