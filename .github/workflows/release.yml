@@ -16,29 +16,31 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-dotnet@v4
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
         with:
           version: v4.2.0
-      - name: The tag is the version, and NuGet's key is there
+      - name: The tag is the version
         if: github.ref_type == 'tag'
         run: |
           grep -q "<Version>${GITHUB_REF_NAME#v}</Version>" Directory.Build.props
           grep -q "^appVersion: \"${GITHUB_REF_NAME#v}\"" deploy/helm/gossip/Chart.yaml
           grep -q "^version: ${GITHUB_REF_NAME#v}$" deploy/helm/gossip/Chart.yaml
-          test -n "$KEY"
-        env:
-          KEY: ${{ secrets.NUGET_API_KEY }}
       - run: deploy/publish.sh
       - run: tests/installed/packages.sh artifacts
+      - name: Every name is free or ours
+        if: github.ref_type == 'tag'
+        run: python3 deploy/check_names.py artifacts "$NUGET_USER" "$GITHUB_REPOSITORY"
+        env:
+          NUGET_USER: ${{ vars.NUGET_USER }}
       - name: The chart names the published images
         run: |
           sed -i "s|^  repository: gossip$|  repository: ghcr.io/${GITHUB_REPOSITORY,,}|" deploy/helm/gossip/values.yaml
           helm package deploy/helm/gossip --destination artifacts
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: artifacts
@@ -61,10 +63,10 @@ jobs:
       - name: Make room for PyTorch, which the build holds twice
         if: matrix.torch == 'cuda'
         run: sudo rm -rf /usr/local/lib/android /usr/local/.ghcup /usr/share/dotnet /usr/share/swift /opt/hostedtoolcache
-      - uses: actions/checkout@v4
-      - uses: docker/setup-qemu-action@v3
-      - uses: docker/setup-buildx-action@v3
-      - uses: docker/login-action@v3
+      - uses: actions/checkout@v7
+      - uses: docker/setup-qemu-action@v4
+      - uses: docker/setup-buildx-action@v4
+      - uses: docker/login-action@v4
         if: github.ref_type == 'tag'
         with:
           registry: ghcr.io
@@ -76,7 +78,7 @@ jobs:
             --target '${{ matrix.target }}' --build-arg 'TORCH=${{ matrix.torch }}' --metadata-file built.json \
             --output "type=image,name=ghcr.io/${GITHUB_REPOSITORY,,},push-by-digest=true,push=${{ github.ref_type == 'tag' }}" .
           jq -er '."containerimage.digest"' built.json >'digest${{ matrix.suffix }}'
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: digest${{ matrix.suffix }}
           path: digest${{ matrix.suffix }}
@@ -91,14 +93,19 @@ jobs:
       packages: write
       id-token: write
     steps:
-      - uses: actions/download-artifact@v4
+      # First, so that nothing is published unless NuGet trusts this workflow. Its key lasts an hour.
+      - uses: NuGet/login@v1
+        id: nuget
+        with:
+          user: ${{ vars.NUGET_USER }}
+      - uses: actions/download-artifact@v8
         with:
           pattern: '{packages,digest*}'
           merge-multiple: true
-      - uses: azure/setup-helm@v4
+      - uses: azure/setup-helm@v5
         with:
           version: v4.2.0
-      - uses: docker/login-action@v3
+      - uses: docker/login-action@v4
         with:
           registry: ghcr.io
           username: ${{ github.actor }}
@@ -120,6 +127,6 @@ jobs:
         with:
           skip-existing: true
       # The tool's own package names those of the platforms, so it follows them.
-      - run: for package in [Gg]ossip.[!0-9]*.nupkg gossip.[0-9]*.nupkg; do dotnet nuget push "$package" --source nuget.org --api-key "$KEY" --skip-duplicate; done
+      - run: for package in Gossip.*.nupkg gossip-optimizer.[!0-9]*.nupkg gossip-optimizer.[0-9]*.nupkg; do dotnet nuget push "$package" --source nuget.org --api-key "$KEY" --skip-duplicate; done
         env:
-          KEY: ${{ secrets.NUGET_API_KEY }}
+          KEY: ${{ steps.nuget.outputs.NUGET_API_KEY }}

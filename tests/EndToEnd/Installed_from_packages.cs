@@ -36,7 +36,7 @@ public sealed class Installed_from_packages : IDisposable
         Do("dotnet", "pack", Repository.PathOf("Gossip.sln"), "-c", "Release", "--no-build", $"-p:PackageOutputPath={_shell["feed"]}");
         Do("dotnet", "pack", Repository.PathOf("src/Cli"), "-c", "Release", "-p:ToolPlatforms=linux-x64", "-p:BuildProjectReferences=false", $"-p:PackageOutputPath={_shell["feed"]}");
 
-        Do("dotnet", "tool", "install", "gossip", "--tool-path", "tools", "--source", "feed");
+        Do("dotnet", "tool", "install", "gossip-optimizer", "--tool-path", "tools", "--source", "feed");
         Do("tools/gossip", "examples").ShouldContain("begin with: gossip run examples/quickstart.yaml");
         string installed = Do("tools/gossip", "run", "examples/quickstart.yaml", "--json"), own = _shell.Gossip("run", "examples/quickstart.yaml", "--json", "--out", "own").Out;
         Digest(installed).ShouldBe(Digest(own));

@@ -29,7 +29,7 @@ for wheel in "$artifacts"/*-manylinux_*_x86_64.whl; do
 done
 
 # A package cache of its own holds no earlier build of this version.
-NUGET_PACKAGES=$folder/cache dotnet tool install gossip --tool-path tool --source "$artifacts" >/dev/null
+NUGET_PACKAGES=$folder/cache dotnet tool install gossip-optimizer --tool-path tool --source "$artifacts" >/dev/null
 try tool tool/gossip
 
 mkdir archive
