@@ -13,9 +13,8 @@ internal static class AutoDevice
     {
         if (DeviceChoice.Of(experiment) != AutoChoice.Word)
             return experiment;
-        // Only earlier releases have stored the word, and their runs took a GPU wherever there was one.
-        if (options?.Folder is not null)
-            return experiment with { Auto = new() { PrefersGpus = true } };
+        if (options?.Folder is { } folder)
+            return AsStored(experiment, folder[RunFolder.Experiment]);
         return experiment.Processes is not null && DeviceChoice.WhyNoGpu(experiment) is { } why
             ? Named(experiment, DeviceChoice.Cpu, why)
             : experiment with
@@ -41,6 +40,13 @@ internal static class AutoDevice
                 Source = experiment.With(Key, device).Source,
             }
             : experiment;
+
+    /// <summary>A run goes on where it began. Only earlier releases have stored the word, and they took a GPU wherever there was one.</summary>
+    private static Experiment AsStored(Experiment experiment, string file)
+    {
+        string device = File.Exists(file) ? DeviceChoice.Of(Experiment.Read(file)) : AutoChoice.Word;
+        return device == AutoChoice.Word ? experiment with { Auto = new() { PrefersGpus = true } } : experiment.With(Key, device);
+    }
 
     private static Experiment Named(Experiment experiment, string device, string note) =>
         experiment.With(Key, device) with

@@ -141,6 +141,29 @@ public sealed class Linear_losses_on_a_device : OnTheStandIn
     }
 
     [Fact]
+    public void Resume_from_a_file_that_says_auto_on_the_device_that_was_chosen()
+    {
+        const string Yaml = "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 1e7 }";
+        long before = GradientsUntilStopped(resumes: false);
+        GradientsUntilStopped(resumes: true).ShouldBeGreaterThanOrEqualTo(before);
+        Replay.Of(Lab["cut"], stop: TestContext.Current.CancellationToken).Equal.ShouldBeTrue();
+
+        long GradientsUntilStopped(bool resumes)
+        {
+            using CancellationTokenSource stop = new();
+            RunOptions options = new()
+            {
+                Folder = Lab["cut"],
+                Predicts = false,
+                Resume = resumes,
+                Stop = stop.Token,
+                Progress = _ => stop.Cancel(),
+            };
+            return Runner.Run(Experiments.Experiment.Parse(Yaml, Lab["experiment.yaml"]), options).Summary.Gradients;
+        }
+    }
+
+    [Fact]
     public void Never_take_their_optimum_from_the_device()
     {
         (IFiniteSum host, IFiniteSum device) = Objectives("logistic", isSparse: false);
