@@ -619,8 +619,11 @@ def _check_device() -> None:
         (torch.eye(8).to(place) @ weights).tanh().sum().backward()
         return weights.grad.cpu()
 
-    if not torch.allclose(gradient_on(device), gradient_on("cpu"), atol=0.05):
+    if torch.allclose(gradient_on(device), gradient_on("cpu"), atol=0.05):
+        return
+    if os.environ.get("GOSSIP_TRUST_DEVICE") != "1":
         raise RuntimeError(f"{device} computes another gradient than the host")
+    print(f"note: the gradients of {device} are wrong, and it runs only because of GOSSIP_TRUST_DEVICE", file=sys.stderr)
 
 
 def _bytes_in(batch: Any) -> int:

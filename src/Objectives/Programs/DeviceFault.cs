@@ -9,6 +9,9 @@ namespace Gossip.Objectives.Programs;
 /// <param name="Signs">The words by which CUDA and its libraries tell it.</param>
 internal sealed record DeviceFault(string Problem, string Cure, bool MayPass, params string[] Signs)
 {
+    /// <summary>With the value 1, a device whose gradients are wrong gets a note instead of an error. A runtime that computes nothing needs that.</summary>
+    public const string TrustVariable = "GOSSIP_TRUST_DEVICE";
+
     public static DeviceFault Full { get; } =
         new(
             "is out of memory",
@@ -49,13 +52,10 @@ internal sealed record DeviceFault(string Problem, string Cure, bool MayPass, pa
     public static DeviceFault WrongGradient { get; } =
         new(
             "computes another gradient than the host",
-            "take another device, and look for this one's errors in 'nvidia-smi -q'. GOSSIP_TRUST_DEVICE=1 runs on it all the same",
+            $"take another device, and look for this one's errors in 'nvidia-smi -q'. {TrustVariable}=1 runs on it all the same",
             MayPass: true,
             "computes another gradient than the host"
-        )
-        {
-            CureOfProgram = "take another device, and look for this one's errors in 'nvidia-smi -q'",
-        };
+        );
 
     /// <summary>The first row that fits counts.</summary>
     private static readonly DeviceFault[] s_table =

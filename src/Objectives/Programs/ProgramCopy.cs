@@ -132,7 +132,7 @@ internal sealed class ProgramCopy : IDisposable
             RedirectStandardError = true,
         };
         // a cluster's secret is none of its business
-        foreach (string key in start.Environment.Keys.Where(key => key.StartsWith("GOSSIP_", StringComparison.Ordinal)).ToList()) start.Environment.Remove(key);
+        foreach (string key in start.Environment.Keys.Where(key => key.StartsWith("GOSSIP_", StringComparison.Ordinal) && key != DeviceFault.TrustVariable).ToList()) start.Environment.Remove(key);
         start.Environment["OBJECTIVE_PROTOCOL"] = ProgramOptions.Protocol.ToString(CultureInfo.InvariantCulture);
         start.Environment["OBJECTIVE_NODES"] = options.Nodes.ToString(CultureInfo.InvariantCulture);
         start.Environment["OBJECTIVE_SEED"] = options.Seed.ToString(CultureInfo.InvariantCulture);

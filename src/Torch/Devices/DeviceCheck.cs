@@ -8,9 +8,6 @@ namespace Gossip.Torch.Devices;
 /// <summary>What users are told of a device before a run.</summary>
 internal static class DeviceCheck
 {
-    /// <summary>With the value 1, a device whose gradients are wrong gets a note instead of an error. A runtime that computes nothing needs that.</summary>
-    public const string TrustVariable = "GOSSIP_TRUST_DEVICE";
-
     public static double[] Gradient(IObjective objective, ReadOnlySpan<double> at)
     {
         double[] x = Core.Padding.Copy(at);
@@ -37,8 +34,8 @@ internal static class DeviceCheck
 
     /// <summary>Ends the run on a device whose gradient is wrong; returns a note instead if the user trusts the device.</summary>
     public static string RefuseUnlessTrusted(torch.Device device) =>
-        Environment.GetEnvironmentVariable(TrustVariable) == "1"
-            ? $"{device} {DeviceFault.WrongGradient.Problem}, and runs only because of {TrustVariable}"
+        Environment.GetEnvironmentVariable(DeviceFault.TrustVariable) == "1"
+            ? $"{device} {DeviceFault.WrongGradient.Problem}, and runs only because of {DeviceFault.TrustVariable}"
             : throw DeviceFault.WrongGradient.On(device.ToString());
 
     public static string DoesNotRepeat(torch.Device device) =>

@@ -112,6 +112,14 @@ public sealed partial class Each_process_owns_one_device : IDisposable
     }
 
     [FullFact]
+    public void Whose_zeros_are_no_proof_of_the_optimum_at_a_site()
+    {
+        (_processes.Variables["STANDIN_ZEROS"], _processes.Variables["GOSSIP_TRUST_DEVICE"]) = ("1", "1");
+        Run($"{Linear}\ngraph: complete:2\nstop: {{ time: 2, error: 1e-6 }}", "node", "--nodes", "0-1", "--port", "0");
+        ((string?)System.Text.Json.Nodes.JsonNode.Parse(File.ReadAllText(_lab["out/summary.json"]))!["stop_reason"]).ShouldBe("time");
+    }
+
+    [FullFact]
     public void And_copies_a_network_for_exchanges_and_not_for_steps()
     {
         _processes.Variables["STANDIN_LARGE"] = $"{sizeof(float) * (65 * 32 + 33 * 3)}";
@@ -142,6 +150,26 @@ public sealed partial class Each_process_owns_one_device : IDisposable
         Counters[] used = [.. _processes.Counted.Values.Where(process => process.Touched != "")];
         used.Length.ShouldBe(2);
         used.ShouldAllBe(process => process.Downloads > 16 && process.Uploads > 8 && process.Blocking == 0);
+    }
+
+    [FullFact]
+    public void Also_in_Python_which_refuses_a_device_that_returns_zeros_unless_it_is_trusted()
+    {
+        GivePythonTheStandIn();
+        File.WriteAllText(_lab["model.py"], Model);
+        string yaml = $$"""
+            problem: { loss: process, command: ['{{Python}}', model.py], devices: 'cuda:0' }
+            clients: { count: 1 }
+            method: { name: fedavg, local: { steps: 1, optimizer: program } }
+            stop: { time: 1 }
+            """;
+        (_processes.Variables["STANDIN_ZEROS"], _processes.Variables["GOSSIP_TRUST_DEVICE"]) = ("1", "1");
+        Run(yaml, "run").ShouldContain("runs only because of GOSSIP_TRUST_DEVICE");
+
+        _processes.Variables["GOSSIP_TRUST_DEVICE"] = null;
+        (int code, _, string said) = _processes.Gossip("run", "experiment.yaml", "--out", "refused");
+        code.ShouldBe(1, said);
+        said.ShouldContain("cuda:0 computes another gradient than the host");
     }
 
     [FullFact]

@@ -1,6 +1,7 @@
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Methods;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Measures;
 
 namespace Gossip.Experiments.Cluster.Sites;
@@ -45,7 +46,7 @@ internal sealed class SiteScore(SiteModel model, Problem problem)
         (double[] sum, double[] one) = (new double[x.Length], new double[x.Length]);
         foreach ((int k, IObjective f) in problem.Objectives.Index())
         {
-            Minibatch.WholeOf(f).Gradient(x, 0, one);
+            DeviceObjective.OnHost(Minibatch.WholeOf(f)).Gradient(x, 0, one);
             Vectors.Add(model.Weights[k], one, sum);
         }
         return sum;

@@ -109,7 +109,7 @@ internal static class Theories
             int node = i;
             start.Estimate(i, x);
             ITwiceDifferentiable f = (ITwiceDifferentiable)setup.Problem.Objectives[i];
-            f.Gradient(optimum, 0, gradient);
+            Objectives.Losses.DeviceObjective.OnHost(f).Gradient(optimum, 0, gradient);
             sum += DadaoTheory.Potential(k, f.Divergence(x, optimum), row => start.Row(node, row), optimum.AsSpan(0, d), gradient.AsSpan(0, d));
         }
         return sum;
