@@ -1,5 +1,7 @@
 using System.Numerics;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Runtime.Intrinsics.X86;
 
 namespace Gossip.Torch;
 
@@ -7,16 +9,22 @@ namespace Gossip.Torch;
 internal static class Conversion
 {
     /// <summary>y ← x, rounded to 32 bits.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Narrow(ReadOnlySpan<double> x, Span<float> y)
     {
         ReadOnlySpan<Vector<double>> from = MemoryMarshal.Cast<double, Vector<double>>(x);
         Span<Vector<float>> to = MemoryMarshal.Cast<float, Vector<float>>(y);
         int whole = Math.Min(to.Length, from.Length / 2);
-        for (int k = 0; k < whole; k++) to[k] = Vector.Narrow(from[2 * k], from[2 * k + 1]);
+        for (int k = 0; k < whole; k++)
+        {
+            FetchAhead(in from[2 * k], in to[k]);
+            to[k] = Vector.Narrow(from[2 * k], from[2 * k + 1]);
+        }
         for (int k = Vector<float>.Count * whole; k < x.Length; k++) y[k] = (float)x[k];
     }
 
     /// <summary>y ← scale·x.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Widen(double scale, ReadOnlySpan<float> x, Span<double> y)
     {
         ReadOnlySpan<Vector<float>> from = MemoryMarshal.Cast<float, Vector<float>>(x);
@@ -25,6 +33,7 @@ internal static class Conversion
         int whole = Math.Min(from.Length, to.Length / 2);
         for (int k = 0; k < whole; k++)
         {
+            FetchAhead(in to[2 * k], in from[k]);
             Vector.Widen(from[k], out Vector<double> low, out Vector<double> high);
             (to[2 * k], to[2 * k + 1]) = (low * factor, high * factor);
         }
@@ -56,5 +65,15 @@ internal static class Conversion
         int whole = Math.Min(from.Length, to.Length);
         for (int k = 0; k < whole; k++) to[k] += from[k] * factor;
         for (int k = Vector<double>.Count * whole; k < x.Length; k++) y[k] += scale * x[k];
+    }
+
+    /// <summary>Asks for the numbers one page further on, since the processor's own prefetching stops at the end of a page.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static unsafe void FetchAhead(ref readonly Vector<double> wide, ref readonly Vector<float> narrow)
+    {
+        const int Page = 4096;
+        if (!Sse.IsSupported) return;
+        Sse.Prefetch1((byte*)Unsafe.AsPointer(in wide) + Page);
+        Sse.Prefetch1((byte*)Unsafe.AsPointer(in narrow) + Page);
     }
 }

@@ -101,6 +101,25 @@ public class Compressed_exchanges
     }
 
     [Theory]
+    [InlineData(2, false)]
+    [InlineData(4, false)]
+    [InlineData(8, true)]
+    public void Of_long_vectors_have_the_same_bits_block_by_block(int bits, bool flows)
+    {
+        RunDefinition plain = Swarms.Minibatches("ring:4", d: 2 * 4096 + 301);
+        LinearMethod method = flows ? Dadao.Create(0.1, 1000, 1) : new OuterNesterov().Create(0.001);
+        RunDefinition whole = In(new WithoutBlocks(new(bits))), blocks = In(new RotatedCoder(bits));
+        using SequentialRuntime expected = new(whole, whole.Start()), found = new(blocks, blocks.Start());
+        using ActorRuntime onActors = new(blocks, blocks.Start(), new(2, 2));
+        foreach (VirtualRuntime run in (VirtualRuntime[])[expected, found, onActors]) run.Advance(5);
+        double.IsNormal(found.State.Row(0, 0)[2 * 4096 + 300]).ShouldBeTrue();
+        found.State.Digest().ShouldBe(expected.State.Digest());
+        onActors.State.Digest().ShouldBe(expected.State.Digest());
+
+        RunDefinition In(Coder coder) => plain with { Method = method with { Compression = new(coder, 1) } };
+    }
+
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void Reach_the_optimum_through_storms_deaths_and_returns(bool hasMemory) => Effort.Seeds(40, seed =>
@@ -133,6 +152,18 @@ public class Compressed_exchanges
         coder.Encode(w, code, Signs);
         coder.Decode(code, arrived, Signs);
         return arrived;
+    }
+
+    /// <summary>The same codes, from a coder that takes only whole vectors, and decodes what it has encoded.</summary>
+    private sealed record WithoutBlocks(RotatedCoder Inner) : Coder
+    {
+        public override double Omega => Inner.Omega;
+
+        public override int Bytes(int d) => Inner.Bytes(d);
+
+        public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws) => Inner.Encode(v, code, draws);
+
+        public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws) => Inner.Decode(code, v, draws);
     }
 
     /// <summary>With the draws of the reference; the code is C(v) itself.</summary>

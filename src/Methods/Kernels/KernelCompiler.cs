@@ -30,12 +30,21 @@ internal sealed class KernelCompiler(LinearMethod method, int padded, int stride
 
     public RowsKernel Mix() => Compile<RowsKernel>("mix", 3, code => Store(code, First, EmitTimes(code, method.ExchangeMatrix, Load(code, First))));
 
-    public RowsKernel Message() => Compile<RowsKernel>("message", 3, code => EmitMessage(code, EmitFlow(code, First, Second)));
+    /// <summary>Rows that do not flow are not written, and are read only if the message has them.</summary>
+    public RowsKernel Message() => Compile<RowsKernel>("message", 3, code =>
+    {
+        bool[] flows = [.. Enumerable.Range(0, _rows).Select(r => method.Flow.Pattern.Any(entry => entry.Row == r))];
+        LocalBuilder[] flowed = EmitFlow(code, First, Second, [.. flows.Zip(NeededBy(method.Message), (moves, isSent) => moves || isSent)]);
+        Store(code, First, [.. flowed.Select((row, r) => flows[r] ? row : null)]);
+        code.StoreVector(Third, EmitDot(code, method.Message, flowed));
+    });
 
     public JumpMessageKernel JumpMessage() => Compile<JumpMessageKernel>("jump-message", 5, code =>
     {
         LocalBuilder w = code.Subtract(code.LoadVector(Fourth), code.LoadVector(Fifth));
-        EmitMessage(code, EmitFlow(code, First, Second, from: EmitJump(code, Load(code, First), w, +1)));
+        LocalBuilder[] flowed = EmitFlow(code, First, Second, from: EmitJump(code, Load(code, First), w, +1));
+        Store(code, First, flowed);
+        code.StoreVector(Third, EmitDot(code, method.Message, flowed));
     });
 
     public RowsKernel Jump() => Compile<RowsKernel>("jump", 3, code =>
@@ -61,12 +70,6 @@ internal sealed class KernelCompiler(LinearMethod method, int padded, int stride
         LocalBuilder[] flowed = EmitFlow(code, First, Second);
         LocalBuilder v = code.LoadVector(Third);
         Store(code, First, [.. EmitTimes(code, method.GradientMatrix, flowed).Select((row, r) => taken(flowed[r], code.AddScaled(row, method.GradientGain[r], v)))]);
-    }
-
-    private void EmitMessage(VectorCode code, LocalBuilder[] flowed)
-    {
-        Store(code, First, flowed);
-        code.StoreVector(Third, EmitDot(code, method.Message, flowed));
     }
 
     /// <summary>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Gossip.Core;
 using Gossip.Methods.Linear;
@@ -25,6 +26,12 @@ public sealed unsafe class LinearKernel
         (Method, Dimension, Stride) = (method, dimension, StrideOf(dimension));
         _compiler = new(method, Padding.Of(dimension), Stride);
         _stages = [.. method.Stages.Select(stage => new LinearKernel(stage.Method with { Schedule = method.Schedule, Compression = method.Compression, Distrust = method.Distrust }, dimension))];
+    }
+
+    private LinearKernel(LinearKernel whole, int length)
+    {
+        (Method, Dimension, Stride, _stages) = (whole.Method, length, whole.Stride, []);
+        _compiler = new(Method, length, Stride);
     }
 
     /// <summary>The method.</summary>
@@ -68,6 +75,11 @@ public sealed unsafe class LinearKernel
 
     /// <summary>A gradient event that changes the flowed rows by s times as much. (rows, f, v, s)</summary>
     private ExchangeKernel ScaledGradient => field ??= _compiler.ScaledGradient();
+
+    private ConcurrentDictionary<int, LinearKernel> Blocks => field ??= new();
+
+    /// <summary>The kernel for a block of a node's rows, whose length is padded. Its functions take the address of the block in the first row.</summary>
+    internal LinearKernel OfBlock(int length) => length == Padding.Of(Dimension) ? this : Blocks.GetOrAdd(length, static (count, whole) => new(whole, count), this);
 
     /// <summary>Compiles now what a node in real time calls.</summary>
     internal void Compile() => _ = (Estimate, Message, Flow, Method.Schedule is null ? Gradient : (Delegate)ScaledGradient);

@@ -11,8 +11,7 @@ public sealed record CodedMessages(Coder Coder) : MessageTransform
     {
         CounterStream signs = new(BitConverter.DoubleToUInt64Bits(draws.Uniform()));
         byte[] code = ArrayPool<byte>.Shared.Rent(Coder.Bytes(message.Length));
-        Coder.Encode(message, code, signs);
-        Coder.Decode(code, message, signs);
+        Coder.Compress(message, code, signs);
         ArrayPool<byte>.Shared.Return(code);
     }
 

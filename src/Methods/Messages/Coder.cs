@@ -16,4 +16,14 @@ public abstract record Coder
 
     /// <summary>Writes C(v), length d, given the same <paramref name="draws"/>. Any bytes are a code.</summary>
     public abstract void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws);
+
+    /// <summary>The length of the blocks that it codes independently of each other.</summary>
+    internal virtual int BlockLength => int.MaxValue;
+
+    /// <summary>Writes the code of v, and replaces v by C(v). v is the part of a vector from an offset on, a multiple of <see cref="BlockLength"/>.</summary>
+    internal virtual void Compress(Span<double> v, Span<byte> code, CounterStream draws, int offset = 0)
+    {
+        Encode(v, code, draws);
+        Decode(code, v, draws);
+    }
 }

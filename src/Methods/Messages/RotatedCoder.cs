@@ -17,10 +17,7 @@ namespace Gossip.Methods.Messages;
 [SkipLocalsInit]
 public sealed record RotatedCoder(int Bits) : Coder
 {
-    /// <summary>The numbers of the longest block.</summary>
-    internal const int Longest = 4096;
-
-    private const int Shortest = 128, Lanes = 8;
+    private const int Longest = 4096, Shortest = 128, Lanes = 8;
 
     /// <summary>Bits for each number.</summary>
     public int Bits { get; } = Bits is 2 or 4 or 8 ? Bits : throw new ArgumentOutOfRangeException(nameof(Bits), Bits, "expected 2, 4 or 8");
@@ -36,31 +33,13 @@ public sealed record RotatedCoder(int Bits) : Coder
         return bytes;
     }
 
-    /// <inheritdoc/>
-    public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws) => Encode(v, code, draws, 0);
+    internal override int BlockLength => Longest;
 
     /// <inheritdoc/>
-    public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws) => Decode(code, v, draws, 0);
+    public override void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws) => Encode(v, code, draws, 0, arrives: []);
 
-    /// <summary>The same for the part of a vector that begins at an offset, a multiple of <see cref="Longest"/>.</summary>
-    internal void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws, int offset)
-    {
-        Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
-        for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
-        {
-            n = Block(v.Length - first);
-            Span<Vector256<float>> a = room[..(n / Lanes)];
-            double unit = Narrow(v[first..Math.Min(first + n, v.Length)], a);
-            Rotation.Flip(a, draws, offset + first);
-            Rotation.Hadamard(a);
-            code[..BytesOf(n)].Clear();
-            double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..], v[Math.Min(first + n, v.Length)..]) : unit;
-            BinaryPrimitives.WriteUInt32LittleEndian(code, (uint)((BitConverter.DoubleToUInt64Bits(scale) + (1UL << 31)) >> 32));
-        }
-    }
-
-    /// <summary>Reads the code of such a part.</summary>
-    internal void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws, int offset)
+    /// <inheritdoc/>
+    public override void Decode(ReadOnlySpan<byte> code, Span<double> v, CounterStream draws)
     {
         Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
         for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
@@ -68,10 +47,39 @@ public sealed record RotatedCoder(int Bits) : Coder
             n = Block(v.Length - first);
             Span<Vector256<float>> c = room[..(n / Lanes)];
             Read(code[sizeof(uint)..], c, v[first..]);
-            Rotation.Hadamard(c);
-            Rotation.Flip(c, draws, offset + first);
-            Widen(c, BitConverter.UInt64BitsToDouble((ulong)BinaryPrimitives.ReadUInt32LittleEndian(code) << 32), v[first..Math.Min(first + n, v.Length)]);
+            RotateBack(c, code, draws, first, v[first..Math.Min(first + n, v.Length)]);
         }
+    }
+
+    internal override void Compress(Span<double> v, Span<byte> code, CounterStream draws, int offset = 0) => Encode(v, code, draws, offset, arrives: v);
+
+    /// <summary>Also writes C(v) unless <paramref name="arrives"/> is empty, from the levels that rounding has left.</summary>
+    private void Encode(ReadOnlySpan<double> v, Span<byte> code, CounterStream draws, int offset, Span<double> arrives)
+    {
+        Span<Vector256<float>> room = stackalloc Vector256<float>[Block(v.Length) / Lanes];
+        for (int first = 0, n; first < v.Length; first += n, code = code[BytesOf(n)..])
+        {
+            n = Block(v.Length - first);
+            int end = Math.Min(first + n, v.Length);
+            Span<Vector256<float>> a = room[..(n / Lanes)];
+            double unit = Narrow(v[first..end], a);
+            Rotation.Flip(a, draws, offset + first);
+            Rotation.Hadamard(a);
+            code[..BytesOf(n)].Clear();
+            double scale = unit > 0 ? unit / n * Round(a, code[sizeof(uint)..], v[end..]) : unit;
+            BinaryPrimitives.WriteUInt32LittleEndian(code, (uint)((BitConverter.DoubleToUInt64Bits(scale) + (1UL << 31)) >> 32));
+            if (arrives.IsEmpty) continue;
+            if (!(unit > 0)) Read(code[sizeof(uint)..], a, v[end..]);
+            RotateBack(a, code, draws, offset + first, arrives[first..end]);
+        }
+    }
+
+    /// <summary>v = DHc, times the scale with which the block's code begins.</summary>
+    private static void RotateBack(Span<Vector256<float>> c, ReadOnlySpan<byte> code, CounterStream draws, int first, Span<double> v)
+    {
+        Rotation.Hadamard(c);
+        Rotation.Flip(c, draws, first);
+        Widen(c, BitConverter.UInt64BitsToDouble((ulong)BinaryPrimitives.ReadUInt32LittleEndian(code) << 32), v);
     }
 
     /// <summary>The length of the next block, where so many numbers are left. Only the last one is filled up with zeros.</summary>
@@ -79,36 +87,38 @@ public sealed record RotatedCoder(int Bits) : Coder
 
     private int BytesOf(int block) => sizeof(uint) + block / Lanes * Bits;
 
-    /// <summary>Writes the bits of c, the sign last, and returns ⟨a, a⟩/⟨a, c⟩.</summary>
+    /// <summary>Replaces a by c, writes its bits, the sign last, and returns ⟨a, a⟩/⟨a, c⟩.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization | MethodImplOptions.NoInlining)]
-    private double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next) => Bits switch { 2 => Round(a, code, next, 2), 4 => Round(a, code, next, 4), _ => Round(a, code, next, 8) };
+    private double Round(Span<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next) => Bits switch { 2 => Round(a, code, next, 2), 4 => Round(a, code, next, 4), _ => Round(a, code, next, 8) };
 
-    /// <summary>With constant bits, the inner loop is unrolled.</summary>
+    /// <summary>With constant bits, the loop has no branches.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static double Round(ReadOnlySpan<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next, int bits)
+    private static double Round(Span<Vector256<float>> a, Span<byte> code, ReadOnlySpan<double> next, int bits)
     {
         NormalLevels levels = new(bits);
         Span<long> eights = MemoryMarshal.Cast<byte, long>(code);
         Vector256<float> squares = default, products = default;
         foreach (Vector256<float> each in a) squares += each * each;
         Vector256<float> overMean = Vector256.Create((float)Math.Sqrt(Lanes * a.Length / Sum(squares)));
-        for (int k = 0, at = 0; k < a.Length; k++)
+        for (int k = 0; k < a.Length; k++)
         {
-            Vector256<float> sizes = Vector256.Abs(a[k]);
+            Vector256<float> each = a[k], sizes = Vector256.Abs(each);
             Vector256<int> numbers = levels.Nearest(sizes * overMean);
-            products += sizes * levels.At(numbers);
+            Vector256<float> level = levels.At(numbers);
+            products += sizes * level;
+            a[k] = level ^ (each ^ sizes);
             Fetch(next, k);
             if (bits == 8)
             {
                 // negative levels are the complements of their numbers
-                numbers ^= a[k].AsInt32() >> 31;
+                numbers ^= each.AsInt32() >> 31;
                 Vector128<short> halves = Vector128.Narrow(numbers.GetLower(), numbers.GetUpper());
                 eights[k] = Vector128.Narrow(halves, halves).AsInt64().ToScalar();
                 continue;
             }
-            numbers <<= 33 - bits;
-            for (int bit = 1; bit < bits; bit++, numbers <<= 1) code[at++] = (byte)numbers.ExtractMostSignificantBits();
-            code[at++] = (byte)a[k].ExtractMostSignificantBits();
+            Span<byte> own = code.Slice(k * bits, bits);
+            if (bits == 4) (own[0], own[1]) = ((byte)(numbers << 29).ExtractMostSignificantBits(), (byte)(numbers << 30).ExtractMostSignificantBits());
+            (own[bits - 2], own[bits - 1]) = ((byte)(numbers << 31).ExtractMostSignificantBits(), (byte)each.ExtractMostSignificantBits());
         }
         return Sum(squares) / Sum(products);
     }
@@ -152,7 +162,13 @@ public sealed record RotatedCoder(int Bits) : Coder
         for (int k = 0; k < Lanes / 2; k++) largest = Math.Max(largest, exponents.AsInt64()[k]);
         foreach (double each in v[(whole * Lanes)..]) largest = Math.Max(largest, BitConverter.DoubleToInt64Bits(each) & Exponent);
         double unit = BitConverter.Int64BitsToDouble(largest), inverse = 1 / unit;
-        for (int k = 0; k < whole; k++) a[k] = Vector256.Narrow(from[2 * k] * inverse, from[2 * k + 1] * inverse);
+        Vector256<double> factor = Vector256.Create(inverse);
+        ref Vector256<double> next = ref MemoryMarshal.GetReference(from);
+        foreach (ref Vector256<float> each in a[..whole])
+        {
+            each = Vector256.Narrow(next * factor, Unsafe.Add(ref next, 1) * factor);
+            next = ref Unsafe.Add(ref next, 2);
+        }
         Span<float> rest = MemoryMarshal.Cast<Vector256<float>, float>(a);
         for (int k = whole * Lanes; k < rest.Length; k++) rest[k] = k < v.Length ? (float)(v[k] * inverse) : 0;
         return largest == Exponent ? double.NaN : unit < 1e-290 ? 0 : unit;
@@ -161,9 +177,14 @@ public sealed record RotatedCoder(int Bits) : Coder
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static void Widen(ReadOnlySpan<Vector256<float>> c, double scale, Span<double> v)
     {
-        Span<Vector256<double>> to = MemoryMarshal.Cast<double, Vector256<double>>(v);
+        ref Vector256<double> next = ref MemoryMarshal.GetReference(MemoryMarshal.Cast<double, Vector256<double>>(v));
+        Vector256<double> factor = Vector256.Create(scale);
         int whole = v.Length / Lanes;
-        for (int k = 0; k < whole; k++) (to[2 * k], to[2 * k + 1]) = (Vector256.WidenLower(c[k]) * scale, Vector256.WidenUpper(c[k]) * scale);
+        foreach (Vector256<float> each in c[..whole])
+        {
+            (next, Unsafe.Add(ref next, 1)) = (Vector256.WidenLower(each) * factor, Vector256.WidenUpper(each) * factor);
+            next = ref Unsafe.Add(ref next, 2);
+        }
         for (int k = whole * Lanes; k < v.Length; k++) v[k] = c[whole][k % Lanes] * scale;
     }
 

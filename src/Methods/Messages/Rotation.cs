@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 
@@ -17,12 +18,24 @@ internal static class Rotation
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Flip(Span<Vector256<float>> a, CounterStream draws, int first)
     {
-        Vector256<float>[] signs = s_signs;
-        ulong bits = 0;
-        for (int k = 0; k < a.Length; k++, bits >>= 8)
+        ref Vector256<float> signs = ref MemoryMarshal.GetArrayDataReference(s_signs);
+        for (int word = first / 64; !a.IsEmpty; word++)
         {
-            if ((k & 7) == 0) bits = draws.Bits(first / 64 + k / 8);
-            a[k] ^= signs[(byte)bits];
+            ulong bits = draws.Bits(word);
+            if (a.Length < 8)
+            {
+                for (int k = 0; k < a.Length; k++) a[k] ^= Unsafe.Add(ref signs, (byte)(bits >> 8 * k));
+                return;
+            }
+            a[0] ^= Unsafe.Add(ref signs, (byte)bits);
+            a[1] ^= Unsafe.Add(ref signs, (byte)(bits >> 8));
+            a[2] ^= Unsafe.Add(ref signs, (byte)(bits >> 16));
+            a[3] ^= Unsafe.Add(ref signs, (byte)(bits >> 24));
+            a[4] ^= Unsafe.Add(ref signs, (byte)(bits >> 32));
+            a[5] ^= Unsafe.Add(ref signs, (byte)(bits >> 40));
+            a[6] ^= Unsafe.Add(ref signs, (byte)(bits >> 48));
+            a[7] ^= Unsafe.Add(ref signs, (byte)(bits >> 56));
+            a = a[8..];
         }
     }
 

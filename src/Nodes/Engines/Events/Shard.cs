@@ -431,6 +431,11 @@ internal sealed unsafe class Shard : IDisposable
     private void ExchangeMessages(in Event e, int i, double* first, int j, double* second)
     {
         double* rowsI = Settled(i), rowsJ = Settled(j);
+        if (_jumps is CodedJumps coded && !_isDual && _outbox is null)
+        {
+            coded.WithMessages(_kernel, e, first, second);
+            return;
+        }
         _kernel.Message(rowsI, first, _x);
         _kernel.Message(rowsJ, second, _w);
         Finish(e, i, _x);
