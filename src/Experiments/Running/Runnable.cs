@@ -59,6 +59,9 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>Runs to a time.</summary>
     public abstract void Advance(double until);
 
+    /// <summary>The same to a time at which nobody plans to look. Work that only a look needs may wait for one.</summary>
+    public virtual void AdvanceUnseen(double until) => Advance(until);
+
     /// <summary>Measures this moment.</summary>
     public abstract Row Measure(CancellationToken stop);
 

@@ -220,7 +220,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
     {
         double until = Math.Min(limit, run.Time + _slice.Units);
         long began = Stopwatch.GetTimestamp();
-        if (!_guard.Advance(run, until)) return;
+        if (!_guard.Advance(run, until, isSeen: until == limit)) return;
         double seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
         Seconds += seconds;
         _slice.Adapt(seconds, isWhole: until < limit);

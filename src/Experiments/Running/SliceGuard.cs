@@ -43,12 +43,15 @@ internal sealed class SliceGuard
     }
 
     /// <summary>Advances a run by one slice, on the loop's thread; false if the caller has left meanwhile.</summary>
-    public bool Advance(Runnable run, double until)
+    public bool Advance(Runnable run, double until, bool isSeen)
     {
         Interlocked.Exchange(ref _phase, Phase.InSlice);
         try
         {
-            run.Advance(until);
+            if (isSeen)
+                run.Advance(until);
+            else
+                run.AdvanceUnseen(until);
         }
         finally
         {

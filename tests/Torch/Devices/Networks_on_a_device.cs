@@ -89,6 +89,36 @@ public sealed class Networks_on_a_device : OnTheStandIn
         (3 * counted.Uploads).ShouldBeLessThan(run.Gradients);
     }
 
+    [Theory]
+    [InlineData("sequential")]
+    [InlineData("actors")]
+    public void Copy_nothing_for_the_end_of_a_slice_unless_somebody_looks(string runtime)
+    {
+        Experiment experiment = Experiment.Parse(OnGraph, Lab["experiment.yaml"], ["problem.device=cuda:0", $"runtime={runtime}"]);
+        using Setup setup = Setup.Of(experiment, new() { Predicts = false });
+        // The first run also uploads the rows.
+        (string digest, long often) = Sliced(80, isSeen: true);
+        long once = Sliced(1, isSeen: true).Uploads;
+        Sliced(80, isSeen: false).ShouldBe((digest, once));
+        once.ShouldBeLessThan(often / 2);
+
+        (string Digest, long Uploads) Sliced(int slices, bool isSeen)
+        {
+            using Runnable run = setup.Begin();
+            string digest = "";
+            Counters counted = StandIn.Count(sizeof(double) * setup.Dimension, Advance);
+            return (digest, counted.Uploads);
+
+            void Advance()
+            {
+                Action<double> advance = isSeen ? run.Advance : run.AdvanceUnseen;
+                for (int k = 1; k <= slices; k++)
+                    advance(20.0 * k / slices);
+                digest = run.Digest;
+            }
+        }
+    }
+
     [Fact]
     public void Compute_the_same_bits_however_often_they_are_measured()
     {

@@ -28,8 +28,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     public override double Slice => 1 / (setup.Schedule.Nodes + setup.Schedule.Graphs.Max(g => g.TotalRate));
 
     /// <summary>On processes of a cluster the state is theirs.</summary>
-    public override long Numbers => runtime is IClusterRuntime ? 0 : State.Dimension
-        * ((long)State.Nodes * State.RowCount + (setup.Experiment.Exchange.Bits is null ? 0 : 2L * setup.Schedule.Graphs.Sum(g => g.Rates.Length)));
+    public override long Numbers { get; } = runtime is IClusterRuntime ? 0 : runtime.State.Dimension
+        * ((long)runtime.State.Nodes * runtime.State.RowCount + (setup.Experiment.Exchange.Bits is null ? 0 : 2L * setup.Schedule.Graphs.Sum(g => g.Rates.Length)));
 
     public override double Origin
     {
@@ -62,6 +62,12 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     }
 
     public override void Advance(double until) => runtime.Advance(until);
+
+    public override void AdvanceUnseen(double until)
+    {
+        if (runtime is VirtualRuntime byEvents) byEvents.AdvanceUnseen(until);
+        else Advance(until);
+    }
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
         ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach));

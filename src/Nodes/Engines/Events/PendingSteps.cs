@@ -10,10 +10,16 @@ namespace Gossip.Nodes.Engines.Events;
 /// </summary>
 internal sealed class PendingSteps(DeviceSteps device)
 {
+    /// <summary>More steps are not left to a later slice, which would then take long.</summary>
+    private const int MostKept = 32;
+
     private readonly List<double> _rates = [];
     private long _firstDraw;
 
     public bool IsEmpty => _rates.Count == 0;
+
+    /// <summary>Whether there are steps, and so few that they can wait beyond the end of a slice.</summary>
+    public bool CanWait => _rates.Count is > 0 and < MostKept;
 
     /// <summary>One for each of some nodes; null unless all of them take steps on devices.</summary>
     public static PendingSteps[]? Of(int[] nodes, IObjective[] objectives, LinearMethod method)

@@ -539,7 +539,8 @@ internal sealed unsafe class Shard : IDisposable
 
     private void WriteState()
     {
-        foreach (int node in _nodes) Settled(node);
+        foreach (int node in _nodes)
+            if (_pending?[_localOf[node]].CanWait != true || !_state.MayOweSteps) Settled(node);
         for (int k = 0; k < _nodes.Length; k++)
             (_state.Times[_nodes[k]], _state.Gradients[_nodes[k]]) = (_slots[k].Time, _slots[k].Gradients);
     }

@@ -5,6 +5,8 @@ namespace Gossip.Nodes.Virtual;
 /// <summary>What runtimes in virtual time share: the run, its state, its clocks, counts and checkpoints.</summary>
 public abstract class VirtualRuntime : IRuntime
 {
+    private bool _owesSteps;
+
     private protected VirtualRuntime(RunDefinition definition, NodeStates state)
     {
         if (state.Nodes != definition.Nodes || definition.Schedule.Nodes != definition.Nodes)
@@ -28,7 +30,14 @@ public abstract class VirtualRuntime : IRuntime
     public long Exchanges { get; private set; }
 
     /// <summary>The rows of all nodes; to be read between calls only.</summary>
-    public virtual NodeStates State => OwnState;
+    public virtual NodeStates State
+    {
+        get
+        {
+            if (_owesSteps) RunTo(Time, mayOweSteps: false);
+            return OwnState;
+        }
+    }
 
     StateVectors IRuntime.State => State;
 
@@ -44,9 +53,13 @@ public abstract class VirtualRuntime : IRuntime
     /// <inheritdoc/>
     public void Advance(double until)
     {
-        if (!(until > Time)) return;
-        (long gradients, long exchanges) = Run(until);
-        (Time, Gradients, Exchanges) = (until, Gradients + gradients, Exchanges + exchanges);
+        if (until > Time) RunTo(until, mayOweSteps: false);
+    }
+
+    /// <summary>The same where nobody is about to look: a node's last steps on a device wait for its next exchange, or until <see cref="State"/> is read.</summary>
+    internal void AdvanceUnseen(double until)
+    {
+        if (until > Time) RunTo(until, mayOweSteps: true);
     }
 
     /// <inheritdoc/>
@@ -77,4 +90,12 @@ public abstract class VirtualRuntime : IRuntime
 
     /// <summary>Takes the events before a time as done.</summary>
     private protected abstract void SkipTo(double time);
+
+    private void RunTo(double until, bool mayOweSteps)
+    {
+        // a slice that fails owes nothing
+        (_owesSteps, OwnState.MayOweSteps) = (false, mayOweSteps);
+        (long gradients, long exchanges) = Run(until);
+        (Time, Gradients, Exchanges, _owesSteps) = (until, Gradients + gradients, Exchanges + exchanges, mayOweSteps);
+    }
 }

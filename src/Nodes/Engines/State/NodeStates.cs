@@ -22,6 +22,9 @@ public sealed unsafe class NodeStates : StateVectors
     /// <summary>The gradients under way; null where gradients take no time.</summary>
     internal StartedGradients? Started { get; set; }
 
+    /// <summary>Whether nodes may end a slice with steps that their devices have yet to take.</summary>
+    internal bool MayOweSteps { get; set; }
+
     /// <summary>The factor of each node's steps; null where they have none.</summary>
     internal double[]? Weights { get; set; }
 
