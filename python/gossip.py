@@ -543,7 +543,10 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
 
         def save(self, x: Any, folder: str) -> None:
             prepare(x)
-            torch.save({name: value.cpu().clone() if torch.is_tensor(value) else value for name, value in module.state_dict().items()}, os.path.join(folder, "model.pt"))
+            state = {name: value.cpu().clone() if torch.is_tensor(value) else value for name, value in module.state_dict().items()}
+            torch.save(state, os.path.join(folder, "model.pt"))
+            others = {name: value for name, value in state.items() if torch.is_tensor(value) and name not in parameters}
+            _complete(os.path.join(folder, "model.safetensors"), {name: (value.float() if is_single else value.double()).numpy() for name, value in others.items()})
 
     if optimizer is None:
         return Network
@@ -628,6 +631,22 @@ def _check_device() -> None:
 
 def _bytes_in(batch: Any) -> int:
     return sum(map(_bytes_in, batch.values())) if hasattr(batch, "items") else int(getattr(batch, "nbytes", 0))
+
+
+def _complete(path: str, arrays: Dict[str, Any]) -> None:
+    """Adds buffers and frozen parameters to a run's safetensors file, and marks the model.pt beside it as the run's."""
+    with open(path, "rb") as file:
+        header = json.loads(file.read(int.from_bytes(file.read(8), "little")))
+        numbers = bytearray(file.read())
+    header["__metadata__"]["beside"] = "model.pt"
+    for name, array in arrays.items():
+        header[name] = {"dtype": f"F{8 * array.itemsize}", "shape": array.shape, "data_offsets": [len(numbers), len(numbers) + array.nbytes]}
+        numbers += array.tobytes()
+    text = json.dumps(header).encode()
+    text += b" " * (-len(text) % 8)
+    with open(path + ".part", "wb") as file:
+        file.writelines([len(text).to_bytes(8, "little"), text, numbers])
+    os.replace(path + ".part", path)
 
 
 class _Modes:

@@ -41,7 +41,7 @@ internal static class ModuleModes
             {
                 torch.Tensor evaluated = Output();
                 bool isRandom = !evaluated.allclose(Output(), equal_nan: true);
-                replica.Parts.Module.train();
+                replica.Train();
                 return !isRandom && !evaluated.allclose(Output(), equal_nan: true);
             }
             catch (ExternalException)

@@ -14,6 +14,7 @@ namespace Gossip.Torch;
 internal sealed class ThreadModule : IDisposable
 {
     private readonly torch.nn.Module _module;
+    private readonly torch.nn.Module[] _kept;
     private readonly torch.Tensor _x, _gradient;
     private readonly torch.Tensor? _host;
     private readonly torch.Tensor[] _trained;
@@ -23,6 +24,7 @@ internal sealed class ThreadModule : IDisposable
     {
         (_module, _isSingle, _isScript, Device) = (module, isSingle, module is torch.jit.ScriptModule, device);
         torch.ScalarType type = isSingle ? torch.ScalarType.Float32 : torch.ScalarType.Float64;
+        _kept = module.training ? [.. module.named_modules().Select(layer => layer.module).Where(layer => !layer.training)] : [];
         (string Name, Parameter Value)[] parameters = Move(module, device, type);
         // dropout draws from a generator that all threads share, and running statistics are no parameters: neither takes part
         module.eval();
@@ -57,6 +59,13 @@ internal sealed class ThreadModule : IDisposable
 
     /// <summary>The module, and the flat tensors of its parameters and of their gradients.</summary>
     public (torch.nn.Module Module, torch.Tensor X, torch.Tensor Gradient) Parts => (_module, _x, _gradient);
+
+    /// <summary>Enters training mode, except for the layers that the user has kept in evaluation mode.</summary>
+    public void Train()
+    {
+        _module.train();
+        foreach (torch.nn.Module layer in _kept) layer.eval();
+    }
 
     /// <summary>See <see cref="NetworkOptions.MixesPrecision"/>.</summary>
     public bool MixesPrecision { get; set; }

@@ -60,7 +60,7 @@ internal sealed class TrainingModule : IDisposable
     private double Descend(TorchRows rows, long[] batch, double rate, double weightDecay, long? seed)
     {
         Libtorch.StayOnThisThread();
-        _replica.Parts.Module.train();
+        _replica.Train();
         _replica.ClearGradient();
         double loss = 0;
         int parts = 1 + (batch.Length - 1) / rows.RowsOfPass;

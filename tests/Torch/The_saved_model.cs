@@ -26,6 +26,8 @@ public sealed class The_saved_model : IDisposable
     {
         string python = Python.With("torch", "numpy");
         File.WriteAllLines(_lab["test.csv"], File.ReadLines(_lab["rows.csv"]).TakeLast(50));
+        using (Process scripting = Process.Start(new ProcessStartInfo(python, [s_script, "script"]) { WorkingDirectory = _lab.Folder })!)
+            scripting.WaitForExit();
         string[] ways = [.. Ways(python)];
         string[] folders = [.. ways.Select((_, k) => $"out-{k}")];
         foreach ((string yaml, string folder) in ways.Zip(folders))
@@ -45,6 +47,13 @@ public sealed class The_saved_model : IDisposable
             foreach ((string name, JsonNode? expected) in measured[folder]!.AsObject())
                 ((double)reported[name]!).ShouldBe((double)expected!, 1e-5, $"{name} of {yaml}");
         }
+
+        string ofProgram = folders.First(folder => File.Exists(_lab[$"{folder}/model.pt"]));
+        File.WriteAllText(_lab[$"{folders[0]}/model.pt"], "the user's own");
+        Train(ways[0], ofProgram);
+        Train(ways[0], folders[0]);
+        File.Exists(_lab[$"{ofProgram}/model.pt"]).ShouldBeFalse("the module of the run before is gone");
+        File.ReadAllText(_lab[$"{folders[0]}/model.pt"]).ShouldBe("the user's own");
     }
 
     private static IEnumerable<string> Ways(string python)
@@ -55,6 +64,7 @@ public sealed class The_saved_model : IDisposable
         yield return $"problem: {{ {Mlp}, mixed-precision: bfloat16 }}\n{WithServer}";
         yield return $"problem: {{ {Mlp} }}\n{WithServer}\nrecord: {{ average-from: 0.5 }}";
         yield return $"{script}\n{AsPeers}";
+        yield return $"problem: {{ {Rows}, module: own.pt }}\n{AsPeers}";
         yield return $"{program}\n{WithServer}";
         if (!Effort.IsFull)
             yield break;

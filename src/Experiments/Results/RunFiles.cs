@@ -35,6 +35,9 @@ internal static partial class RunFiles
             return IsResolved(folder);
         if (file is RunFolder.Checkpoint or RunFolder.PreviousCheckpoint)
             return true;
+        // Users give their own modules this name too, so from_torch claims it in the header of the parameters.
+        if (file == RunFolder.TorchState)
+            return FileMark.Head(folder[RunFolder.Parameters]).Contains($"\"beside\": \"{file}\"", StringComparison.Ordinal);
         if (IsResolved(folder) && KeyThatAsksFor(file) is { } key)
             return Regex.IsMatch(FileMark.Head(folder[RunFolder.Experiment], most: 1 << 24), key, RegexOptions.Multiline);
         bool hasRun = IsResolved(folder) || HasMark(folder, RunFolder.Metrics) || HasMark(folder, RunFolder.State);

@@ -48,6 +48,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The parameters and buffers of a network.</summary>
     public const string Parameters = "model.safetensors";
 
+    /// <summary>The state of a module of <c>from_torch</c>, as PyTorch saves it.</summary>
+    internal const string TorchState = "model.pt";
+
     /// <summary>The price and the output of each node.</summary>
     public const string Dispatch = "dispatch.csv";
 
@@ -99,7 +102,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The key of a site's summary.json that names the sites which were present at the end.</summary>
     internal const string Sites = "sites";
 
-    private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, Parameters, Dispatch, Coefficients, Covariance, Descriptives, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
+    private static readonly string[] s_files = [Experiment, Summary, Metrics, Cluster, Events, State, Model, TorchState, Parameters, Dispatch, Coefficients, Covariance, Descriptives, Predictions, Learners, ParquetMetrics, TensorBoard, Plot, PngPlot, Report, Checkpoint, PreviousCheckpoint];
 
     /// <summary>The folder.</summary>
     public string Path { get; } = System.IO.Path.GetFullPath(path);
@@ -177,8 +180,8 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     {
         if (problem is { OfRows: { } loss, Features: { } known }) WriteModel(loss, known, x[..problem.Dimension]);
         if (Minibatch.WholeOf(problem.Objectives[0]) is not INamedParameters network) return;
-        (network as ISaver)?.Save(x[..network.Dimension], Path);
         WriteNetwork(network, network.Constants, x, problem.Features);
+        (network as ISaver)?.Save(x[..network.Dimension], Path);
     }
 
     /// <summary>Writes the parameters x of a network, with its frozen parameters and buffers.</summary>

@@ -89,7 +89,7 @@ internal sealed class NetworkTrials(Network network, NetworkOptions options, int
             rows.LossOf(replica, rows.Data.Rows, rows.Data.Targets).backward();
             if (!options.Trains)
                 return null;
-            replica.Parts.Module.train();
+            replica.Train();
             lock (ModuleModes.Generator)
                 rows.LossOf(replica, rows.Data.Rows, rows.Data.Targets).backward();
             return null;

@@ -1,4 +1,4 @@
-"""Modules for the test of saved models, and their measurement by PyTorch alone: saved_models.py serve | measure FOLDER..."""
+"""Modules for the test of saved models, and their measurement by PyTorch alone: saved_models.py serve | script | measure FOLDER..."""
 
 import json
 import sys
@@ -43,13 +43,13 @@ def read_safetensors(file):
 
 
 def load(folder):
-    if (folder / "model.pt").exists():
-        module = own_module()
-        module.load_state_dict(torch.load(folder / "model.pt"))
-        assert (module[0].running_mean == 0.25).all() and module[2].running_mean.any()
-        return module
     state = read_safetensors(folder / "model.safetensors")
-    if "fc1.weight" in state:
+    if (folder / "model.pt").exists():
+        assert all((value == state[name]).all() for name, value in torch.load(folder / "model.pt").items())
+    if "0.running_mean" in state:
+        module = own_module()
+        assert (state["0.running_mean"] == 0.25).all() and state["2.running_mean"].any()
+    elif "fc1.weight" in state:
         module = nn.Sequential()
         for name, layer in {"fc1": nn.Linear(64, 16), "relu": nn.ReLU(), "fc2": nn.Linear(16, 3)}.items():
             module.add_module(name, layer)
@@ -70,5 +70,7 @@ def measure(folder):
 
 if sys.argv[1] == "serve":
     serve()
+elif sys.argv[1] == "script":
+    torch.jit.script(own_module()).save("own.pt")
 else:
     print(json.dumps({folder: measure(Path(folder)) for folder in sys.argv[2:]}))
