@@ -205,6 +205,24 @@ public sealed class A_program_hosts_a_node : IDisposable
     }
 
     [FullFact]
+    public async Task Keeps_a_finished_model_from_a_module_of_another_size()
+    {
+        string keys = "graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.01 }\nstop: { time: 5 }";
+        Experiment experiment = Parse("problem: { loss: torch, data: given, module: given, returns: loss }\n" + keys);
+        GossipNodeOptions options = Options(0, 1) with
+        {
+            Rows = [RowsOf(0), RowsOf(1)],
+            Loss = (outputs, targets) => (outputs.squeeze(1) - targets).square(),
+            Folder = _lab["out"],
+        };
+        GossipNode With(bool bias) => new(experiment, options with { Module = () => nn.Linear(Lab.Dimension, 1, hasBias: bias) });
+        await Ends(With(bias: true));
+        byte[] model = File.ReadAllBytes(_lab["out/model.safetensors"]);
+        (await Should.ThrowAsync<InputException>(Ends(With(bias: false)))).Message.ShouldContain($"with {Lab.Dimension + 1} parameters");
+        File.ReadAllBytes(_lab["out/model.safetensors"]).ShouldBe(model);
+    }
+
+    [FullFact]
     public async Task Is_refused_if_it_makes_its_module_only_once()
     {
         string keys = "graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 5 }";
@@ -274,7 +292,8 @@ public sealed class A_program_hosts_a_node : IDisposable
         Refusal(rows, Options(0) with { Objectives = [new Bowl(0)] }).ShouldContain("{ loss: process, command: given }");
         Refusal(rows, Options(0) with { Module = () => nn.Linear(1, 1) }).ShouldContain("{ loss: torch, module: given }");
         Refusal(Parse(Pair), Options(0) with { Objectives = [new Bowl(-3)] }).ShouldStartWith("Objectives[0]: found Mu -2 and L -2");
-        Refusal(Parse(Pair), Options(0) with { Port = 70000 }).ShouldStartWith("Port: found '70000'");
+        Refusal(rows, Options(0)).ShouldContain("the option Rows");
+        Refusal(Parse(Pair), Options(0) with { Objectives = [new Bowl(0)], Port = 70000 }).ShouldStartWith("Port: found '70000'");
         Should.Throw<ArgumentException>(() => new GossipNode(rows with { Seed = 2 }, Options(0)));
 
         static string Refusal(Experiment experiment, GossipNodeOptions options) =>

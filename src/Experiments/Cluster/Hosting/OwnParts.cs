@@ -59,6 +59,8 @@ internal static class OwnParts
             throw experiment.Refusal("privacy", "none: the Objectives of this node have no rows that could be clipped");
         if (options.Given.Module is not null && problem.Network?.Module is null)
             throw experiment.Refusal("problem", "{ loss: torch, module: given }, since this node has a Module of its own");
+        if (Lacking(experiment, options) is var (key, option))
+            throw experiment.Refusal(key, $"a file of that name, or the option {option} in a C# program");
         if (options.Given is { Module: null, Loss: not null })
             throw InputException.At("Loss", "a loss without a Module", "both");
         if (options.Given.Module is not null && problem.Network!.ReturnsLoss != options.Given.Loss is not null)
@@ -67,6 +69,17 @@ internal static class OwnParts
                 options.Given.Loss is null ? "scores, or a Loss" : "loss, since this node has a Loss"
             );
     }
+
+    /// <summary>A key that says <c>given</c>, and the option that should have taken its place.</summary>
+    private static (string Key, string Option)? Lacking(Experiment experiment, GossipNodeOptions options) =>
+        (experiment.Problem, options) switch
+        {
+            _ when Path.Exists(experiment.Locate("given")) => null,
+            ({ Program.Command: ["given"] }, { Objectives: null }) => ("problem.command", "Objectives"),
+            ({ Data: "given" }, { Rows: null, Objectives: null, Data: null }) => ("problem.data", "Rows"),
+            ({ Network.Module: "given" }, { Given.Module: null }) => ("problem.module", "Module"),
+            _ => null,
+        };
 
     /// <summary>One part for each node, in the order of the nodes' numbers. A site has one part, and no number yet.</summary>
     private static TOut[]? ByNode<TIn, TOut>(

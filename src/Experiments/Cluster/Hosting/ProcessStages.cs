@@ -7,6 +7,7 @@ using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Server;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Virtual;
@@ -297,6 +298,8 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
     /// <summary>Ends the nodes' programs, and frees the port and the threads. A builder that is still at work may be opening the lobby.</summary>
     private async Task Free(Task<NodeSetup> built, Func<ClusterHost?> host)
     {
+        // The failure of a builder has been told, or has come after another end.
+        Background.Start("building the nodes", built, report: _ => { });
         if (observer.EndsProcess)
             Release();
         else

@@ -24,6 +24,11 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
 
     private Experiment Experiment => model.Experiment;
 
+    /// <summary>The steps of DADAO follow from L, and only rows can be standardised.</summary>
+    private string CureOfDivergence =>
+        (Experiment.Method.Name == "dadao" ? "a larger L" : "a smaller step size")
+        + (Experiment.Problem.Program is null ? ", or problem.standardise: true, may help" : " may help, if all gradients are right");
+
     public override string Ending(Outcome run, Summary summary)
     {
         Row last = run.Last;
@@ -37,7 +42,7 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
             StopReason.Rounds => $"played {Display.Count(last.Count("rounds"))} rounds at each site{with}",
             StopReason.Budget => $"spent its privacy budget {at}{with}",
             StopReason.StoppedByOperator => $"stopped on request {at}{with}",
-            StopReason.Diverged => $"diverged {at}{with}; a smaller step size, or problem.standardise: true, may help",
+            StopReason.Diverged => $"diverged {at}{with}; {CureOfDivergence}",
             _ => $"stopped {at}{with}{Experiment.Stop.Missed(last)}{MissedError(last[StopRule.ErrorBound])}",
         };
         return run.Missing.Length == 0 ? ending : $"{ending}; {run.Missing}";

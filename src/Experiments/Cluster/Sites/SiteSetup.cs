@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Measures;
@@ -16,6 +17,7 @@ namespace Gossip.Experiments.Cluster.Sites;
 internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings, Ledger? ledger) : Setup(model.Experiment, "time")
 {
     private SiteRecord? _record;
+    private RunFolder? _folder;
 
     public override IReadOnlyList<string> Warnings => warnings;
 
@@ -43,12 +45,19 @@ internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings,
     {
         SiteMeter meter = new(model);
         _record = new(model, meter.ProgramMeasures, site);
+        _folder = site.Folder;
         return new SiteTraining(model, site, meter, _record, ledger);
     }
 
     internal override Outcome OutcomeOf(byte[] result)
     {
         SiteResult agreed = SiteResult.Parse(result);
+        if (agreed.Model.Length is > 0 and var stored && stored != Dimension)
+            throw InputException.At(
+                _folder?.Path ?? Experiment.Name,
+                $"a finished run of a model with {stored} parameters",
+                $"{Dimension}, as this model has; or new folders at all members"
+            );
         return Outcome.Agreed(new Witness(this, model, agreed), agreed.Reason, _record!.Close(agreed.Last), agreed.Seconds) with
         {
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",

@@ -6,6 +6,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Nodes.Cluster.Studies;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Sites;
@@ -253,7 +254,10 @@ internal sealed class SiteTraining : ISiteRun
         {
             try
             {
-                return await Host.Report(detail).WaitAsync(round.Over);
+                Task<ProcessReport> report = Host.Report(detail);
+                // A round that is over does not wait for the failure of its report.
+                Background.Start("a report", report, report: _ => { });
+                return await report.WaitAsync(round.Over);
             }
             catch (TimeoutException)
             {

@@ -184,7 +184,7 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
             return true;
         string difference = $"{other.Name} has another 'stop', other measures, other columns or a model of another size than {usual.Name}";
         if (ends && site.SettingsHash != usual.SettingsHash)
-            throw new InputException($"{difference}; start both from the same file");
+            throw new InputException($"{difference}; start both from the same file, with the same model");
         site.Tell(ends ? difference : $"{difference}, so the cluster does not measure its model");
         return false;
     }
