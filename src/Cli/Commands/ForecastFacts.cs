@@ -129,7 +129,7 @@ internal sealed record ForecastFacts
     private static string Words(PredictionAccuracy regime) => regime switch
     {
         PredictionAccuracy.Exact => "exact",
-        PredictionAccuracy.MeanHessian => "exact for the mean; event noise as for the mean Hessian",
+        PredictionAccuracy.MeanHessian => "exact for the mean error; approximate for its spread",
         PredictionAccuracy.Unknown => "unknown",
         _ => "for the mean alone: the graph is too large for more",
     };

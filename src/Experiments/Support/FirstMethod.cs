@@ -126,7 +126,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>
         new(
             name == "newton"
-                ? ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and ends the tests")
+                ? ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and no p-values are shown")
                 : L2Of(rows),
             [
                 ("  free-intercept: true", "leaves it out of l2"),

@@ -6,7 +6,7 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>The clocks, counts and wishes of all members, by one small sum. Nothing in it comes from rows.</summary>
+/// <summary>The time, counters and stop requests of all members, collected by one small sum. Nothing in it comes from rows.</summary>
 /// <param name="Counts">What the members have done since their last pulse.</param>
 /// <param name="Maxima">The greatest of what each member says.</param>
 internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)

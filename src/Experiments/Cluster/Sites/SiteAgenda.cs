@@ -4,8 +4,8 @@ using Gossip.Experiments.Running;
 namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
-/// When members take their sums. Measurements follow <c>record.every</c>, but come later where they would cost too many bytes or too much
-/// time. All members compute the same from the same totals.
+/// Schedules measurements within a budget of traffic and time. They follow <c>record.every</c>, but come later where they would exceed
+/// it. All members compute the same from the same totals.
 /// </summary>
 /// <param name="experiment">The experiment.</param>
 /// <param name="edges">The edges of the tree along which the members sum.</param>

@@ -116,7 +116,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
         foreach (NeighbourhoodServer server in Servers.Values)
         {
             server.See(null);
-            // whoever computed for it has gone
+            // The worker actor ended with the old actor system.
             server.Client.Computed();
             server.Client.Restart(server.Time);
         }

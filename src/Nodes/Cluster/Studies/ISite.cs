@@ -11,7 +11,7 @@ internal interface ISite
     /// <summary>A hash of what all members must agree on to train together; null until the site's nodes are ready.</summary>
     string? SettingsHash { get; }
 
-    /// <summary>Lets time pass.</summary>
+    /// <summary>Waits; tests supply a simulated clock.</summary>
     Task Delay(double seconds, CancellationToken stop);
 
     /// <summary>Stores the state, so that it outlives a crash.</summary>

@@ -26,7 +26,7 @@ internal sealed class Patience(StudyPlan plan)
     /// <summary>A member leaves to mend its table. That takes a person, so the others wait as they do before the start.</summary>
     public void AwaitMending(string member) => _mending.Add(member);
 
-    /// <summary>All tables fit.</summary>
+    /// <summary>Stops waiting for sites to correct their tables.</summary>
     public void Mended() => _mending.Clear();
 
     /// <summary>Seconds since the number of those present last changed.</summary>

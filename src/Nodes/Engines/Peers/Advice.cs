@@ -3,7 +3,7 @@ namespace Gossip.Nodes.Engines.Peers;
 /// <summary>Tells the user why a loop does not gain from its peers, each reason once.</summary>
 internal sealed class Advice(PeerSettings settings, IPeerDriver driver)
 {
-    /// <summary>Steps beyond the end of another loop, or at another learning rate, that are no reason yet.</summary>
+    /// <summary>Steps allowed after another peer has finished, or at another learning rate, before a warning.</summary>
     private const int Tail = 32;
 
     private readonly HashSet<string> _given = [];

@@ -28,7 +28,7 @@ internal sealed class PeerNode
     private Download? _download;
     private Ending? _ending;
 
-    /// <summary>One of the donors of the download, as it was last heard.</summary>
+    /// <summary>The last status of a peer that is sending its weights to this one.</summary>
     private PeerStanding? _donor;
     private PeerStanding? _told;
     private long _lineage;
@@ -416,7 +416,7 @@ internal sealed class PeerNode
             .Present.Select(peer => peer.Standing)
             .FirstOrDefault(other => other.HasModel() && (Phase == PeerPhase.Waiting || other.Lineage < _lineage));
 
-    /// <summary>Takes the model of those that have trained on, if there are any, and gives nothing.</summary>
+    /// <summary>Replaces this peer's weights by those of the peers that kept training, without averaging.</summary>
     private void Rejoin(string reason)
     {
         PeerStanding? donor = _roster
