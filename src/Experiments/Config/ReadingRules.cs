@@ -58,14 +58,16 @@ public static class ReadingRules
                 ? experiment with
                 {
                     Problem = experiment.Problem with { Edition = experiment.Reading },
+                    Graph = experiment.Reading == Current ? experiment.Graph : InEdition(experiment.Reading),
                 }
                 : experiment;
         experiment.Source.Root.Fill(Key, $"{First}");
-        return experiment with
-        {
-            Reading = First,
-            Problem = experiment.Problem with { Edition = First },
-            Graph = experiment.Graph with { Reading = (experiment.Graph.Reading ?? new()) with { IsLegacy = true } },
-        };
+        return experiment with { Reading = First, Problem = experiment.Problem with { Edition = First }, Graph = InEdition(First) };
+
+        GraphSettings InEdition(int edition) =>
+            experiment.Graph with
+            {
+                Reading = (experiment.Graph.Reading ?? new()) with { Edition = edition },
+            };
     }
 }

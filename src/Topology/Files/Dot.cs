@@ -3,7 +3,7 @@ using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 
-/// <summary>https://graphviz.org/doc/info/lang.html: chains of nodes, and braces that stand for all nodes in them. Defaults of nodes and edges say how they are drawn, and are left out.</summary>
+/// <summary>https://graphviz.org/doc/info/lang.html: chains of nodes, and braces that stand for all nodes in them. Defaults of edges hold within their braces; those of nodes are left out.</summary>
 [Choice("dot", "DOT, as Graphviz and 'gossip graph --dot' have it")]
 internal sealed partial class Dot : GraphFormat
 {
@@ -14,8 +14,9 @@ internal sealed partial class Dot : GraphFormat
         string[] tokens = [.. Token().Matches(file.Whole).Select(match => match.Value).Where(text => text is not (['/', '/' or '*', ..] or ['#', ..]))];
         int k = Array.IndexOf(tokens, "{");
         to.IsDirected = tokens.Take(k).Any(token => token.Equals("digraph", StringComparison.OrdinalIgnoreCase));
-        Stack<(HashSet<int> Left, bool Joins, HashSet<int> Inside)> around = [];
+        Stack<(HashSet<int> Left, bool Joins, HashSet<int> Inside, (string, string)[] Usual)> around = [];
         (HashSet<int> left, bool joins, HashSet<int> inside) = ([], false, []);
+        (string Key, string Value)[] usual = [];
         int first = 0;
         for (k++; k < tokens.Length; k++)
         {
@@ -23,21 +24,22 @@ internal sealed partial class Dot : GraphFormat
             switch (tokens[k])
             {
                 case "{":
-                    around.Push((left, joins, inside));
+                    around.Push((left, joins, inside, usual));
                     (left, joins, inside) = ([], false, []);
                     break;
                 case "}":
                     if (around.Count == 0) return;
                     HashSet<int> all = inside;
-                    (left, joins, inside) = around.Pop();
+                    (left, joins, inside, usual) = around.Pop();
                     Side(all);
                     break;
                 case "--" or "->": joins = true; break;
                 case ";" or ",": break;
                 case ":": k++; break;
-                case "[": k = Attributes(k + 1); break;
+                case "[": k = Attributes(k + 1, Take); break;
                 case "subgraph" when next != "{": k++; break;
                 case "subgraph": break;
+                case "edge" when next == "[" && to.ReadsMeasurements: k = Attributes(k + 2, (key, value) => usual = [.. usual, (key, value)]); break;
                 case "node" or "edge" or "graph" when next == "[": k = Array.IndexOf(tokens, "]", k) is >= 0 and var end ? end : tokens.Length; break;
                 case var _ when next == "=": k += 2; break;
                 case var name: Side([to.Node(Plain(name))]); break;
@@ -49,28 +51,36 @@ internal sealed partial class Dot : GraphFormat
         {
             if (!joins) first = to.Links.Count;
             foreach (int from in joins ? left : [])
-                foreach (int end in nodes) to.Link(from, end);
+                foreach (int end in nodes)
+                {
+                    to.Link(from, end);
+                    foreach ((string key, string value) in usual) to.OfLink(key, value);
+                }
             (left, joins) = (nodes, false);
             inside.UnionWith(nodes);
         }
 
-        // what stands behind a chain is said of all its links
-        int Attributes(int at)
+        int Attributes(int at, Action<string, string> take)
         {
             for (; at < tokens.Length && tokens[at] != "]"; at++)
             {
                 if (tokens.ElementAtOrDefault(at + 1) != "=" || at + 2 >= tokens.Length) continue;
-                (string key, string value) = (Plain(tokens[at]), Plain(tokens[at += 2]));
-                if (to.Links.Count == first)
-                {
-                    foreach (int node in left) OfNode(to, node, key, value);
-                }
-                else if (LinkNumbers.Meaning(key) is { } weight)
-                {
-                    for (int link = first; link < to.Links.Count; link++) to.Numbers.Add(link, weight, value, 0);
-                }
+                take(Plain(tokens[at]), Plain(tokens[at += 2]));
             }
             return at;
+        }
+
+        // what stands behind a chain is said of all its links
+        void Take(string key, string value)
+        {
+            if (to.Links.Count == first)
+            {
+                foreach (int node in left) OfNode(to, node, key, value);
+            }
+            else if (to.ReadsMeasurements || LinkNumbers.Meaning(key) is not null)
+            {
+                for (int link = first; link < to.Links.Count; link++) to.OfLink(link, key, value);
+            }
         }
     }
 

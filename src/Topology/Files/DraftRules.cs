@@ -17,10 +17,12 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         draft.Notes.ForEach(Note);
         if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
         int[] position = Numbered();
-        LinkBundles links = new(draft.Links, position);
+        LinkMeasurements measured = new(draft, reading, Note);
+        if (reading.ReadsMeasurements) measured.Apply();
+        LinkBundles links = new(draft.Links, position, measured);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");
-        if (draft.IsDirected && !links.IsTwoWay) Note("the directions of the links are ignored");
+        if (draft.IsDirected && !links.IsTwoWay && !measured.HasDirections) Note("the directions of the links are ignored");
         bool isSum = reading.Parallel == ParallelLinks.Sum;
         double[]? prices = Every(LinkWeight.Price);
         if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
@@ -28,7 +30,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
             if (draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
-                Note($"the link {NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}, so the times of exchanges do not use that column");
+                Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}, so the times of exchanges do not use that column");
         return new(
             new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
@@ -44,9 +46,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         };
     }
 
-    private double[]? Every(LinkWeight weight) => draft.Numbers.Every(weight, draft.Links.Count, NameOf);
-
-    private string NameOf(int link) => $"{draft.Names[draft.Links[link].From]} - {draft.Names[draft.Links[link].To]}";
+    private double[]? Every(LinkWeight weight) => draft.Numbers.Every(weight, draft.Links.Count, draft.NameOf);
 
     /// <summary>Numbers that count only if all links have one, unless the user has asked for them.</summary>
     private double[]? Complete(LinkWeight weight) => reading.Weight == weight ? Every(weight) : draft.Numbers.Complete(weight, draft.Links.Count);

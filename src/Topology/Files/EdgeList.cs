@@ -122,7 +122,7 @@ internal sealed partial class EdgeList : GraphFormat
     private static void Unnamed(GraphText file, GraphDraft to, LinkWeight weight, string cell)
     {
         if (cell == "") return;
-        if (!double.TryParse(cell, NumberStyles.Float, CultureInfo.InvariantCulture, out _))
+        if (LinkMeasurements.ValueOf(cell) is null)
             throw file.Wrong(to.Line, $"'{cell}'", "a number; names with blanks need quotes, or commas or tabs between them");
         to.OfLink(weight, cell);
     }

@@ -23,7 +23,7 @@ internal static class FormatChoice
                 // The ending's format does not fit, so the content decides alone.
             }
         }
-        bool mayBeTable = guessed is EdgeList or MatrixText or PlaceTable or RoundTable;
+        bool mayBeTable = guessed is EdgeList or PlaceTable or RoundTable || (guessed is MatrixText && !MatrixText.IsBareWithGaps(file));
         return mayBeTable && !file.HasPlainLines && LinkTable.OfText(file) is { } plain
             ? Draft(plain, GraphFormat.Of(plain), reading)
             : Draft(file, guessed, reading);
@@ -31,7 +31,7 @@ internal static class FormatChoice
 
     private static GraphDraft Draft(GraphText file, GraphFormat format, GraphReading reading)
     {
-        GraphDraft draft = new(file) { IsLegacy = reading.IsLegacy };
+        GraphDraft draft = new(file) { IsLegacy = reading.IsLegacy, ReadsMeasurements = reading.ReadsMeasurements };
         format.Read(file, draft);
         draft.Notes.InsertRange(0, file.Notes);
         return draft;

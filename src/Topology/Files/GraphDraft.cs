@@ -51,6 +51,9 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>See <see cref="GraphReading.IsLegacy"/>.</summary>
     internal bool IsLegacy { get; init; }
 
+    /// <summary>See <see cref="GraphReading.ReadsMeasurements"/>.</summary>
+    internal bool ReadsMeasurements { get; init; } = true;
+
     /// <summary>The node of an id; a new one where it was not there before.</summary>
     public int Node(ReadOnlySpan<char> id)
     {
@@ -99,12 +102,18 @@ public sealed class GraphDraft(GraphText file)
     }
 
     /// <summary>Takes what a file says of the last link, where that is a number that may count.</summary>
-    public void OfLink(string key, string value)
+    public void OfLink(string key, string value) => OfLink(Links.Count - 1, key, value);
+
+    /// <summary>The same of any link. All formats read their attributes here.</summary>
+    internal void OfLink(int link, string key, string value)
     {
         if (ColumnOf(key) is not var (weight, factor) || string.IsNullOrWhiteSpace(value)) return;
-        if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(Links.Count - 1, weight, scaled);
-        else OfLink(weight, value);
+        if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(link, weight, scaled);
+        else Numbers.Add(link, weight, value, Line);
     }
+
+    /// <summary>A link by the names of its ends.</summary>
+    internal string NameOf(int link) => $"{Names[Links[link].From]} - {Names[Links[link].To]}";
 
     /// <summary>What the name of a column or an attribute says of its numbers; null where they do not count.</summary>
     internal LinkColumn? ColumnOf(string key)

@@ -16,8 +16,17 @@ public sealed record GraphReading(
     [Key("the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252", Beside = "spec | schedule")]
     public string? Encoding { get; init; }
 
+    /// <summary>From this edition on, both directions of a link count, and so do failed measurements.</summary>
+    internal const int EditionOfMeasurements = 4;
+
+    /// <summary>The key <c>reading</c> of a run that keeps earlier rules; null for the latest.</summary>
+    internal int? Edition { get; init; }
+
     /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs.</summary>
-    internal bool IsLegacy { get; init; }
+    internal bool IsLegacy => Edition == 1;
+
+    /// <summary>Whether the rules of <see cref="EditionOfMeasurements"/> hold.</summary>
+    internal bool ReadsMeasurements => Edition is null or >= EditionOfMeasurements;
 
     /// <summary>What holds where nobody says anything.</summary>
     public static readonly GraphReading Usual = new();

@@ -14,7 +14,7 @@ public sealed class LinkNumbers(GraphText file)
         double number = GraphText.Number(text);
         bool isRight = number >= 0 && double.IsFinite(number);
         Add(link, weight, isRight ? number : double.NaN);
-        if (!isRight) _columns[weight].Wrong ??= (line, text.ToString());
+        if (!isRight) _columns[weight].Odd[link] = (line, text.ToString());
     }
 
     /// <summary>The same of what is a number.</summary>
@@ -23,6 +23,19 @@ public sealed class LinkNumbers(GraphText file)
         if (!_columns.TryGetValue(weight, out Column? column)) _columns.Add(weight, column = new());
         while (column.Values.Count <= link) column.Values.Add(double.NaN);
         column.Values[link] = number;
+        if (number >= 0 && double.IsFinite(number)) column.Odd.Remove(link);
+        else column.Odd[link] = (0, number.ToString(System.Globalization.CultureInfo.InvariantCulture));
+    }
+
+    /// <summary>What stands at links in the place of a finite number that is not negative. The line is 0 where it is not known.</summary>
+    internal (int Link, int Line, string Text)[] Odd(LinkWeight weight) =>
+        _columns.TryGetValue(weight, out Column? column) ? [.. column.Odd.Select(odd => (odd.Key, odd.Value.Line, odd.Value.Text))] : [];
+
+    /// <summary>The mistake of such a cell, by its line or else by its link.</summary>
+    internal InputException Wrong(LinkWeight weight, (int Link, int Line, string Text) cell, Func<int, string> nameOf, string besides = "")
+    {
+        (string found, string expected) = ($"'{cell.Text}'", $"a {Word(weight)}, finite and not negative{besides}");
+        return cell.Line > 0 ? file.Wrong(cell.Line, found, expected) : InputException.At($"{file.Name}, link {nameOf(cell.Link)}", found, expected);
     }
 
     /// <summary>Leaves the numbers of one kind out.</summary>
@@ -60,7 +73,7 @@ public sealed class LinkNumbers(GraphText file)
     public double[]? Every(LinkWeight weight, int links, Func<int, string> nameOf)
     {
         if (Of(weight, links) is not { } numbers) return null;
-        if (_columns[weight].Wrong is var (line, text)) throw file.Wrong(line, $"'{text}'", $"a {Word(weight)}, finite and not negative");
+        if (Odd(weight) is [var first, ..]) throw Wrong(weight, first, nameOf);
         int missing = Array.FindIndex(numbers, double.IsNaN);
         return missing < 0 ? numbers : throw InputException.At(file.Name, $"no {Word(weight)} of the link {nameOf(missing)}", $"one for each link, or 'weight: ignore'");
     }
@@ -85,6 +98,6 @@ public sealed class LinkNumbers(GraphText file)
     {
         public List<double> Values { get; } = [];
 
-        public (int Line, string Text)? Wrong { get; set; }
+        public SortedDictionary<int, (int Line, string Text)> Odd { get; } = [];
     }
 }

@@ -6,7 +6,7 @@ namespace Gossip.Topology.Files;
 [Choice("matrix-market", "Matrix Market's .mtx, as SciPy and SuiteSparse have it")]
 internal sealed class MatrixMarket : GraphFormat
 {
-    public override bool Knows(GraphText file) => file.Start.StartsWith("%%MatrixMarket", StringComparison.OrdinalIgnoreCase);
+    public override bool Knows(GraphText file) => file.Start is ['%', ..] && file.Start.TrimStart('%').StartsWith("MatrixMarket", StringComparison.OrdinalIgnoreCase);
 
     public override void Read(GraphText file, GraphDraft to)
     {

@@ -6,16 +6,21 @@ namespace Gossip.Topology.Files;
 [Choice("matrix", "an adjacency matrix as CSV, also of pandas with names above and in front")]
 internal sealed class MatrixText : GraphFormat
 {
-    public override bool Knows(GraphText file) => Square(file) is not null;
+    public override bool Knows(GraphText file) => Square(file) is not null || LabelledMatrix.Of(file) is not null;
 
     public override void Read(GraphText file, GraphDraft to)
     {
-        (string[]? names, double[][] rows) = Square(file)!.Value;
+        (LabelledMatrix? labelled, (string[]?, double[][])? square) = (LabelledMatrix.Of(file), Square(file));
+        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.ReadsMeasurements);
+        (string[]? names, double[][] rows) = goesByName ? labelled!.Read() : square!.Value;
         to.Nodes(rows.Length, from: 0);
         if (names is not null)
             for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", names[node]);
         AdjacencyMatrix.Add(to, rows);
     }
+
+    /// <summary>Whether a file is a matrix without names that has cells such as nan, which a reader of tables would take for a header.</summary>
+    internal static bool IsBareWithGaps(GraphText file) => Square(file) is (null, var rows) && !rows.All(row => row.All(double.IsFinite));
 
     private static (string[]? Names, double[][] Rows)? Square(GraphText file)
     {
@@ -41,8 +46,8 @@ internal sealed class MatrixText : GraphFormat
                 labels.Add(cells[0]);
                 cells = cells[1..];
             }
-            double[] row = [.. cells.Select(cell => GraphText.Number(cell))];
-            if (row.Length != (names?.Length ?? columns) || row.Any(double.IsNaN) || rows.Count > row.Length) return null;
+            double[] row = [.. cells.Select(LinkMeasurements.ValueOf).OfType<double>()];
+            if (row.Length != cells.Length || row.Length != (names?.Length ?? columns) || rows.Count > row.Length) return null;
             rows.Add(row);
         }
         // pandas may write the numbers of the columns above them

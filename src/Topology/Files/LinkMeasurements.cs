@@ -1,0 +1,136 @@
+using static System.FormattableString;
+
+namespace Gossip.Topology.Files;
+
+/// <summary>
+/// Reads the numbers at links as measurements, in the same way for all formats. A failed measurement removes its link. An exchange
+/// needs both directions of a link, so it takes the mean of their times and the smaller of their bandwidths.
+/// </summary>
+internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, Action<string> note)
+{
+    /// <summary>Directions that differ by this factor get a note.</summary>
+    private const double Unlike = 2;
+
+    private static readonly LinkWeight[] s_measured = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Bandwidth, LinkWeight.Cost];
+
+    private readonly HashSet<int> _down = [];
+
+    /// <summary>Whether the file has measured links in both directions.</summary>
+    public bool HasDirections { get; private set; }
+
+    /// <summary>The number that a cell stands for: infinite for no answer, NaN for no measurement; null for any other text.</summary>
+    public static double? ValueOf(string cell) =>
+        GraphText.Number(cell) is var number && !double.IsNaN(number)
+            ? number
+            : cell.Trim().ToLowerInvariant() switch
+            {
+                "inf" or "+inf" or "∞" or "timeout" or "unreachable" => double.PositiveInfinity,
+                "-inf" => double.NegativeInfinity,
+                "" or "nan" or "na" or "n/a" or "#n/a" or "null" or "none" or "-" => double.NaN,
+                _ => null,
+            };
+
+    /// <summary>Whether a link is left out.</summary>
+    public bool IsDown(int link) => _down.Contains(link);
+
+    /// <summary>Finds the links that are down, and gives both directions of the others the numbers of an exchange.</summary>
+    /// <exception cref="Core.InputException">A number is neither a measurement nor the sign of a failed one.</exception>
+    public void Apply()
+    {
+        foreach (LinkWeight weight in (LinkWeight[])[.. s_measured, LinkWeight.Length, LinkWeight.Ignore])
+            FindFailures(weight);
+        LinkWeight[] measured = [.. s_measured.Where(weight => Of(weight) is not null)];
+        // Offers have prices, and only the cheapest counts.
+        (int[] Forth, int[] Back)[] pairs = measured.Length > 0 && Of(LinkWeight.Price) is null ? BothWays() : [];
+        HasDirections = pairs.Length > 0;
+        foreach ((int[] forth, int[] back) in pairs.Where(pair => pair.Forth.All(IsDown) || pair.Back.All(IsDown)))
+            _down.UnionWith([.. forth, .. back]);
+        if (_down.Count > 0)
+            note($"links whose measurement has failed are left out, such as {draft.NameOf(_down.Min())}");
+        foreach (LinkWeight weight in measured)
+            Join(weight, [.. pairs.Select(pair => (Working(pair.Forth), Working(pair.Back))).Where(pair => pair.Item1.Length > 0)]);
+        // A link that does not count must not make its columns look incomplete.
+        int[] unused = [.. Enumerable.Range(0, draft.Links.Count).Where(link => IsDown(link) || IsLoop(link))];
+        foreach (LinkWeight weight in Enum.GetValues<LinkWeight>().Where(weight => unused.Length > 0 && Of(weight) is not null))
+            Array.ForEach(unused, link => draft.Numbers.Add(link, weight, 1));
+        if (Of(LinkWeight.Bandwidth) is { } speeds && Array.FindIndex(speeds, double.IsNaN) is >= 0 and var lacking)
+            note($"the link {draft.NameOf(lacking)} has no bandwidth, so the costs of exchanges do not use that column");
+    }
+
+    private double[]? Of(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count);
+
+    private bool IsLoop(int link) => draft.Links[link].From == draft.Links[link].To;
+
+    private int[] Working(int[] links) => Array.FindAll(links, link => !IsDown(link));
+
+    /// <summary>Tools write −1 or an infinite time for a link that does not answer, and −1 or 0 for its bandwidth.</summary>
+    private void FindFailures(LinkWeight weight)
+    {
+        foreach ((int Link, int Line, string Text) cell in draft.Numbers.Odd(weight).Where(cell => !IsLoop(cell.Link)))
+        {
+            double value = ValueOf(cell.Text) ?? double.NaN;
+            bool isMeasured = weight is not (LinkWeight.Cost or LinkWeight.Ignore);
+            if (
+                (value == -1 && isMeasured) || (double.IsPositiveInfinity(value) && weight is not (LinkWeight.Bandwidth or LinkWeight.Cost))
+            )
+                _down.Add(cell.Link);
+            else if (weight == LinkWeight.Cost)
+                throw draft.Numbers.Wrong(weight, cell, draft.NameOf);
+            else if (isMeasured && !double.IsNaN(value))
+                throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", or -1 for a link that is down");
+        }
+        // A column of zeros says nothing.
+        if (weight == LinkWeight.Bandwidth && Of(weight) is { } speeds && speeds.Any(speed => speed > 0))
+            _down.UnionWith(Enumerable.Range(0, speeds.Length).Where(link => speeds[link] == 0 && !IsLoop(link)));
+    }
+
+    /// <summary>The links of each pair of nodes that has both directions. Unless the file is directed, most pairs must have them.</summary>
+    private (int[] Forth, int[] Back)[] BothWays()
+    {
+        ILookup<(int From, int To), int> ways = Enumerable
+            .Range(0, draft.Links.Count)
+            .Where(link => !IsLoop(link))
+            .ToLookup(link => draft.Links[link]);
+        (int[], int[])[] pairs =
+        [
+            .. from way in ways
+            where way.Key.From < way.Key.To && ways.Contains((way.Key.To, way.Key.From))
+            select (way.ToArray(), ways[(way.Key.To, way.Key.From)].ToArray()),
+        ];
+        return draft.IsDirected || 2 * pairs.Length >= ways.Count - pairs.Length ? pairs : [];
+    }
+
+    /// <summary>Writes the number of an exchange to all links of each pair. A direction without a number is taken to be like the other.</summary>
+    private void Join(LinkWeight weight, (int[] Forth, int[] Back)[] pairs)
+    {
+        double[] numbers = Of(weight)!;
+        bool isSpeed = weight == LinkWeight.Bandwidth;
+        bool isSum = isSpeed && reading.Parallel == ParallelLinks.Sum;
+        (double Factor, int Link) most = (1, 0);
+        foreach ((int[] forth, int[] back) in pairs)
+        {
+            double[] ways = [.. ((double[])[Best(forth), Best(back)]).Where(double.IsFinite)];
+            if (ways.Length == 0)
+                continue;
+            if (ways.Min() > 0 && ways.Max() / ways.Min() > most.Factor)
+                most = (ways.Max() / ways.Min(), forth[0]);
+            double both = isSpeed ? ways.Min() : ways.Average();
+            foreach (int[] way in (int[][])[forth, back])
+                Array.ForEach(way, link => draft.Numbers.Add(link, weight, isSum ? both / way.Length : both));
+        }
+        if (most.Factor < Unlike)
+            return;
+        note(
+            Invariant($"the two directions of {draft.NameOf(most.Link)} differ by a factor of {most.Factor:0.#} in ")
+                + $"{weight.ToString().ToLowerInvariant()}; an exchange needs both, so {(isSpeed ? "the smaller" : "their mean")} counts"
+        );
+
+        double Best(int[] way)
+        {
+            double[] known = [.. way.Select(link => numbers[link]).Where(double.IsFinite).DefaultIfEmpty(double.NaN)];
+            return isSum ? known.Sum()
+                : isSpeed ? known.Max()
+                : known.Min();
+        }
+    }
+}
