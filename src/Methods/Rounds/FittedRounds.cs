@@ -22,11 +22,14 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
     /// A method that needs one symmetric matrix takes the product of a cycle.
     /// </summary>
     /// <exception cref="InputException">the rounds reach no consensus</exception>
-    public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place)
+    public static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place) => Of(options, facts, rounds, place, mayBeLazy: true);
+
+    /// <summary>The same; <paramref name="mayBeLazy"/> says whether (I + W)/2 may stand for a matrix W that would force short steps.</summary>
+    internal static FittedRounds Of(RoundOptions options, IGossipFacts facts, MixingRounds rounds, string place, bool mayBeLazy)
     {
         MixingRounds cycle = CycleProduct.Contracting(rounds, place);
         bool needsOne = (options.Traits & (Traits.OneGraph | Traits.NeedsConnected | Traits.SendsDifferences)) != 0;
-        if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle);
+        if (needsOne || cycle is { Count: 1, IsDirected: false }) return OnProduct(options, facts, cycle, mayBeLazy);
         Facts first = new(facts, new(1, 1), 1);
         RoundMethod method = options.Build(first).Checked();
         if (!first.HasChosenStep || !method.IsLinear || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
@@ -37,21 +40,34 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         RoundMethod With(double factor) => options.Build(new Facts(facts, first.Range, factor));
     }
 
-    private static FittedRounds OnProduct(RoundOptions options, IGossipFacts facts, MixingRounds cycle)
+    private static FittedRounds OnProduct(RoundOptions options, IGossipFacts facts, MixingRounds cycle, bool mayBeLazy)
     {
         bool isSymmetric = CycleProduct.IsSymmetric(cycle);
         if (!isSymmetric) cycle = cycle.ThereAndBack();
         LaplacianRange range = CycleProduct.Range(cycle);
         double scale = options.Weights == GossipWeights.Rates ? 1 / range.Greatest : 1;
-        RoundMethod method = options.Build(new Facts(facts, new(scale * range.Least, scale * range.Greatest), 1)).Checked();
+        Facts given = new(facts, new(scale * range.Least, scale * range.Greatest), 1);
+        RoundMethod method = options.Build(given).Checked();
+        if (mayBeLazy && given is { HasChosenStep: true, HasReadRange: true } && scale == 1 && cycle.Count == 1 && ForcesShortSteps(cycle, range))
+        {
+            RoundMethod lazy = options.Build(new Facts(facts, new(range.Least / 2, range.Greatest / 2), 1)).Checked();
+            return new(WholeCycles.Of(lazy, 1, 0.5), cycle, 1, FormattableString.Invariant(
+                $"these weights W have the eigenvalue {1 - range.Greatest:0.##}, which would force short steps, so {options.Name} takes the lazy matrix (I + W)/2; with a method.step-size, it takes W"));
+        }
         return new(WholeCycles.Of(method, cycle.Count, scale), cycle, cycle.Count, cycle.Count == 1 ? null
             : $"{options.Name} needs one symmetric matrix, so each of its gossip steps takes {cycle.Count} rounds of messages: {(isSymmetric ? "a whole cycle" : "a cycle forwards and backwards")}");
     }
+
+    /// <summary>Whether the least eigenvalue of one matrix is negative, and clearly below that of the default weights on its graph.</summary>
+    private static bool ForcesShortSteps(MixingRounds matrix, LaplacianRange range) =>
+        range.Greatest > 0.01 + Math.Max(1, LaplacianRange.Of(MixingWeights.AsRates(new Graph(matrix.Nodes, matrix.Pairs(0)))).Greatest);
 
     /// <summary>The facts with other eigenvalues, and a factor on step sizes.</summary>
     private sealed class Facts(IGossipFacts others, LaplacianRange range, double factor) : IGossipFacts
     {
         public bool HasChosenStep { get; private set; }
+
+        public bool HasReadRange { get; private set; }
 
         public double Mu => others.Mu;
 
@@ -71,7 +87,14 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
 
         public double Haste => others.Haste;
 
-        public LaplacianRange Range => range;
+        public LaplacianRange Range
+        {
+            get
+            {
+                HasReadRange = true;
+                return range;
+            }
+        }
 
         public double Step(double share)
         {
