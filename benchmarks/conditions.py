@@ -19,6 +19,8 @@ import subprocess
 import sys
 import tempfile
 import time
+from asyncio.subprocess import Process
+from collections.abc import AsyncIterator
 from pathlib import Path
 from typing import Any
 
@@ -93,6 +95,10 @@ class Relays:
         self.delay = 0.0
         self.ids: list[int] = []
 
+    def cable(self, ends: set[int]) -> tuple[float, float]:
+        """The seconds of one way between two processes, and the seconds for which a byte blocks those behind it."""
+        return self.delay * (ends == {0, 1}), 0
+
     def caller(self, port: int) -> int:
         """The number of the process that has dialled from a port."""
         lines = [line.split() for name in ("tcp", "tcp6") for line in Path("/proc/net", name).read_text().splitlines()[1:]]
@@ -106,12 +112,12 @@ class Relays:
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         host, port = writer.get_extra_info("sockname")
-        is_slow = {self.caller(writer.get_extra_info("peername")[1]), int(host.split(".")[3]) - 1} == {0, 1}
+        ends = {self.caller(writer.get_extra_info("peername")[1]), int(host.split(".")[3]) - 1}
         with contextlib.closing(writer), contextlib.suppress(OSError, asyncio.CancelledError):
             far_reader, far_writer = await asyncio.open_connection("127.0.0.1", port)
-            await asyncio.gather(self.carry(reader, far_writer, is_slow), self.carry(far_reader, writer, is_slow))
+            await asyncio.gather(self.carry(reader, far_writer, ends), self.carry(far_reader, writer, ends))
 
-    async def carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, is_slow: bool) -> None:
+    async def carry(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter, ends: set[int]) -> None:
         held: asyncio.Queue[tuple[float, bytes]] = asyncio.Queue()
 
         async def deliver() -> None:
@@ -121,9 +127,12 @@ class Relays:
             writer.close()
 
         delivery = asyncio.create_task(deliver())
+        free_at = 0.0
         with contextlib.suppress(OSError):
             while data := await reader.read(1 << 16):
-                held.put_nowait((time.monotonic() + self.delay * is_slow, data))
+                delay, per_byte = self.cable(ends)
+                free_at = max(free_at, time.monotonic()) + per_byte * len(data)
+                held.put_nowait((free_at + delay, data))
         held.put_nowait((0, b""))
         await delivery
 
@@ -146,21 +155,37 @@ def only_tensor(path: Path) -> Vector:
     return np.frombuffer(content[start:], np.float64 if b'"F64"' in content[:start] else np.float32).astype(np.float64)
 
 
+@contextlib.asynccontextmanager
+async def behind(relays: Relays, gossip: str, folder: str, nodes: int, writes_results: bool) -> AsyncIterator[list[Process]]:
+    """Runs the folder's run.yaml with a process for each node, each behind its relay."""
+    ports = [free_port() for _ in range(nodes)]
+    servers = [await asyncio.start_server(relays.serve, f"127.0.2.{node + 1}", port) for node, port in enumerate(ports)]
+    processes = []
+    try:
+        for node, port in enumerate(ports):
+            command = [gossip, "node", "run.yaml", "--nodes", str(node), "--name", f"p{node}", "--port", str(port)]
+            command += ["--public-host", f"127.0.2.{node + 1}", *(["--seeds", f"127.0.2.1:{ports[0]}"] if node else [])]
+            command += ["--out", f"out-{node}"] if writes_results else []
+            with Path(folder, f"log-{node}").open("w") as log:
+                processes.append(await asyncio.create_subprocess_exec(*command, cwd=folder, stdout=log, stderr=log))
+            relays.ids.append(processes[-1].pid)
+        yield processes
+    finally:
+        for process in processes:
+            if process.returncode is None:
+                process.kill()
+            await process.wait()
+        for server in servers:
+            server.close()
+
+
 async def train(gossip: str, method: str, folder: str, has_slow_node: bool, has_slow_link: bool) -> float:
     """Four processes train, each behind its relay. Returns the accuracy of their model on all digits."""
     program = {"command": [sys.executable, str(Path(__file__).resolve()), "--serve", "3" if has_slow_node else "-1"]}
     problem = {"stream": program} if method == "sea-omd" else {"loss": "process", **program}
     Path(folder, "run.yaml").write_text(json.dumps({"problem": problem, **METHODS[method]}))
-    relays, ports = Relays(), [free_port() for _ in range(NODES)]
-    servers = [await asyncio.start_server(relays.serve, f"127.0.2.{node + 1}", port) for node, port in enumerate(ports)]
-    processes = []
-    for node, port in enumerate(ports):
-        command = [gossip, "node", "run.yaml", "--nodes", str(node), "--name", f"p{node}", "--out", f"out-{node}"]
-        command += ["--port", str(port), "--public-host", f"127.0.2.{node + 1}", *(["--seeds", f"127.0.2.1:{ports[0]}"] if node else [])]
-        with Path(folder, f"log-{node}").open("w") as log:
-            processes.append(await asyncio.create_subprocess_exec(*command, cwd=folder, stdout=log, stderr=log))
-        relays.ids.append(processes[-1].pid)
-    try:
+    relays = Relays()
+    async with behind(relays, gossip, folder, NODES, writes_results=True) as processes:
         while has_slow_link and processes[0].returncode is None and not Path(folder, "out-0/metrics.csv").exists():
             await asyncio.sleep(0.05)
         if has_slow_link:
@@ -169,12 +194,6 @@ async def train(gossip: str, method: str, folder: str, has_slow_node: bool, has_
             await asyncio.sleep(SLOW_FOR)
             relays.delay = 0
         codes = await asyncio.wait_for(asyncio.gather(*(process.wait() for process in processes)), 600)
-    finally:
-        for process in processes:
-            if process.returncode is None:
-                process.kill()
-        for server in servers:
-            server.close()
     if any(codes):
         print(Path(folder, "log-0").read_text(), file=sys.stderr)
         return float("nan")

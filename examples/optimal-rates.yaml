@@ -11,4 +11,5 @@ problem:
   bias: true
 graph: barbell:16
 edge-rates: optimal                              # plan.json in the output folder holds them with their proof
+method: { name: dadao, constants: certified }
 stop: { error: 1.0e-8, time: 5000 }

@@ -11,6 +11,6 @@ problem:
   standardise: true
   bias: true
 graph: barbell:16                           # two cliques of eight, joined by one edge
-method: dadao
+method: { name: dadao, constants: certified }
 stop: { error: 1.0e-8, time: 5000 }
 record: { every: 1 }

@@ -158,7 +158,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
   consensus-step: null      # choco: the step towards the neighbours; default 0.5 | lead: the step of the correction towards the neighbours; default 1
   chi1: null                # dadao: replaces 1/λ₂ of the rates
   falling-mu: null          # dadao: true: begin with a large mu that falls in stages, so that early results are good too; default false
-  constants: null           # dadao: paper (default): with a proven rate | tuned: about a third of the steps, with a predicted rate
+  constants: null           # dadao: paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a
+                            #   third of the steps, with a predicted rate
   sampling: null            # fedavg: all (default) | multinomial (by client weight, with replacement) | uniform (without replacement) | poisson (each
                             #   client by its own coin)
   sample: null              # fedavg: the number of clients per round, with sampling; below 1 their share, such as 0.1

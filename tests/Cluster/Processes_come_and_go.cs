@@ -59,6 +59,7 @@ public sealed class Processes_come_and_go : IDisposable
         Lab.Distance(estimates.Values, Enumerable.Range(0, Lab.Nodes)).ShouldBeLessThan(1e-4);
         _lab.Summary("now")["members"]!.GetValue<int>().ShouldBe(8);
         File.ReadLines(_lab["now/metrics.csv"]).Count().ShouldBe(2);
+        InProcess.Gossip(_lab.Folder, new Dictionary<string, string>(), "optimize-rates", "now/measured-links.csv", "--objective", "time").Out.ShouldContain("from the times of the links");
         Finished other = Ask("status", "other.yaml");
         other.Code.ShouldBe(2, $"{other.Error}\n{first.Said}");
         other.Error.ShouldContain("an experiment that the cluster does not run");

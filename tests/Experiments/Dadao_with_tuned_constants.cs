@@ -101,6 +101,20 @@ public sealed class Dadao_with_tuned_constants : IDisposable
         setup.Warnings.ShouldContain(note => note.StartsWith("tuned constants may diverge", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("nodes.speed={ 0: 0.01 }")]
+    [InlineData("nodes.downtime={ fraction: 0.4, mean-duration: 1 }")]
+    [InlineData("method.chi1=30")]
+    public void Shares_these_adaptations_with_the_certified_constants(string change)
+    {
+        string[] changes = [.. OnHardParabolas(), "method.constants=certified", change];
+
+        _bench.Run(changes).StopReason.ShouldBe(StopReason.Error);
+
+        using Setup setup = Setup.Of(_bench.Read(changes));
+        setup.Warnings.ShouldContain(note => note.StartsWith("certified constants may diverge", StringComparison.Ordinal));
+    }
+
     /// <summary>Node 0 takes half a gradient in a unit, which then lasts five gradients of the others.</summary>
     [Fact]
     public void Counts_the_time_that_a_very_slow_node_costs()

@@ -35,8 +35,28 @@ public class Dadao_flow
                 { 0, 0, 0, 0, -0.3 * q, 0.3 * q },
                 { 0, 0, 0, 0, 0.1 * q, -0.1 * q },
             };
-            double[,] expected = MatrixExponential.Of(matrix, time), flow = Dadao.Tuned(condition.Mu, condition.L, 1).Flow.Matrix(time, 6);
+            double[,] expected = MatrixExponential.Of(matrix, time), flow = Dadao.WithLongSteps(new(false, condition.Mu, condition.L, 1)).Flow.Matrix(time, 6);
             // ỹ swings 1/q times as far as y
+            double scale = Math.Max(1, nu) / q;
+            for (int r = 0; r < 6; r++)
+                for (int c = 0; c < 6; c++) flow[r, c].ShouldBe(expected[r, c], 1e-12 * scale);
+        });
+
+    [Fact]
+    public void With_certified_constants_is_the_exponential_of_the_manuals_matrix() =>
+        Gen.Select(Conditions, Gen.Double[-3, 2.5]).Sample((condition, exponent) =>
+        {
+            double nu = 0.9 * Math.Min(condition.Mu, condition.L / 20), q = Math.Sqrt(nu / condition.L), time = Math.Pow(10, exponent);
+            double[,] matrix =
+            {
+                { -0.8 * q, 0.8 * q, 0, 0, 0, 0 },
+                { 0.05 * q, -0.05 * q, 0, 0, 0, 0 },
+                { 0, 0, -0.8 * q, 0.8 * q, 0, 0 },
+                { 0, -0.6 * nu / q, -0.6 / q, 0, -0.6 / q, 0 },
+                { 0, 0, 0, 0, -0.8 * q, 0.8 * q },
+                { 0, 0, 0, 0, 0.3 * q, -0.3 * q },
+            };
+            double[,] expected = MatrixExponential.Of(matrix, time), flow = Dadao.WithLongSteps(new(true, condition.Mu, condition.L, 1)).Flow.Matrix(time, 6);
             double scale = Math.Max(1, nu) / q;
             for (int r = 0; r < 6; r++)
                 for (int c = 0; c < 6; c++) flow[r, c].ShouldBe(expected[r, c], 1e-12 * scale);

@@ -44,7 +44,7 @@ internal static class ExportCommand
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
                 RunFiles.KeepStudy(folder);
-                RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients]);
+                RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients, RunFolder.Links]);
                 try
                 {
                     using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, stop).ConfigureAwait(false);

@@ -29,6 +29,10 @@ internal static class StatusText
             (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds), n.Busy is { } busy ? SlowdownAnalysis.Share(busy) : "-"]), status.NodeList.Length);
         Table(text, ["edge", "planned", "realised", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
             (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", Milliseconds(e.LatencySeconds), Milliseconds(e.DeadlineSeconds), $"{e.Backlog}"]), status.Edges.Length);
+        // where exchanges are short and all edges are used, the table above says all
+        EdgeStatus[] links = [.. status.UnusedEdges, .. status.Edges.Where(e => e.BitsPerSecond > 0)];
+        Table(text, ["link", "exchange", "round trip", "bandwidth", "state"], links.OrderByDescending(e => e.LatencySeconds).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
+            (string[])[$"{e.I}-{e.J}", Milliseconds(e.LatencySeconds), Milliseconds(e.RoundTripSeconds), e.BitsPerSecond > 0 ? $"{NumberFormat.Number(e.BitsPerSecond / 1e6)} Mbit/s" : "-", e.PlannedRate > 0 ? "used" : "unused"]), links.Length);
         return WithVerdict(text, status);
     }
 

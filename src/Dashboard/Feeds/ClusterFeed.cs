@@ -235,10 +235,13 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
                 ExchangeRateEstimator pace = _paces[edge];
                 bool isThere = _members.Contains(edge.I) && _members.Contains(edge.J);
                 return new EdgeLine(edge.I, edge.J, Display.Number(report.Rate), isThere ? Display.Number(pace.Realised) : "", GraphLayout.Width(report.Rate, fastest),
-                    !isThere ? "gone" : report.Rate == 0 ? "unused" : StateOf(pace, report.Rate), report.RoundTrip > 0 ? $"{Display.Number(report.RoundTrip * 1e3)} ms" : "");
+                    !isThere ? "gone" : report.Rate == 0 ? "unused" : StateOf(pace, report.Rate), TimeOf(report));
             }),
         ];
     }
+
+    private static string TimeOf(EdgeReport edge) =>
+        edge.RoundTrip > 0 ? $"{Display.Number(edge.RoundTrip * 1e3)} ms{(edge.BitsPerSecond > 0 ? $" at {Display.Number(edge.BitsPerSecond / 1e6)} Mbit/s" : "")}" : "";
 
     /// <summary>A Poisson clock strays from its rate by the root of what is expected; three of these are no fault of the edge.</summary>
     private static string StateOf(ExchangeRateEstimator pace, double planned)

@@ -24,7 +24,8 @@ internal static class SimulatedMachines
             Overlap = experiment.Overlaps,
             // in rounds, gradients always take time
             TimesGradients = experiment is { Nodes.TimedGradients: true, Profile: { IsOnGraph: true, IsInRounds: false } },
-            KeepsRatesUp = experiment is { Method: Dadao { IsTuned: true }, Runtime.IsReal: false },
+            KeepsRatesUp = experiment is { Method: Dadao { HasLongSteps: true }, Runtime.IsReal: false },
+            Delays = (experiment.Method as Dadao)?.Delays ?? DelayTolerance.Usual,
             WeighsSteps = experiment.CorrectsSpeed,
             AwayShare = downtime.Fraction,
             AwayFor = downtime.MeanDuration,

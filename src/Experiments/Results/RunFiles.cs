@@ -20,6 +20,7 @@ internal static partial class RunFiles
         [RunFolder.Cluster] = FileMark.Table("time,seconds,processes,"),
         [RunFolder.Events] = FileMark.Table("time,event,i,j", "time,event,client,round,"),
         [RunFolder.State] = FileMark.Table("node,time,row,"),
+        [RunFolder.Links] = FileMark.Table("source,target,time_ms"),
         [RunFolder.Dispatch] = FileMark.Table("node,price,output,", "node,output,marginal_cost"),
         [RunFolder.Coefficients] = FileMark.Table("feature,coefficient,scaled", "feature,coefficient,standard_error,"),
         [RunFolder.Descriptives] = FileMark.Table("column,level,outcome,count,missing,"),

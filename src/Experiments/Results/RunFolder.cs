@@ -42,6 +42,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>All rows of all nodes at the end.</summary>
     public const string State = "state.csv";
 
+    /// <summary>The links of a running cluster as it has measured them, in an export.</summary>
+    public const string Links = "measured-links.csv";
+
     /// <summary>The model of rows at the end: the server's, or the mean of the nodes'.</summary>
     public const string Model = "model.json";
 

@@ -26,11 +26,20 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public bool? FallingMu { get; init; }
 
     /// <summary>Which constants it runs with; null for the paper's.</summary>
-    [Key("paper (default): with a proven rate | tuned: about a third of the steps, with a predicted rate")]
+    [Key("paper (default): with a proven rate | certified: about two fifths of the steps, also proven | tuned: about a third of the steps, with a predicted rate")]
     public DadaoConstantSet? Constants { get; init; }
 
-    /// <summary>Whether it runs with <see cref="TunedConstants"/>.</summary>
+    /// <summary>Whether it runs with the tuned constants, which no proof covers.</summary>
     internal bool IsTuned => Constants == DadaoConstantSet.Tuned;
+
+    /// <summary>Whether <see cref="CertifiedTheory"/> covers its constants.</summary>
+    internal bool IsCertified => Constants == DadaoConstantSet.Certified;
+
+    /// <summary>Whether it runs with <see cref="LongStepConstants"/>, whose margins are thin.</summary>
+    internal bool HasLongSteps => IsTuned || IsCertified;
+
+    /// <summary>The delays that its constants bear.</summary>
+    internal DelayTolerance Delays => DelaysOf(Constants ?? DadaoConstantSet.Paper);
 
     /// <inheritdoc/>
     public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive | Traits.Proximal;
@@ -39,7 +48,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public override double? Tolerance => NoiseTolerance;
 
     /// <summary>The c of its constants, for a problem.</summary>
-    internal double ToleranceAt(double mu, double l) => IsTuned ? TunedConstants.NoiseTolerance(mu, l) : NoiseTolerance;
+    internal double ToleranceAt(double mu, double l) => HasLongSteps ? new LongStepConstants(IsCertified, mu, l, 1).NoiseTolerance : NoiseTolerance;
 
     /// <inheritdoc/>
     public override double LargestChiProduct => DadaoTheory.LargestChiProduct;
@@ -48,8 +57,8 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     public override LinearMethod Build(IGossipFacts facts)
     {
         (double mu, double l) = (facts.Mu, facts.Accelerated(ToleranceAt(facts.Mu, facts.L)));
-        Func<double, LinearMethod> of = IsTuned ? μ => Tuned(μ, l, facts.Chi1) : μ => Create(μ, l, facts.Chi1);
-        return FallingMu == true ? DadaoStages.Before(of, mu, l, IsTuned ? DadaoStages.TunedLength : DadaoStages.Length) : of(mu);
+        Func<double, LinearMethod> of = HasLongSteps ? μ => WithLongSteps(new(IsCertified, μ, l, facts.Chi1)) : μ => Create(μ, l, facts.Chi1);
+        return FallingMu == true ? DadaoStages.Before(of, mu, l, HasLongSteps ? DadaoStages.LongStepLength : DadaoStages.Length) : of(mu);
     }
 
     /// <summary>β = 1/(2(1 + ω)); β̃ follows from the rates, which are higher.</summary>
@@ -69,16 +78,24 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     {
         Require(mu, l, chi1);
         DadaoConstants k = new(mu, l, chi1);
-        return Of(new DadaoFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta + DadaoConstants.DeltaTilde, k.BetaTilde);
+        return Of(new DadaoFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta + DadaoConstants.DeltaTilde, k.BetaTilde) with { Delays = DelaysOf(DadaoConstantSet.Paper) };
     }
 
-    /// <summary><see cref="Create"/> with <see cref="TunedConstants"/>.</summary>
-    internal static LinearMethod Tuned(double mu, double l, double chi1)
+    /// <summary><see cref="Create"/> with <see cref="LongStepConstants"/>.</summary>
+    internal static LinearMethod WithLongSteps(LongStepConstants k)
     {
-        Require(mu, l, chi1);
-        TunedConstants k = new(mu, l, chi1);
-        return Of(new TunedFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde);
+        Require(k.Mu, k.L, k.Chi1);
+        DelayTolerance delays = DelaysOf(k.IsCertified ? DadaoConstantSet.Certified : DadaoConstantSet.Tuned);
+        return Of(new LongStepFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde) with { Delays = delays };
     }
+
+    /// <summary>The limits come from simulations, and have a margin (docs/measurements.md).</summary>
+    private static DelayTolerance DelaysOf(DadaoConstantSet constants) => constants switch
+    {
+        DadaoConstantSet.Certified => new(LongestGradient: 2, RoundTrips: 2),
+        DadaoConstantSet.Tuned => new(LongestGradient: 4, RoundTrips: 2),
+        _ => new(LongestGradient: 4, RoundTrips: 3),
+    };
 
     private static void Require(double mu, double l, double chi1)
     {

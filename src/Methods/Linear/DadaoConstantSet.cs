@@ -8,4 +8,7 @@ public enum DadaoConstantSet
 
     /// <summary>Constants from a numerical search. They need about a third of the steps; their rate is predicted, not proven.</summary>
     Tuned,
+
+    /// <summary>Constants with a theorem of this project. Their proven rate is 3.2 times the paper's from L/μ = 20 on.</summary>
+    Certified,
 }

@@ -8,9 +8,9 @@ internal static class DadaoStages
 {
     private const double Factor = 4;
 
-    /// <summary>How long a stage lasts, in √(L/μₖ), with the paper's constants and with tuned ones.</summary>
+    /// <summary>How long a stage lasts, in √(L/μₖ), with the paper's constants and with long steps.</summary>
     public const double Length = 6,
-        TunedLength = 2;
+        LongStepLength = 2;
 
     /// <summary>The method of the true μ, with the stages before it.</summary>
     /// <param name="of">Plain DADAO for a μ.</param>

@@ -74,6 +74,9 @@ public sealed record LinearMethod
     /// <summary>The rows that belong to a common point, from which a cluster starts when its members change; null for a method without dual rows.</summary>
     internal RestState? Rest { get; init; }
 
+    /// <summary>The delays that it bears.</summary>
+    internal DelayTolerance Delays { get; init; } = DelayTolerance.Usual;
+
     /// <summary>Whether there are gradient events at all.</summary>
     public bool TakesGradients => GradientGain.Any(g => g != 0);
 

@@ -11,13 +11,13 @@ public class A_cluster_watches_itself
     private readonly SortedRows _rows = new(4, 1);
 
     [Fact]
-    public void A_slow_link_lengthens_the_unit_to_five_round_trips_is_named_once_and_is_forgotten_when_it_heals()
+    public void A_slow_link_lengthens_the_unit_to_three_round_trips_is_named_once_and_is_forgotten_when_it_heals()
     {
         using SimulatedCluster run = new(s_ring, _rows.PlayersOf("dadao"), 4, 1);
         run.Run(1);
         run.Cables = (one, other) => new(Delay: (one, other) == (0, 1) ? 0.15 : 1e-4);
         run.Run(60);
-        run.Unit.ShouldBeInRange(5 * 0.3, 5 * 0.36);
+        run.Unit.ShouldBeInRange(3 * 0.3, 3 * 0.36);
         run.Notices.ShouldHaveSingleItem().ShouldMatch(@"^the link between node 0 and node 1 slows all: an exchange takes 3\d\d");
         run.Cables = (_, _) => new();
         run.Run(10);

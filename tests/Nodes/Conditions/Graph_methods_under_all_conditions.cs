@@ -18,7 +18,7 @@ public class Graph_methods_under_all_conditions
     private const double MoreUnits = 1.6;
     private const double FurtherOff = 0.1;
 
-    private static readonly string[] s_methods = ["dadao", "dadao tuned", "ad-psgd", "a2cid2", "sea-omd"];
+    private static readonly string[] s_methods = ["dadao", "dadao tuned", "ad-psgd", "a2cid2", "sea-omd", "dadao certified"];
 
     private static readonly ConcurrentDictionary<(string, string, ulong), Result> s_calm = new();
 

@@ -5,10 +5,10 @@ using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
+using Gossip.Sdp;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Conditions;
@@ -17,7 +17,14 @@ namespace Gossip.Nodes.Tests.Conditions;
 /// <param name="Delay">The seconds of one way.</param>
 /// <param name="Busy">The seconds for which a message blocks those behind it.</param>
 /// <param name="Lost">The share of messages that never arrive.</param>
-internal sealed record Cable(double Delay = 1e-4, double Busy = 0, double Lost = 0);
+internal sealed record Cable(double Delay = 1e-4, double Busy = 0, double Lost = 0)
+{
+    /// <summary>The share by which a delay is longer at most.</summary>
+    public double Jitter { get; init; } = 0.2;
+
+    /// <summary>The numbers that it carries in a second.</summary>
+    public double Bandwidth { get; init; } = double.PositiveInfinity;
+}
 
 /// <summary>A method with its nodes, ready for a cluster.</summary>
 internal sealed record Players(Func<double, double, LinearMethod> Method, IReadOnlyList<HostedNode> Nodes)
@@ -42,6 +49,7 @@ internal sealed class SimulatedCluster : IDisposable
     private readonly Machine?[] _machines;
     private readonly uint[] _lives;
     private readonly ulong _seed;
+    private CostTable _table = CostTable.None;
     private Draws _draws;
     private long _order;
 
@@ -52,7 +60,10 @@ internal sealed class SimulatedCluster : IDisposable
         int dimension = players.Nodes[0].Objective.Dimension;
         _planner = new(
             rated.Graph,
-            (graph, _, _) => graph.Nodes == Nodes ? rated : UniformRates.Smallest(graph),
+            (graph, costs, _) =>
+                graph.Nodes < Nodes ? UniformRates.Smallest(graph)
+                : costs.IsDefault && graph.Edges.Length == rated.Graph.Edges.Length ? rated
+                : RatePlanner.Solve(new RateProgram(graph, costs: costs)).Rated,
             players.Method,
             dimension
         );
@@ -72,6 +83,9 @@ internal sealed class SimulatedCluster : IDisposable
 
     /// <summary>The cable between two processes, the lower number first.</summary>
     public Func<int, int, Cable> Cables { get; set; } = (_, _) => new();
+
+    /// <summary>The bytes of all messages by their kind, with 64 for the headers of each.</summary>
+    public Dictionary<EdgeMessageKind, long> Bytes { get; } = [];
 
     public List<string> Notices { get; } = [];
 
@@ -102,6 +116,39 @@ internal sealed class SimulatedCluster : IDisposable
     }
 
     public void After(double seconds, Action action) => _agenda.Enqueue(action, (Now + seconds, _order++));
+
+    /// <summary>What the nodes say of themselves. Time goes on until all have answered.</summary>
+    public NodeReport[] Reports()
+    {
+        Task<NodeReport>[] answers = Ask();
+        while (!answers.All(answer => answer.IsCompleted))
+            Run(1e-3);
+        return [.. answers.Select(answer => answer.Result)];
+    }
+
+    /// <summary>From now on, the first process chooses rates four times a second, as a leader does with <c>costs: measured</c>.</summary>
+    public void MeasureCosts()
+    {
+        Machine leader = _machines[0]!;
+        PlanChooser chooser = new(_planner, leader.Units);
+        char[] known = CostTable.Blank(_planner.Graph.Edges.Length);
+        Choose([]);
+
+        void Choose(Task<NodeReport>[] answers)
+        {
+            IEnumerable<NodeReport> reports = answers.Where(answer => answer.IsCompleted).Select(answer => answer.Result);
+            CostTable.Merge(known, CostTable.LevelsOf(_planner.Graph, reports));
+            MembershipView epoch = leader.Nodes[0].Epoch;
+            if (chooser.Choose(epoch, _table, RateOrder.Own, new(known), Now) is { } table)
+            {
+                Notices.Add(chooser.Explain(epoch.Rated.Graph, _table, table, node => $"node {node}"));
+                _table = table;
+                Announce();
+            }
+            Task<NodeReport>[] next = Ask();
+            After(0.25, () => Choose(next));
+        }
+    }
 
     /// <summary>Stops a process for a while, as SIGSTOP does.</summary>
     public void Pause(int process, double seconds) => _machines[process]?.Stall(seconds);
@@ -136,10 +183,12 @@ internal sealed class SimulatedCluster : IDisposable
             machine.Dispose();
     }
 
+    private Task<NodeReport>[] Ask() => [.. Running.SelectMany(machine => machine.Nodes.Select(node => machine.Ask(node.Id)))];
+
     private int OwnerOf(int node) => node * _machines.Length / Nodes;
 
     private MembershipView View(Func<int, bool> takesPart) =>
-        _planner.Of([.. Enumerable.Range(0, Nodes).Select(OwnerOf).Select(process => takesPart(process) ? _lives[process] : 0)]);
+        _planner.Of([.. Enumerable.Range(0, Nodes).Select(OwnerOf).Select(process => takesPart(process) ? _lives[process] : 0)], _table);
 
     /// <summary>The processes learn, one by one, who is there.</summary>
     private void Announce()
@@ -150,14 +199,14 @@ internal sealed class SimulatedCluster : IDisposable
             After(0.01 * _draws.Uniform(), () => machine.Post(() => machine.Enter(epoch, members)));
     }
 
-    private void Carry(int from, int to, bool mayBeLost, Action<Machine> arrive)
+    private void Carry(int from, int to, bool mayBeLost, Action<Machine> arrive, int numbers = 0)
     {
         Cable cable = Cables(Math.Min(from, to), Math.Max(from, to));
         if (mayBeLost && _draws.Uniform() < cable.Lost)
             return;
-        double sent = _freeAt[(from, to)] = Math.Max(Now, _freeAt.GetValueOrDefault((from, to))) + cable.Busy;
+        double sent = _freeAt[(from, to)] = Math.Max(Now, _freeAt.GetValueOrDefault((from, to))) + cable.Busy + numbers / cable.Bandwidth;
         Machine? receiver = _machines[to];
-        After(sent - Now + cable.Delay * (1 + 0.2 * _draws.Uniform()), () => receiver?.Post(() => arrive(receiver)));
+        After(sent - Now + cable.Delay * (1 + cable.Jitter * _draws.Uniform()), () => receiver?.Post(() => arrive(receiver)));
     }
 
     private double Exponential(double mean) => -mean * Math.Log(_draws.Uniform());
@@ -189,6 +238,7 @@ internal sealed class SimulatedCluster : IDisposable
             _ticker = new(Clock) { Wake = () => Sleep(0) };
             Units = new(Clock, _ticker, options, cluster.Notices.Add) { IsAccelerated = cluster._players.IsAccelerated };
             MembershipView alone = cluster.View(process => process == number);
+            Units.Delays = alone.Kernel.Method.Delays;
             Nodes = [.. own.Select((node, k) => Host(node, alone, checkpoints.ElementAtOrDefault(k)))];
             Units.Window = new(Clock, Nodes, this);
             _ticker.Looked = next => Units.Window.Look(next, Units.Asked);
@@ -246,7 +296,15 @@ internal sealed class SimulatedCluster : IDisposable
             if (_mailboxes.TryGetValue(header.To, out Mailbox? mailbox))
                 mailbox.Tell(arrival, ActorRefs.NoSender);
             else
-                _cluster.Carry(_number, _cluster.OwnerOf(header.To), true, other => other.Receive(arrival));
+                _cluster.Carry(_number, _cluster.OwnerOf(header.To), true, other => other.Receive(arrival), vector.Length);
+            _cluster.Bytes[header.Kind] = _cluster.Bytes.GetValueOrDefault(header.Kind) + 64 + 8 * vector.Length;
+        }
+
+        public Task<NodeReport> Ask(int node)
+        {
+            TaskCompletionSource<NodeReport> answer = new();
+            _mailboxes[node].Tell(new Look(answer, Detail.Counts), ActorRefs.NoSender);
+            return answer.Task;
         }
 
         public void Round(Span<double> vector) { }
@@ -264,7 +322,7 @@ internal sealed class SimulatedCluster : IDisposable
         private LiveNode Host(HostedNode hosted, MembershipView alone, (double[]? X, long Gradients) checkpoint)
         {
             (int id, IObjective objective) = (hosted.Node, hosted.Objective);
-            LiveOptions patience = new(SharesRoundTrips: Units.IsAccelerated) { LongestGradient = UnitRule.LongestGradient };
+            LiveOptions patience = new(SharesRoundTrips: Units.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient };
             LiveNode node = new(id, alone, this, patience) { Memory = objective as ILiveState };
             if (checkpoint.X is null)
                 node.Start(hosted.Start, 0);

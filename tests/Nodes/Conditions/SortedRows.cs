@@ -72,6 +72,7 @@ internal sealed class SortedRows
         {
             "dadao" => new Dadao(),
             "dadao tuned" => new Dadao { Constants = DadaoConstantSet.Tuned },
+            "dadao certified" => new Dadao { Constants = DadaoConstantSet.Certified },
             "ad-psgd" => new GossipSgd(0.03),
             _ => new A2cid2(0.03),
         };

@@ -8,15 +8,17 @@ namespace Gossip.Nodes.Tests;
 [Collection("cluster")]
 public class Costs_are_measured
 {
+    /// <summary>The run begins with two hundred times the exchanges that it needs, so they set the unit even on loopback.</summary>
     [FullFact]
-    public async Task Exchanges_between_processes_take_longer_and_become_rarer()
+    public async Task The_leader_finds_a_faster_plan_and_all_processes_take_it()
     {
-        await using Hosts hosts = new("complete:6", measured: (graph, costs) => RatePlanner.Solve(new RateProgram(graph, RateObjective.Communications, 0.5, costs), new(1e-9)).Rated);
+        await using Hosts hosts = new("complete:6", measured: (graph, costs) =>
+            costs.IsDefault && graph.Edges.Length == 15 ? UniformRates.Smallest(graph).Scale(200) : RatePlanner.Solve(new RateProgram(graph, costs: costs)).Rated);
         await hosts.Start("one", [0, 1, 2]);
         await hosts.Start("two", [3, 4, 5]);
-        await hosts.Tell("depending on the edge; planning new rates");
-        // nine of the fifteen edges are between processes, and have that share of the rate as long as all cost the same
-        for (long began = Stopwatch.GetTimestamp(); !(await Share(hosts) < 0.9 * 9 / 15); await Task.Delay(100, TestContext.Current.CancellationToken))
+        await hosts.Tell("one: new rates: ");
+        await hosts.Tell("two: new rates: ");
+        for (long began = Stopwatch.GetTimestamp(); !(await TotalRate(hosts) < 100); await Task.Delay(100, TestContext.Current.CancellationToken))
             Stopwatch.GetElapsedTime(began).ShouldBeLessThan(Effort.Patience(60), hosts.Story);
         await hosts.Reach(1e-9, [0, 1, 2, 3, 4, 5]);
     }
@@ -24,29 +26,25 @@ public class Costs_are_measured
     [Fact]
     public void A_table_is_the_same_after_its_way_as_a_line()
     {
-        CostTable table = new(7, new([CostTable.Level(1e-4), '.', CostTable.Level(4e-4), CostTable.Level(2e-4)]));
+        CostTable table = new(7, new([CostTable.Level(1e-4), '.', CostTable.Level(4e-4), CostTable.Level(2e-4)])) { Limit = '4', IsWeighted = true, Units = (0.61, 1e-5) };
         CostTable.Parse(table.ToLine(), 4).ShouldBe(table);
-        table.Costs.ShouldBe([1, 2, 4, 2], 1e-12);
+        table.Levels.Where(CostTable.IsKnown).Select(CostTable.Seconds).ShouldBe([1e-4, 4e-4, 2e-4], 1e-12);
         CostTable.Parse(table.ToLine(), 5).ShouldBeNull();
-        CostTable.Parse("costs 7 ....", 4).ShouldBeNull();
-        CostTable.Parse("costs -7 0000", 4).ShouldBeNull();
-        CostTable.Parse("costs 7 00\u00070", 4).ShouldBeNull();
+        CostTable.Parse("costs 7 0000 ~e 1 1", 4).ShouldNotBeNull();
+        CostTable.Parse("costs 7 .... ~e 1 1", 4).ShouldBeNull();
+        CostTable.Parse("costs -7 0000 ~e 1 1", 4).ShouldBeNull();
+        CostTable.Parse("costs 7 00\u00070 ~e 1 1", 4).ShouldBeNull();
     }
 
     [Fact]
     public void Small_changes_are_none()
     {
-        CostTable table = new(1, "CD.F");
-        table.IsNear(['D', 'C', '.', 'F']).ShouldBeTrue();
-        table.IsNear(['E', 'D', '.', 'F']).ShouldBeFalse();
-        table.IsNear(['C', 'D', 'E', 'F']).ShouldBeFalse();
+        CostTable.AreNear("CD.F", "DC.F", '0').ShouldBeTrue();
+        CostTable.AreNear("CD.F", "ED.F", '0').ShouldBeFalse();
+        CostTable.AreNear("CD.F", "ED.F", 'E').ShouldBeTrue();
+        CostTable.AreNear("CD.F", "CDEF", '0').ShouldBeFalse();
     }
 
-    /// <summary>The share of the planned rate that is between the two processes.</summary>
-    private static async Task<double> Share(Hosts hosts)
-    {
-        ProcessReport[] reports = await Task.WhenAll(hosts.Running.Values.Select(h => h.Report(false)));
-        (bool IsBetween, double Rate)[] edges = [.. reports.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Select(e => (n.Node / 3 != e.Peer / 3, e.Rate)))];
-        return edges.Where(e => e.IsBetween).Sum(e => e.Rate) / edges.Sum(e => e.Rate);
-    }
+    private static async Task<double> TotalRate(Hosts hosts) =>
+        (await Task.WhenAll(hosts.Running.Values.Select(h => h.Report(false)))).SelectMany(r => r.Nodes).SelectMany(n => n.Edges).Sum(e => e.Rate);
 }

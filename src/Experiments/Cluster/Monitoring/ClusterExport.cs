@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Outside;
 public static class ClusterExport
 {
     /// <summary>
-    /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, and where the cluster stands to summary.json.
+    /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, the measured links to measured-links.csv, and where the cluster stands to summary.json.
     /// Without a meter, a process of the cluster names the model's numbers, and the measurement is the members' own.
     /// </summary>
     public static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, CancellationToken stop = default)
@@ -33,6 +33,8 @@ public static class ClusterExport
             else await Fetch(visit, estimates.First(r => r.Epoch != 0), model, status.Epsilon, folder, stop).ConfigureAwait(false);
         }
         else if (meter is null) throw new Core.RunFailedException("the run has not started, so it has no model yet; 'gossip status' says what it waits for");
+        EdgeStatus[] links = [.. status.Edges.Concat(status.UnusedEdges).Where(edge => edge.LatencySeconds > 0).OrderBy(edge => (edge.I, edge.J))];
+        if (links.Length > 0) folder.Write(RunFolder.Links, text => WriteLinks(text, links));
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;
     }
@@ -43,6 +45,18 @@ public static class ClusterExport
             ?? throw new Core.RunFailedException($"{process.Name} has not sent the model's files; for a process of an earlier version, run 'gossip export FILE' beside all data");
         if (archive.Length == 0) throw new Core.RunFailedException($"{process.Name} could not make the model's files; its log says why");
         await System.Formats.Tar.TarFile.ExtractToDirectoryAsync(new MemoryStream(archive), folder.Path, overwriteFiles: true, stop).ConfigureAwait(false);
+    }
+
+    /// <summary>A graph file with the time of an exchange. For a large model, it also has one way of a short message, and the bandwidth.</summary>
+    private static void WriteLinks(TextWriter text, EdgeStatus[] links)
+    {
+        bool hasBandwidths = links.All(link => link.BitsPerSecond > 0);
+        text.WriteLine($"source,target,time_ms{(hasBandwidths ? ",latency_ms,bandwidth_mbps" : "")}");
+        foreach (EdgeStatus link in links)
+        {
+            text.Write(FormattableString.Invariant($"{link.I},{link.J},{1e3 * link.LatencySeconds:G6}"));
+            text.WriteLine(hasBandwidths ? FormattableString.Invariant($",{1e3 * link.RoundTripSeconds / 2:G6},{link.BitsPerSecond / 1e6:G6}") : "");
+        }
     }
 
     private static void WriteState(TextWriter text, IReadOnlyList<ProcessReport> reports)

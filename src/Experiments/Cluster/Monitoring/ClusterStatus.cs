@@ -109,6 +109,9 @@ public sealed record ClusterStatus
     /// <summary>The nodes that were taken out on purpose.</summary>
     public ImmutableArray<int> Excluded { get; init; } = [];
 
+    /// <summary>The edges that the plan in force does not use. Probes time them.</summary>
+    public ImmutableArray<EdgeStatus> UnusedEdges { get; init; } = [];
+
     /// <summary>Whether the processes belong to training loops of the user. The state of each process then says all.</summary>
     internal bool IsOfPeers { get; init; }
 
@@ -124,6 +127,7 @@ public sealed record ClusterStatus
         ProcessReport? holder = inIt.Where(r => r.Server is not null).MaxBy(r => r.Server!.Term);
         double time = inIt.Select(r => r.Time).DefaultIfEmpty().Max(), before = first.Where(r => r.Epoch == epoch && epoch != 0).Select(r => r.Time).DefaultIfEmpty(time).Max();
         MeasuredLinks? links = MeasuredLinks.Of(inIt);
+        EdgeStatus[] edges = [.. inIt.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Select(e => Of(n, e, rates, time - before))).OrderBy(e => (e.I, e.J))];
         ClusterStatus status = new()
         {
             GradientSeconds = links?.GradientSeconds,
@@ -151,7 +155,8 @@ public sealed record ClusterStatus
             ConsensusDistance = holder is null ? Spread([.. inIt.SelectMany(r => r.Nodes).Select(n => n.Rows)]) : double.NaN,
             Processes = [.. second.Select(r => Of(r, epoch))],
             NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness) { Busy = n.Busy })).OrderBy(n => n.Node)],
-            Edges = [.. inIt.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Where(e => e.Rate > 0).Select(e => Of(n, e, rates, time - before))).OrderBy(e => (e.I, e.J))],
+            Edges = [.. edges.Where(e => e.PlannedRate > 0)],
+            UnusedEdges = [.. edges.Where(e => e.PlannedRate == 0)],
             Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
@@ -198,7 +203,13 @@ public sealed record ClusterStatus
     }
 
     private static EdgeStatus Of(NodeReport node, EdgeReport edge, EdgeRates rates, double span) =>
-        new(node.Node, edge.Peer, edge.Rate, rates.Of(node.Node, edge.Peer), edge.Exchanges, edge.Rate * span, edge.Exchanges > 0 ? edge.RoundTrip : double.NaN, edge.Deadline, edge.Waiting);
+        new(node.Node, edge.Peer, edge.Rate, rates.Of(node.Node, edge.Peer), edge.Exchanges, edge.Rate * span, Known(edge.RoundTrip), edge.Deadline, edge.Waiting)
+        {
+            RoundTripSeconds = Known(edge.Ping),
+            BitsPerSecond = Known(edge.BitsPerSecond),
+        };
+
+    private static double Known(double measured) => measured > 0 ? measured : double.NaN;
 
     private static double Spread(double[][] rows)
     {

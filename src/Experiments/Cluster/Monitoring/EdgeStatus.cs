@@ -9,7 +9,7 @@ namespace Gossip.Experiments.Outside;
 /// <param name="RealisedRate">Exchanges per unit of time while somebody looked; NaN where that could not be told.</param>
 /// <param name="Exchanges">Exchanges finished in the edge's present life.</param>
 /// <param name="Expected">How many were planned while somebody looked: with few, chance decides.</param>
-/// <param name="LatencySeconds">How long one takes, smoothed; NaN before the first.</param>
+/// <param name="LatencySeconds">How long one takes, smoothed; NaN before it is timed.</param>
 /// <param name="DeadlineSeconds">How long an offer waits before it is sent again.</param>
 /// <param name="Backlog">Ticks of the clock that wait.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -17,4 +17,10 @@ public sealed record EdgeStatus(int I, int J, double PlannedRate, double Realise
 {
     /// <summary>Whether it falls short of half its plan by more than chance explains: four standard deviations of a Poisson count.</summary>
     public bool IsShort => RealisedRate < 0.5 * PlannedRate && Expected - RealisedRate / PlannedRate * Expected > 4 * Math.Sqrt(Expected);
+
+    /// <summary>How long a short message takes there and back; NaN where that is not known.</summary>
+    public double RoundTripSeconds { get; init; } = double.NaN;
+
+    /// <summary>The bandwidth that exchanges get; NaN where it is not known, as for small models.</summary>
+    public double BitsPerSecond { get; init; } = double.NaN;
 }

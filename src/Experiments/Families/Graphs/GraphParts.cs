@@ -65,11 +65,11 @@ internal sealed class GraphParts
     /// <summary>The rows of all nodes, where a process of a cluster knows them.</summary>
     private IReadOnlyDictionary<int, long>? RowsByNode { get; init; }
 
-    /// <summary>χ₁ as DADAO was given it, or that of the rates. Tuned constants bear only a fifth more than the largest safe one.</summary>
+    /// <summary>χ₁ as DADAO was given it, or that of the rates. Long steps bear only a fifth more than the largest safe one.</summary>
     public double Chi1 =>
         Experiment.Method switch
         {
-            Dadao { IsTuned: true, Chi1: { } given } when given > 1.2 * LargestChi1 => LargestChi1,
+            Dadao { HasLongSteps: true, Chi1: { } given } when given > 1.2 * LargestChi1 => LargestChi1,
             Dadao { Chi1: { } given } => given,
             _ => Schedule.Chi1,
         };

@@ -21,14 +21,23 @@ internal static class Theories
     /// <summary>Below so many numbers, headers are longer than compressed vectors.</summary>
     private const int ShortVector = 100;
 
+    private delegate double NodePotential(double divergence, Func<int, ReadOnlySpan<double>> row, ReadOnlySpan<double> optimum, ReadOnlySpan<double> gradient);
+
     /// <summary>What is proven about a run from a state at time 0.</summary>
     public static Theory Of(GossipSetup setup, StateVectors start)
     {
         if (!IsProven(setup)) return Theory.None;
-        DadaoConstants k = new(setup.Problem.Mu, setup.Problem.L, setup.Chi1);
+        (double mu, double l, int nodes) = (setup.Problem.Mu, setup.Problem.L, setup.Problem.Nodes);
         // the proof begins with the last stage, at a state that nobody knows in advance
-        if (!setup.Definition.Method.Stages.IsEmpty) return new(k.Rate, double.NaN);
-        return new(k.Rate, DadaoTheory.MeanSquaredDistance(k, Potential(setup, start, k), setup.Problem.Nodes, 0));
+        bool hasStages = !setup.Definition.Method.Stages.IsEmpty;
+        if (setup.Options is Dadao { IsCertified: true })
+        {
+            CertifiedTheory theory = new(new(IsCertified: true, mu, l, setup.Chi1));
+            return new(theory.Rate, hasStages ? double.NaN : theory.MeanSquaredDistance(Potential(setup, start, theory.Potential), nodes));
+        }
+        DadaoConstants k = new(mu, l, setup.Chi1);
+        NodePotential share = (divergence, row, optimum, gradient) => DadaoTheory.Potential(k, divergence, row, optimum, gradient);
+        return new(k.Rate, hasStages ? double.NaN : DadaoTheory.MeanSquaredDistance(k, Potential(setup, start, share), nodes, 0));
     }
 
     /// <summary>What a user should know, a sentence each.</summary>
@@ -48,7 +57,8 @@ internal static class Theories
         if (LongMessages(setup.Experiment, setup.Dimension) is { } longer) yield return longer;
         if (setup is { Machines.Overlap: false, Experiment.Runtime.IsReal: false, Busiest.Load: var b } && setup.Options.Is(Traits.UsesBothChi) && setup.Machines.StableUnit(setup.Schedule) is var unit && unit > 1.1 * (1 + b))
             yield return $"a unit of simulated time lasts 1 + B = {NumberFormat.Number(1 + b)} gradients; a real cluster takes {NumberFormat.Number(unit)} to keep {setup.Options.Name} stable";
-        if (setup.Options is not Dadao) yield break;
+        if (setup.Options is not Dadao dadao) yield break;
+        string constants = dadao.IsCertified ? "certified constants" : "tuned constants";
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";
         if (setup.Experiment.Rates is { Kind: RateSettings.Auto, Total: null, LocalSteps: null } && RateValidator.Excess(setup.Schedule) is > Generous and var times)
             yield return $"the rates in the graph's file are {NumberFormat.Number(times)} times as high as needed: use 'edge-rates: uniform' for the smallest, or set graph.weight if the numbers are not rates";
@@ -56,8 +66,8 @@ internal static class Theories
         if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
         else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
         if (setup.Machines.Stretch is > 1 and var stretch)
-            yield return $"tuned constants may diverge beside a node below half the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
-        if (setup.Machines.Presence < 1) yield return "tuned constants may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
+            yield return $"{constants} may diverge beside a node below half the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
+        if (setup.Machines.Presence < 1) yield return $"{constants} may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
         else if (setup.Machines.AwayShare is > 0 and var away)
         {
             double happen = (1 - away) * (1 - away);
@@ -65,7 +75,7 @@ internal static class Theories
                 yield return string.Create(CultureInfo.InvariantCulture, $"outside the safe region: exchanges need both nodes, so only {happen:P0} happen; set edge-rates.total = {NumberFormat.Number(setup.Schedule.Graphs.Max(g => g.TotalRate) / happen)}");
         }
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
-        if (((Dadao)setup.Options).Chi1 > setup.Chi1) yield return $"tuned constants may diverge with so large a method.chi1, so they take {NumberFormat.Number(setup.Chi1)}";
+        if (dadao.Chi1 > setup.Chi1) yield return $"{constants} may diverge with so large a method.chi1, so they take {NumberFormat.Number(setup.Chi1)}";
         else if (IsBelowRates(setup)) yield return "method.chi1 is too small for these rates: the convergence proof does not apply";
         else if (IsTooLarge(setup)) yield return "method.chi1 is too large for these rates: the convergence proof does not apply";
     }
@@ -73,7 +83,7 @@ internal static class Theories
     /// <summary>What a user should know of a method with clocks, in a simulation and in each process of a cluster.</summary>
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
-        if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: paper has a proof";
+        if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
         foreach (string note in SimulatedMachines.BiasNotes(experiment, graph)) yield return note;
     }
 
@@ -99,7 +109,7 @@ internal static class Theories
 
     public static bool IsStochastic(GossipSetup setup) => setup.Experiment.ProtectsRows || setup.Problem.Objectives.Any(f => f is Minibatch);
 
-    private static double Potential(GossipSetup setup, StateVectors start, DadaoConstants k)
+    private static double Potential(GossipSetup setup, StateVectors start, NodePotential share)
     {
         int d = setup.Problem.Dimension;
         double[] optimum = setup.Problem.Optimum.Point, x = new double[Padding.Of(d)], gradient = new double[Padding.Of(d)];
@@ -110,7 +120,7 @@ internal static class Theories
             start.Estimate(i, x);
             ITwiceDifferentiable f = (ITwiceDifferentiable)setup.Problem.Objectives[i];
             f.Gradient(optimum, 0, gradient);
-            sum += DadaoTheory.Potential(k, f.Divergence(x, optimum), row => start.Row(node, row), optimum.AsSpan(0, d), gradient.AsSpan(0, d));
+            sum += share(f.Divergence(x, optimum), row => start.Row(node, row), optimum.AsSpan(0, d), gradient.AsSpan(0, d));
         }
         return sum;
     }

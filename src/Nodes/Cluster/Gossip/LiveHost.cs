@@ -9,7 +9,6 @@ using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Process;
-using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 
@@ -40,7 +39,8 @@ public sealed class LiveHost : ProcessHost
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
-        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = UnitRule.LongestGradient };
+        Units.Delays = alone.Kernel.Method.Delays;
+        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient };
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         Units.Window = _window = new(Clock, _nodes, Post);
         Clocks.Looked = next => _window.Look(next, Units.Asked);
@@ -170,6 +170,7 @@ public sealed class LiveHost : ProcessHost
             NodeEnvironment around = new(_objectives[k], Clock, inbox, Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Units, ExpectedSeconds(node.Id))
             {
                 CorrectsSpeed = _definition.CorrectsSpeed,
+                Float32 = Options.Float32,
                 Watch = Options.IsUnattended ? new(Options.Float32, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,
             };
             actors.Add(system.ActorOf(Props.Create(() => new NodeActor(node, around)), string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}")));

@@ -6,6 +6,7 @@ using Gossip.Methods.Linear;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
@@ -26,6 +27,7 @@ internal sealed class PacedNode
     private readonly Action<GradientTask> _compute;
     private readonly DeviceSteps? _device;
     private readonly LinkWatch _links;
+    private readonly LinkProbes _probes;
     private readonly SpeedCorrection? _correction;
     private readonly double[] _x;
     private readonly double[] _gradient;
@@ -48,7 +50,8 @@ internal sealed class PacedNode
     /// <summary>A node whose gradients <paramref name="compute"/> takes. Each is answered by a <see cref="GradientDone"/>.</summary>
     public PacedNode(LiveNode node, NodeEnvironment around, Action<GradientTask> compute)
     {
-        (_node, _around, _compute, _links) = (node, around, compute, new(node));
+        (_node, _around, _compute) = (node, around, compute);
+        (_links, _probes) = (new(node, around.Units.Delays), new(node));
         _device = node.Term is null ? DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
         _correction = around.CorrectsSpeed ? new(node.Memory) : null;
         _x = new double[Padding.Of(node.Dimension)];
@@ -64,7 +67,10 @@ internal sealed class PacedNode
         switch (message)
         {
             case Arrival arrival:
-                _node.Receive(arrival.Header, arrival.Vector, time, now);
+                if (arrival.Header.Kind is EdgeMessageKind.Probe or EdgeMessageKind.Echo)
+                    _probes.Receive(arrival.Header, arrival.Vector, now);
+                else
+                    _node.Receive(arrival.Header, arrival.Vector, time, now);
                 arrival.Return();
                 _around.Arrivals.Took();
                 break;
@@ -183,6 +189,8 @@ internal sealed class PacedNode
         };
         _around.Units.Learn(_node.Id, figures);
         _node.Resend(time, now);
+        if (_around.Clock.IsRunning)
+            _probes.Look(time, now);
     }
 
     /// <summary>Writes the checkpoint, unless the one on the disk is of the same events.</summary>
@@ -223,9 +231,11 @@ internal sealed class PacedNode
     private EdgeReport Edge(Link link)
     {
         long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, _node.Rate(link), finished, finished > 0 ? link.Typical : 0, link.Backlog)
+        return new(link.Peer, _node.Rate(link), finished, finished > 0 || link.IsTimed ? link.Typical : 0, link.Backlog)
         {
             Deadline = link.RoundTrip.Deadline,
+            Ping = _probes.RoundTripOf(link) is > 0 and var ping ? ping : 0,
+            BitsPerSecond = _probes.BandwidthOf(link) is > 0 and var numbers ? numbers * (_around.Float32 ? 32 : 64) : 0,
             Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
         };
     }

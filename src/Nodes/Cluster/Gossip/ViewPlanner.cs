@@ -42,8 +42,7 @@ internal sealed class ViewPlanner
     public MembershipView Of(ImmutableArray<uint> incarnations, CostTable? table = null, RateOrder? order = null)
     {
         order ??= RateOrder.Own;
-        // tables are about the experiment's edges
-        if (table is null || order.HasLinks) table = CostTable.None;
+        if (table is null || !FollowsCosts(order)) table = CostTable.None;
         ulong id = Id(incarnations, table, order);
         int[] members = [.. Enumerable.Range(0, _graph.Nodes).Where(i => incarnations[i] != 0)];
         Graph whole = SurvivingSubgraph.Of(order.LinksOn(_graph), i => incarnations[i] != 0);
@@ -51,29 +50,65 @@ internal sealed class ViewPlanner
         Func<double, double, LinearMethod> method = pooling == Pooling.None ? _method : (chi1, chi2) => PooledMethod!(pooling, chi1, chi2);
         if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling };
 
-        // rates are a matter of the members alone: absent nodes would make the graph look unconnected
-        int[] place = new int[_graph.Nodes];
-        for (int k = 0; k < members.Length; k++) place[members[k]] = k;
-        RatedGraph dense = _rate(new(members.Length, whole.Edges.Select(e => Edge.Between(place[e.I], place[e.J])), _graph.Name), Costs(whole, table), order);
-        RatedGraph rated = new(whole, dense.Rates);
-        Spectrum spectrum = Spectrum.Of(dense);
-        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, Pooling = pooling };
+        (RatedGraph rated, Spectrum spectrum) = Rate(whole, members, table, order);
+        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, CostVersion = table.Version, Pooling = pooling };
     }
 
-    /// <summary>The costs of a graph's edges; one that mends the graph costs what the dearest other does.</summary>
-    private ImmutableArray<double> Costs(Graph graph, CostTable table)
+    /// <summary>Whether measured costs count under an order. Given rates and links stay as they are given.</summary>
+    public static bool FollowsCosts(RateOrder order) => order == RateOrder.Own || order == RateOrder.Optimal;
+
+    /// <summary>The rates of a graph between two or more members, with their spectrum. Edges that the table leaves out have the rate 0.</summary>
+    public (RatedGraph Rated, Spectrum Spectrum) Rate(Graph graph, IReadOnlyList<int> members, CostTable table, RateOrder order)
     {
-        if (table.Version == 0) return default;
-        ImmutableArray<double> costs = table.Costs;
-        double dearest = costs.Max();
-        return [.. graph.Edges.Select(edge => _graph.IndexOf(edge.I, edge.J) is >= 0 and var e ? costs[e] : dearest)];
+        // rates are a matter of the members alone: absent nodes would make the graph look unconnected
+        int[] place = new int[_graph.Nodes];
+        for (int k = 0; k < members.Count; k++) place[members[k]] = k;
+        int[] edges = Admitted(graph, table);
+        ImmutableArray<double> costs = default;
+        if (table.IsWeighted)
+        {
+            char[] levels = LevelsOf(graph, table);
+            double least = CostTable.Seconds(levels.Min());
+            costs = [.. edges.Select(e => CostTable.Seconds(levels[e]) / least)];
+        }
+        RatedGraph dense = _rate(new(members.Count, edges.Select(e => Edge.Between(place[graph.Edges[e].I], place[graph.Edges[e].J])), _graph.Name), costs, order);
+        double[] rates = new double[graph.Edges.Length];
+        for (int k = 0; k < edges.Length; k++) rates[edges[k]] = dense.Rates[k];
+        return (new(graph, [.. rates]), Spectrum.Of(dense));
+    }
+
+    /// <summary>The letters of a graph's edges. One that is not measured, or that mends the graph, has the median of the others.</summary>
+    public char[] LevelsOf(Graph graph, CostTable table)
+    {
+        char[] known = [.. table.Levels.Where(CostTable.IsKnown).Order()];
+        return [.. graph.Edges.Select(edge => _graph.IndexOf(edge.I, edge.J) is >= 0 and var e && CostTable.IsKnown(table.Levels[e]) ? table.Levels[e] : known[known.Length / 2])];
+    }
+
+    /// <summary>The numbers of the edges that may have exchanges under a table.</summary>
+    public int[] Admitted(Graph graph, CostTable table)
+    {
+        IEnumerable<int> all = Enumerable.Range(0, graph.Edges.Length);
+        if (table.Limit == CostTable.Highest) return [.. all];
+        char[] levels = LevelsOf(graph, table);
+        int limit = Math.Max(table.Limit, Bottleneck(graph, levels));
+        return [.. all.Where(e => levels[e] <= limit)];
+    }
+
+    /// <summary>The lowest letter whose edges, with all faster ones, connect what the graph connects.</summary>
+    public static char Bottleneck(Graph graph, char[] levels)
+    {
+        UnionFind parts = new(graph.Nodes);
+        char needed = default;
+        foreach (int e in Enumerable.Range(0, levels.Length).OrderBy(e => levels[e]))
+            if (parts.Unite(graph.Edges[e].I, graph.Edges[e].J)) needed = levels[e];
+        return needed;
     }
 
     private static ulong Id(ImmutableArray<uint> incarnations, CostTable table, RateOrder order)
     {
         ulong id = CounterStream.Golden;
         foreach (uint incarnation in incarnations) id = CounterStream.Mix(id + incarnation + CounterStream.Golden);
-        foreach (char level in table.Levels) id = CounterStream.Mix(id + level + CounterStream.Golden);
+        foreach (char letter in table.Version == 0 ? "" : table.ToLine()) id = CounterStream.Mix(id + letter + CounterStream.Golden);
         foreach (char letter in order.ToString()) id = CounterStream.Mix(id + letter + CounterStream.Golden);
         return id;
     }

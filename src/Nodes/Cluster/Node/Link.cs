@@ -65,6 +65,9 @@ internal sealed unsafe class Link : IDisposable
     /// </summary>
     public double Typical => _before == 0 ? _last : Math.Clamp(_durations.Value, Math.Min(_last, _before), 2 * Math.Max(_last, _before));
 
+    /// <summary>Whether <see cref="Typical"/> rests on two timings or more. The first may have waited for a connection or the compiler.</summary>
+    public bool IsTimed => _before > 0;
+
     /// <summary>At the initiator: when it tells its peer the round trip again, in seconds of the wall clock.</summary>
     public double ShareAt { get; set; }
 
@@ -95,6 +98,12 @@ internal sealed unsafe class Link : IDisposable
             return;
         }
         RoundTrip.Take(seconds, isRepeated: Resends > 0);
+        Time(seconds);
+    }
+
+    /// <summary>An exchange has taken so many seconds, or a probe says that it would.</summary>
+    public void Time(double seconds)
+    {
         _durations.Add(seconds);
         (_before, _last) = (_last, seconds);
     }

@@ -116,6 +116,9 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>The seconds per unit of time that this node asks for, sent along with every message.</summary>
     public double Unit { get; set; }
 
+    /// <summary>What takes its messages.</summary>
+    public IMessageSender Post => _post;
+
     /// <summary>Offers that had to be sent again.</summary>
     public long TotalResends { get; private set; }
 

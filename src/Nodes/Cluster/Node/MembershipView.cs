@@ -45,6 +45,9 @@ internal sealed class MembershipView
     /// <summary>χ₁ of these rates.</summary>
     public double Chi1 { get; init; } = 1;
 
+    /// <summary>The version of the measured costs that the rates were planned for; 0 for none.</summary>
+    public long CostVersion { get; init; }
+
     /// <summary>What every gradient and proximal step goes through, so that weighted members fit their pooled rows.</summary>
     public Pooling Pooling { get; init; } = Pooling.None;
 

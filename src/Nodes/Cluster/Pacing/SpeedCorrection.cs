@@ -67,7 +67,7 @@ internal sealed class SpeedCorrection(ILiveState? learner)
     public double Weigh(int steps, Slowest? all)
     {
         // After a long stall, the node does not make up for all that it missed.
-        double ticks = Math.Min(_ticks, steps * 2 * UnitRule.LongestGradient * Math.Max(1, _ticksPerGradient));
+        double ticks = Math.Min(_ticks, steps * 2 * Methods.Linear.DelayTolerance.Usual.LongestGradient * Math.Max(1, _ticksPerGradient));
         _ticksPerGradient += (ticks / steps - _ticksPerGradient) / Math.Min(Memory, ++_gradients + 4);
         _ticks = 0;
         if (all is null || learner is { TakesWeights: false })

@@ -1,3 +1,4 @@
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Engines.Machines;
 using static System.FormattableString;
 
@@ -20,6 +21,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
     private readonly Condition _links = new();
     private bool _isWaiting;
 
+    /// <summary>The delays that the method bears.</summary>
+    public DelayTolerance Delays { get; set; } = DelayTolerance.Usual;
+
     /// <summary>The slow link that holds the run back now, in words; null where none does.</summary>
     public string? Trouble { get; private set; }
 
@@ -40,12 +44,13 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
                     )
             );
         double typical = UnitRule.Typical(gradients.Values);
-        double tooSlow = UnitRule.LongestGradient * Math.Max(1.1 * UnitRule.TypicalGradients * typical, 0.9 * unit);
+        double tooSlow = Delays.LongestGradient * Math.Max(1.1 * UnitRule.TypicalGradients * typical, 0.9 * unit);
         if (_nodes.News(gradients, tooSlow, now) is not { } node)
             return;
+        string share = Delays.LongestGradient == 4 ? "a quarter" : Invariant($"1/{Delays.LongestGradient}");
         notice(
             Invariant($"{nameOf(node)} is {gradients[node] / typical:0} times slower than a typical node, and slows all: ")
-                + Invariant($"its gradient takes {1e3 * gradients[node]:0.#} ms, and a unit of time at least a quarter of that")
+                + Invariant($"its gradient takes {1e3 * gradients[node]:0.#} ms, and a unit of time at least {share} of that")
         );
     }
 

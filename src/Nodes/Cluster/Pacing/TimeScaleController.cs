@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Globalization;
 using Akka.Actor;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
 
@@ -46,6 +47,13 @@ internal sealed class TimeScaleController : IDisposable
     /// <summary>Whether the method needs <see cref="NodeLoad.Stable"/>.</summary>
     public bool IsAccelerated { get; set; }
 
+    /// <summary>The delays that the method bears.</summary>
+    public DelayTolerance Delays
+    {
+        get => _stragglers.Delays;
+        set => _stragglers.Delays = value;
+    }
+
     /// <summary>The unit over the shortest that is safe here, smoothed over a second.</summary>
     public double Margin { get; private set; } = 1;
 
@@ -72,13 +80,21 @@ internal sealed class TimeScaleController : IDisposable
     public void Learn(double round, double lag) => _work[0] = new(UnitRule.TypicalGradients * round, lag);
 
     /// <summary>Takes a node's latest figures.</summary>
-    public void Learn(int node, NodeFigures figures)
+    public void Learn(int node, NodeFigures figures) => _work[node] = WorkOf(figures);
+
+    /// <summary>The unit that a node with such figures would need, in seconds.</summary>
+    public double NeedOf(NodeFigures figures) => WorkOf(figures).Unit;
+
+    /// <summary>The unit that gradients and threads would need if exchanges took no time, in seconds.</summary>
+    public double NeedWithoutLinks() => Math.Max(Math.Max(_options.LeastUnit, OfGradients()), OfLateness());
+
+    private Work WorkOf(NodeFigures figures)
     {
         (double gradient, (double links, NodeLoad load, bool isUnmeasured)) = figures;
         double inTurn = gradient + load.Sum, stable = IsAccelerated ? load.Stable : 0;
-        double own = Overlap ? Math.Max(links, gradient / UnitRule.LongestGradient) : Math.Max(inTurn, UnitRule.TypicalGradients * gradient);
+        double own = Overlap ? Math.Max(links, gradient / Delays.LongestGradient) : Math.Max(inTurn, UnitRule.TypicalGradients * gradient);
         double least = figures.IsAtRest ? AtRest : isUnmeasured ? _options.Unit : 0;
-        _work[node] = new(Math.Max(Math.Max(own, stable), least), figures.Lag, gradient, stable, inTurn) { Node = figures };
+        return new(Math.Max(Math.Max(own, stable), least), figures.Lag, gradient, stable, inTurn) { Node = figures };
     }
 
     /// <summary>Puts what is known before the start into the table, so that other processes hear it when they come.</summary>
@@ -142,7 +158,7 @@ internal sealed class TimeScaleController : IDisposable
         _heard = _clocks.HasClocks ? 0 : _heard / 2;
         if (Overlap) _stragglers.Look(Paces.All.Gradients, unit, shortensSteps: Paces.All.Slowest is { End: 0 }, Now);
         else ExplainExchanges();
-        double withoutLinks = Math.Max(Math.Max(_options.Unit, UnitRule.OfGradients(Paces.All.Gradients.Values)), OfLateness());
+        double withoutLinks = Math.Max(_options.Unit, NeedWithoutLinks());
         _stragglers.Look(Nodes.ToDictionary(node => node.Id, node => node.Figures.Links), withoutLinks, Window?.Awaited, Now);
     }
 
@@ -152,15 +168,17 @@ internal sealed class TimeScaleController : IDisposable
         return Math.Clamp(Math.Max(work, OfLateness()), Math.Min(Longest, _options.LeastUnit), Longest);
     }
 
+    private double OfGradients() => UnitRule.OfGradients(Paces.All.Gradients.Values, Delays);
+
     /// <summary>The unit that is long against the lateness of the clocks and the mailboxes.</summary>
     private double OfLateness() => PerLateness * (_clocks.Lateness + _work.Aggregate(_waiting.Value, (most, one) => Math.Max(most, one.Value.Lag)));
 
     /// <summary>The unit that the table asks for.</summary>
-    private double Agreed() => Math.Min(Longest, Math.Max(Paces.All.Need, UnitRule.OfGradients(Paces.All.Gradients.Values)));
+    private double Agreed() => Math.Min(Longest, Math.Max(Paces.All.Need, OfGradients()));
 
     /// <summary>A need below the unit of the gradients changes nothing, and is not worth a message.</summary>
     private Pace OwnPace(double need) => new(
-        need > UnitRule.OfGradients(Paces.All.Gradients.Values) ? need : 0,
+        need > OfGradients() ? need : 0,
         _work.Where(node => node.Value.Gradient > 0).ToImmutableSortedDictionary(node => node.Key, node => node.Value.Gradient))
     {
         Slowest = Nodes.Select(node => node.Figures.Pace).Aggregate((Slowest?)null, Slowest.Of),

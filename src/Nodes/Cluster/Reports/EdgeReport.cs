@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Live;
 /// <param name="Peer">The other end.</param>
 /// <param name="Rate">Planned exchanges per unit of time; 0 where the present epoch does not use the edge.</param>
 /// <param name="Exchanges">Exchanges finished in the edge's present life.</param>
-/// <param name="RoundTrip">How long one takes, smoothed, seconds.</param>
+/// <param name="RoundTrip">How long one takes, smoothed, seconds. Probes time an edge that has none.</param>
 /// <param name="Waiting">Ticks of the clock that wait because an exchange is under way.</param>
 [JsonConverter(typeof(EdgeReportJson))]
 [EditorBrowsable(EditorBrowsableState.Never)]
@@ -18,4 +18,10 @@ public readonly record struct EdgeReport(int Peer, double Rate, long Exchanges, 
 
     /// <summary>|mᵢ − mⱼ|: how far apart the messages of the two ends were at the last exchange; NaN before the first.</summary>
     public double Disagreement { get; init; }
+
+    /// <summary>How long a short message takes there and back, seconds; 0 where that is not known.</summary>
+    public double Ping { get; init; }
+
+    /// <summary>The bandwidth that exchanges get; 0 where it is not known, as for small models.</summary>
+    public double BitsPerSecond { get; init; }
 }

@@ -9,7 +9,7 @@ internal sealed class EdgeReportJson : JsonConverter<EdgeReport>
 {
     public override EdgeReport Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options)
     {
-        double[] cells = new double[7];
+        double[] cells = new double[9];
         if (reader.TokenType != JsonTokenType.StartArray) throw new JsonException("an edge is an array");
         for (int c = 0; c < cells.Length; c++)
         {
@@ -17,8 +17,8 @@ internal sealed class EdgeReportJson : JsonConverter<EdgeReport>
             cells[c] = reader.TokenType == JsonTokenType.Null ? double.NaN : reader.GetDouble();
         }
         reader.Read();
-        if (reader.TokenType != JsonTokenType.EndArray) throw new JsonException("an edge has seven numbers");
-        return new((int)cells[0], cells[1], (long)cells[2], cells[3], (int)cells[4]) { Deadline = cells[5], Disagreement = cells[6] };
+        if (reader.TokenType != JsonTokenType.EndArray) throw new JsonException("an edge has nine numbers");
+        return new((int)cells[0], cells[1], (long)cells[2], cells[3], (int)cells[4]) { Deadline = cells[5], Disagreement = cells[6], Ping = cells[7], BitsPerSecond = cells[8] };
     }
 
     public override void Write(Utf8JsonWriter writer, EdgeReport value, JsonSerializerOptions options)
@@ -31,6 +31,8 @@ internal sealed class EdgeReportJson : JsonConverter<EdgeReport>
         writer.WriteNumberValue(value.Waiting);
         Short(writer, value.Deadline);
         Short(writer, value.Disagreement);
+        Short(writer, value.Ping);
+        Short(writer, value.BitsPerSecond);
         writer.WriteEndArray();
     }
 

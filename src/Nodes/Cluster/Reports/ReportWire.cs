@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>Questions to a process and its answers, as JSON in control messages; rows follow as messages of their own.</summary>
 internal sealed record ReportWire
 {
-    private const int MostNodes = 64, MostEdges = 500;
+    private const int MostNodes = 64, MostEdges = 400;
 
     /// <summary>A report's nodes in parts for one control message each, which is of limited length: so many that they have no more than 500 edges together, one at least.</summary>
     public static IEnumerable<NodeReport[]> Parts(IEnumerable<NodeReport> nodes)

@@ -55,7 +55,7 @@ public readonly record struct EdgeHeader(
         foreach (ref ulong field in fields)
             for (int shift = 0; shift == 0 || bytes[at - 1] > 127; shift += 7)
                 field |= at < end ? (bytes[at++] & 127UL) << shift : throw WireException.Format("a header without an end");
-        if (fields[0] is < (ulong)EdgeMessageKind.Offer or > (ulong)EdgeMessageKind.Clock) throw WireException.Format($"message kind {fields[0]}");
+        if (fields[0] is < (ulong)EdgeMessageKind.Offer or > (ulong)EdgeMessageKind.Echo) throw WireException.Format($"message kind {fields[0]}");
         count = fields[3] <= int.MaxValue ? (int)fields[3] : throw WireException.Format($"a count of {fields[3]} numbers");
         ulong epoch = BinaryPrimitives.ReadUInt64LittleEndian(bytes);
         bytes = bytes[Frame.Padded(at)..];

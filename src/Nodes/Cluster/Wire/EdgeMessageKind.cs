@@ -68,4 +68,10 @@ public enum EdgeMessageKind : byte
 
     /// <summary>The time that the sender's process has reached, and the unit that it needs; without a vector.</summary>
     Clock = 21,
+
+    /// <summary>A message that times a link, with a vector of zeros or none. The sequence is when it was sent, in microseconds.</summary>
+    Probe = 22,
+
+    /// <summary>A probe on its way back.</summary>
+    Echo = 23,
 }

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Federated;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Engines.Clocks;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Topology;
@@ -12,10 +13,10 @@ namespace Gossip.Nodes.Simulated;
 /// </summary>
 public sealed record Machines
 {
-    /// <summary>DADAO's tuned constants keep their pace at so many gradients of a node in a unit, and diverge at 0.3.</summary>
+    /// <summary>DADAO's long steps keep their pace at so many gradients of a node in a unit, and diverge at 0.3.</summary>
     private const double LeastRate = 0.5;
 
-    /// <summary>DADAO's tuned constants keep their pace at such absences, and diverge at twice as many.</summary>
+    /// <summary>DADAO's long steps keep their pace at such absences, and diverge at twice as many.</summary>
     private const double HarmlessAwayShare = 0.1;
 
     /// <summary>sᵢ, gradients per unit of time of each node that never waits.</summary>
@@ -53,6 +54,9 @@ public sealed record Machines
     /// A unit of time then lasts longer, as on a real cluster: see <see cref="Stretch"/> and <see cref="Presence"/>.
     /// </summary>
     internal bool KeepsRatesUp { get; init; }
+
+    /// <summary>The delays that the method bears. Only its limit on gradients counts here: all methods get the same unit beside slow links.</summary>
+    internal DelayTolerance Delays { get; init; } = DelayTolerance.Usual;
 
     /// <summary>The factor by which a unit grows, so that the slowest node takes <see cref="LeastRate"/> gradients in it. No node takes more than one.</summary>
     internal double Stretch => KeepsRatesUp && !TimesGradients ? Math.Max(1, LeastRate / Speeds.Min()) : 1;
@@ -108,8 +112,8 @@ public sealed record Machines
                     if (graph.Rates[other.Edge] > 0) (rate, latency) = (rate + graph.Rates[other.Edge], Math.Max(latency, Latency[union.IndexOf(i, other.Node)]));
                 slowest = Math.Max(slowest, latency * Math.Min(1, rate));
             }
-        double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed)) : Stretch;
-        return Math.Max(ofGradients / Presence, 2 * UnitRule.RoundTrips * slowest);
+        double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed), Delays) : Stretch;
+        return Math.Max(ofGradients / Presence, 2 * DelayTolerance.Usual.RoundTrips * slowest);
     }
 
     /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>

@@ -1,3 +1,5 @@
+using Gossip.Methods.Linear;
+
 namespace Gossip.Nodes.Engines.Machines;
 
 /// <summary>How long a unit of time lasts where gradients take time, on a real cluster and in virtual time.</summary>
@@ -6,21 +8,18 @@ internal static class UnitRule
     /// <summary>A unit lasts so many typical gradients, so that a typical node has time for nearly all its ticks.</summary>
     public const double TypicalGradients = 1.25;
 
-    /// <summary>No gradient lasts more than so many units: with older gradients, accelerated methods diverge.</summary>
-    public const double LongestGradient = 4;
-
-    /// <summary>A unit lasts at least so many round trips of the slowest link: ten one-way delays.</summary>
-    public const double RoundTrips = 5;
-
     /// <summary>So many ticks wait while a node is busy; further ticks are dropped.</summary>
     public const int MostWaitingTicks = 4;
 
-    /// <summary>The unit that gradient work asks for: 1.25 times the lower median, or a quarter of the slowest. It is 0 without durations.</summary>
+    /// <summary>The unit that gradient work asks for: 1.25 times the lower median, or the share of the slowest that the method bears. It is 0 without durations.</summary>
     /// <param name="durations">How long a gradient takes, for each node, in any measure of time.</param>
-    public static double OfGradients(IEnumerable<double> durations)
+    /// <param name="delays">What the method bears; null for the usual.</param>
+    public static double OfGradients(IEnumerable<double> durations, DelayTolerance? delays = null)
     {
         double[] all = [.. durations];
-        return all.Length == 0 ? 0 : Math.Max(TypicalGradients * Typical(all), all.Max() / LongestGradient);
+        return all.Length == 0
+            ? 0
+            : Math.Max(TypicalGradients * Typical(all), all.Max() / (delays ?? DelayTolerance.Usual).LongestGradient);
     }
 
     /// <summary>The lower median of one or more durations.</summary>

@@ -7,12 +7,13 @@ using static System.Runtime.Intrinsics.Vector512;
 namespace Gossip.Methods.Linear;
 
 /// <summary>
-/// The exact flow of <see cref="DadaoFlow"/>'s equations for <see cref="TunedConstants"/>. The gaps x − x̃ and z − z̃ decay, and
+/// The exact flow of <see cref="DadaoFlow"/>'s equations for <see cref="LongStepConstants"/>. The gaps x − x̃ and z − z̃ decay, and
 /// (y, ỹ) is an underdamped oscillator. Its drive z + νx̃ is a constant plus a multiple of each gap.
 /// </summary>
-internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
+internal sealed unsafe class LongStepFlow(LongStepConstants k) : Flow
 {
-    private readonly double _decay = -k.Q / 10;
+    private readonly double _decay = -k.Q / (k.IsCertified ? 20 : 10);
+    private readonly bool _isCertified = k.IsCertified;
     private readonly double _ν = k.Nu;
     private readonly double _α = k.AlphaY;
     private readonly double _θ = k.Theta;
@@ -24,11 +25,7 @@ internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
 
     public override void Evaluate(Vector512<double> spans, double* entries)
     {
-        // one exponential does it: the oscillator decays at 3q/10, the gap of z at 4q/10, and the gap of x at 12q/10
-        Vector512<double> e = VectorMath.Exp(spans * _decay);
-        Vector512<double> ey = e * e * e;
-        Vector512<double> ez = ey * e;
-        Vector512<double> ex = ez * ez * ez;
+        (Vector512<double> ex, Vector512<double> ey, Vector512<double> ez) = Decays(VectorMath.Exp(spans * _decay));
         (Vector512<double> sin, Vector512<double> cos) = VectorMath.SinCos(spans * _ω);
 
         // the oscillator's own 2 × 2 flow of (y, ỹ)
@@ -68,6 +65,24 @@ internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
         StoreRelaxation(entries, 16, _z, one - ez);
     }
 
+    /// <summary>
+    /// What is left of the gap of x, of the oscillator and of the gap of z, as powers of one exponential. They decay at 17, 8 and 22 times
+    /// q/20 with the certified constants, and at 12, 3 and 4 times q/10 with the tuned ones.
+    /// </summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private (Vector512<double> X, Vector512<double> Y, Vector512<double> Z) Decays(Vector512<double> e)
+    {
+        Vector512<double> e2 = e * e;
+        if (_isCertified)
+        {
+            Vector512<double> e8 = e2 * e2 * (e2 * e2);
+            Vector512<double> e17 = e8 * e8 * e;
+            return (e17, e8, e17 * (e2 * e2) * e);
+        }
+        Vector512<double> e4 = e2 * e * e;
+        return (e4 * e4 * e4, e2 * e, e4);
+    }
+
     /// <summary>The four entries of two rows whose gap has closed by a share.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void StoreRelaxation(double* entries, int first, in Gap gap, Vector512<double> closed)
@@ -86,7 +101,7 @@ internal sealed unsafe class TunedFlow(TunedConstants k) : Flow
     /// <summary>The gap of two rows with u' = a(ũ − u) and ũ' = b(u − ũ). It decays at the rate a + b.</summary>
     private readonly struct Gap
     {
-        public Gap(double a, double b, TunedConstants k)
+        public Gap(double a, double b, LongStepConstants k)
         {
             double α = k.AlphaY;
             double rate = a + b;

@@ -1,0 +1,160 @@
+using System.Runtime.CompilerServices;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Nodes.Cluster.Pacing;
+
+/// <summary>
+/// Times the links of a node that its exchanges do not: all at the start, and then those that are rarely or never used.
+/// A measurement is a chain of probes, each sent when the last has come back. Two short ones give the round trip.
+/// For a large model, two long ones follow, from which the time of a whole exchange is extrapolated.
+/// </summary>
+/// <param name="node">The node. It probes the links whose clocks it has, and echoes the probes of others.</param>
+internal sealed class LinkProbes(LiveNode node)
+{
+    /// <summary>Probes take at most this share of the bytes of all exchanges, beyond <see cref="FirstMeasurements"/>.</summary>
+    private const double Share = 0.05;
+
+    /// <summary>A node may take so many measurements before it has exchanged anything.</summary>
+    private const int FirstMeasurements = 16;
+
+    /// <summary>What the headers of a message are taken to weigh, in numbers.</summary>
+    private const int Headers = 8;
+
+    /// <summary>From so many numbers in a message on, bandwidth counts. A long probe has half as many, or an eighth of a message.</summary>
+    private const int Large = 4096;
+
+    /// <summary>A link in use is probed when it has had no exchange for so many units.</summary>
+    private const double IdleUnits = 20;
+
+    /// <summary>The least seconds between two measurements of a link.</summary>
+    private const double Pause = 1;
+
+    private const double LeastPatience = 0.5;
+    private const double MostPatience = 30;
+    private const double Microsecond = 1e-6;
+
+    private readonly ConditionalWeakTable<Link, State> _states = [];
+    private double _credit = double.PositiveInfinity;
+    private double _creditedExchanges;
+
+    /// <summary>The seconds of a short message there and back; NaN where that is not known.</summary>
+    public double RoundTripOf(Link link) =>
+        link.MessageLength >= Large ? StateOf(link).RoundTrip
+        : link.IsTimed ? link.Typical
+        : double.NaN;
+
+    /// <summary>The numbers that a link carries in a second, averaged over both directions; NaN where that is not known.</summary>
+    public double BandwidthOf(Link link) =>
+        link.IsTimed && link.Typical - RoundTripOf(link) is > 0 and var seconds ? 2 * link.MessageLength / seconds : double.NaN;
+
+    /// <summary>Begins the measurements that are due and that there is credit for, the longest overdue first.</summary>
+    /// <param name="time">The method's time.</param>
+    /// <param name="now">Seconds of the wall clock.</param>
+    public void Look(double time, double now)
+    {
+        if (node.Links.FirstOrDefault() is not { } any)
+            return;
+        // Both ends count an exchange, so each earns half of its share.
+        double earned = Share / 2 * (node.Exchanges - _creditedExchanges) * (Headers + any.MessageLength);
+        _credit = Math.Min(_credit + earned, FirstMeasurements * CostOf(any, isWhole: true));
+        _creditedExchanges = node.Exchanges;
+        while (_credit >= CostOf(any, isWhole: true) && Next(time, now) is { } link)
+        {
+            State state = StateOf(link);
+            // An unused link that stays silent must not look as good as it was.
+            if (state.Misses > 1 && node.Rate(link) == 0)
+                link.Time(Math.Max(link.Typical, Math.Min(MostPatience, now - state.SentAt)));
+            state.Misses++;
+            bool isWhole = link.MessageLength >= Large && NeedsTiming(link, time, now);
+            _credit -= CostOf(link, isWhole);
+            Send(link, following: isWhole ? 3UL : 1, length: 0, now);
+        }
+    }
+
+    /// <summary>Takes a probe or an echo.</summary>
+    public void Receive(in EdgeHeader header, ReadOnlySpan<double> vector, double now)
+    {
+        int peer = header.From;
+        Link? link = node.Links.FirstOrDefault(each => each.Peer == peer);
+        if (header.Kind == EdgeMessageKind.Probe)
+        {
+            node.Post.Send(header with { Kind = EdgeMessageKind.Echo, From = node.Id, To = peer }, vector);
+            if (link is not null && header.Era > 0)
+                link.Shared = header.Era * Microsecond;
+            return;
+        }
+        double seconds = now - header.Sequence * Microsecond;
+        if (link is null || !(seconds > 0) || header.Epoch > 3)
+            return;
+        State state = StateOf(link);
+        (state.Misses, state.DueAt) = (0, now + Pause);
+        if (vector.IsEmpty)
+            state.Take(seconds);
+        if (link.MessageLength < Large)
+            Time(link, seconds);
+        else if (!vector.IsEmpty && state.RoundTrip is >= 0 and var trip)
+            Time(link, seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length);
+        if (header.Epoch > 0)
+            Send(link, header.Epoch - 1, header.Epoch == 2 || !vector.IsEmpty ? LongLength(link) : 0, now);
+    }
+
+    private static void Time(Link link, double seconds)
+    {
+        link.Time(seconds);
+        link.RoundTrip.Learn(seconds);
+    }
+
+    private static int LongLength(Link link) => link.MessageLength < Large ? 0 : Math.Max(Large / 2, link.MessageLength / 8);
+
+    private static double CostOf(Link link, bool isWhole) =>
+        2 * Headers + (isWhole && link.MessageLength >= Large ? 2 * (Headers + LongLength(link)) : 0);
+
+    private State StateOf(Link link) => _states.GetOrCreateValue(link);
+
+    private bool NeedsTiming(Link link, double time, double now) =>
+        !link.IsTimed || (!link.IsInFlight && now - link.SentAt > Pause && (node.Rate(link) == 0 || time - link.UsedAt > IdleUnits));
+
+    private Link? Next(double time, double now)
+    {
+        (Link? next, double dueAt) = (null, now);
+        foreach (Link link in node.Links)
+        {
+            // Exchanges of a large model do not tell the round trip from the bandwidth.
+            bool isWanted = link.Initiates && (link.MessageLength >= Large || NeedsTiming(link, time, now));
+            if (isWanted && StateOf(link).DueAt < dueAt)
+                (next, dueAt) = (link, StateOf(link).DueAt);
+        }
+        return next;
+    }
+
+    /// <summary>The header has the probes that follow as its epoch, and the link's time so far as its era. Clocks ignore it.</summary>
+    private void Send(Link link, ulong following, int length, double now)
+    {
+        State state = StateOf(link);
+        double patience = Math.Max(LeastPatience, 4 * link.Typical) * (length > 0 ? 8 : Math.Pow(2, Math.Max(0, state.Misses - 1)));
+        (state.SentAt, state.DueAt) = (now, now + Math.Min(MostPatience, patience));
+        ulong known = link.IsTimed ? (ulong)(link.Typical / Microsecond) : 0;
+        EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, following, known, (long)(now / Microsecond), double.NaN, 0);
+        node.Post.Send(header, length == 0 ? [] : new double[length]);
+    }
+
+    /// <summary>Where the probes of a link stand. Times are in seconds of the wall clock.</summary>
+    private sealed class State
+    {
+        private double _last = double.PositiveInfinity;
+
+        /// <summary>The shorter of the last two short probes; NaN before the first.</summary>
+        public double RoundTrip { get; private set; } = double.NaN;
+
+        public double SentAt { get; set; }
+
+        /// <summary>When the next measurement may begin.</summary>
+        public double DueAt { get; set; } = double.NegativeInfinity;
+
+        /// <summary>The measurements that have begun since the last echo.</summary>
+        public int Misses { get; set; }
+
+        public void Take(double seconds) => (RoundTrip, _last) = (Math.Min(_last, seconds), seconds);
+    }
+}
