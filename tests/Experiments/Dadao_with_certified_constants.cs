@@ -39,7 +39,7 @@ public sealed class Dadao_with_certified_constants : IDisposable
         double rate = 0.3 * Math.Sqrt(0.9 * run.Summary.Mu / run.Summary.L);
         run.Summary.ProvenRate!.Value.ShouldBe(rate, 1e-12);
         Math.Log(run.Points[0]["bound"] / run.Points[^1]["bound"]).ShouldBe(rate * run.Summary.Time, 1e-9);
-        run.Points.ShouldAllBe(point => point["mean_squared_distance"] < point["bound"]);
+        run.Points.Max(point => point["mean_squared_distance"] / point["bound"]).ShouldBeLessThan(1);
     }
 
     /// <summary>A gradient of the slow node lasts ten of the others', so a unit lasts five.</summary>

@@ -103,7 +103,8 @@ public sealed class Dadao_with_tuned_constants : IDisposable
 
     [Theory]
     [InlineData("nodes.speed={ 0: 0.01 }")]
-    [InlineData("nodes.downtime={ fraction: 0.4, mean-duration: 1 }")]
+    [InlineData("nodes.downtime={ fraction: 0.1, mean-duration: 1 }")]
+    [InlineData("nodes.downtime={ fraction: 0.25, mean-duration: 1 }")]
     [InlineData("method.chi1=30")]
     public void Shares_these_adaptations_with_the_certified_constants(string change)
     {

@@ -24,7 +24,7 @@ internal static class SimulatedMachines
             Overlap = experiment.Overlaps,
             // in rounds, gradients always take time
             TimesGradients = experiment is { Nodes.TimedGradients: true, Profile: { IsOnGraph: true, IsInRounds: false } },
-            KeepsRatesUp = experiment is { Method: Dadao { HasLongSteps: true }, Runtime.IsReal: false },
+            Bears = experiment is { Method: Dadao { HasLongSteps: true } dadao, Runtime.IsReal: false } ? dadao.IsTuned ? UnevenTolerance.Tuned : UnevenTolerance.Certified : null,
             Delays = (experiment.Method as Dadao)?.Delays ?? DelayTolerance.Usual,
             WeighsSteps = experiment.CorrectsSpeed,
             AwayShare = downtime.Fraction,

@@ -17,7 +17,7 @@ internal sealed class LabelledMatrix(GraphText file, string[] columns, List<(int
     public static LabelledMatrix? Of(GraphText file)
     {
         IEnumerable<(int Line, string[] Cells)> lines = EdgeList.Rows(file).Select(row => (row.Line, LineCells.Of(row.Text)));
-        if (lines.FirstOrDefault().Cells is not [var corner, _, _, ..] head || !double.IsNaN(GraphText.Number(corner)))
+        if (lines.FirstOrDefault().Cells is not [var corner, _, _, ..] head || IsNumber(corner))
             return null;
         List<(int Line, string[] Cells)> rows = [.. lines.Skip(1).Take(head.Length + 1)];
         if (rows.Count < Math.Max(2, head.Length - 2) || rows.Count > head.Length)
@@ -49,6 +49,9 @@ internal sealed class LabelledMatrix(GraphText file, string[] columns, List<(int
             throw InputException.At(file.Name, $"the column '{lacking}' without a row", "one row for each name above the columns");
         return (names, [.. rows.Select(row => places.Select(place => Number(row, place)).ToArray())]);
     }
+
+    /// <summary>A first cell such as nan or inf belongs to a matrix without names.</summary>
+    private static bool IsNumber(string corner) => corner is not ("" or "-") && LinkMeasurements.ValueOf(corner) is not null;
 
     private double Number((int Line, string[] Cells) row, int place)
     {

@@ -21,6 +21,9 @@ internal static class Theories
     /// <summary>Below so many numbers, headers are longer than compressed vectors.</summary>
     private const int ShortVector = 100;
 
+    /// <summary>Up to this share of downtime, faster clocks keep the certified constants stable.</summary>
+    private const double MostCertifiedDowntime = 0.25;
+
     private delegate double NodePotential(double divergence, Func<int, ReadOnlySpan<double>> row, ReadOnlySpan<double> optimum, ReadOnlySpan<double> gradient);
 
     /// <summary>What is proven about a run from a state at time 0.</summary>
@@ -66,8 +69,9 @@ internal static class Theories
         if (setup.Machines.IsUneven) yield return "nodes are slow or away: the convergence proof does not apply";
         else if (setup.Machines.TimesGradients) yield return "gradients take time: the convergence proof does not apply";
         if (setup.Machines.Stretch is > 1 and var stretch)
-            yield return $"{constants} may diverge beside a node below half the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
-        if (setup.Machines.Presence < 1) yield return $"{constants} may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
+            yield return $"{constants} may diverge beside a node below {(dadao.IsTuned ? "half" : "four fifths of")} the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
+        if (dadao.IsCertified && setup.Machines.AwayShare > MostCertifiedDowntime) yield return "certified constants may diverge where nodes are away for more than a quarter of the time; take method.constants: tuned or paper";
+        else if (setup.Machines.Presence < 1) yield return $"{constants} may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
         else if (setup.Machines.AwayShare is > 0 and var away)
         {
             double happen = (1 - away) * (1 - away);

@@ -94,7 +94,12 @@ internal sealed class LinkProbes(LiveNode node)
         if (link.MessageLength < Large)
             Time(link, seconds);
         else if (!vector.IsEmpty && state.RoundTrip is >= 0 and var trip)
-            Time(link, seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length);
+            Time(
+                link,
+                state.IsBehindExchange
+                    ? seconds
+                    : seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length
+            );
         if (header.Epoch > 0)
             Send(link, header.Epoch - 1, header.Epoch == 2 || !vector.IsEmpty ? LongLength(link) : 0, now);
     }
@@ -134,6 +139,7 @@ internal sealed class LinkProbes(LiveNode node)
         State state = StateOf(link);
         double patience = Math.Max(LeastPatience, 4 * link.Typical) * (length > 0 ? 8 : Math.Pow(2, Math.Max(0, state.Misses - 1)));
         (state.SentAt, state.DueAt) = (now, now + Math.Min(MostPatience, patience));
+        state.IsBehindExchange = link.IsInFlight;
         ulong known = link.IsTimed ? (ulong)(link.Typical / Microsecond) : 0;
         EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, following, known, (long)(now / Microsecond), double.NaN, 0);
         node.Post.Send(header, length == 0 ? [] : new double[length]);
@@ -148,6 +154,9 @@ internal sealed class LinkProbes(LiveNode node)
         public double RoundTrip { get; private set; } = double.NaN;
 
         public double SentAt { get; set; }
+
+        /// <summary>Whether the last probe had to wait for a whole exchange, so that its time is about that of one already.</summary>
+        public bool IsBehindExchange { get; set; }
 
         /// <summary>When the next measurement may begin.</summary>
         public double DueAt { get; set; } = double.NegativeInfinity;

@@ -7,18 +7,24 @@ using Gossip.Topology;
 
 namespace Gossip.Nodes.Simulated;
 
+/// <summary>How uneven the nodes may be for a method to keep its pace.</summary>
+/// <param name="LeastRate">The fewest gradients of a node in a unit.</param>
+/// <param name="AwayShare">The largest share of its time that a node is away.</param>
+internal sealed record UnevenTolerance(double LeastRate, double AwayShare)
+{
+    /// <summary>DADAO's tuned constants diverge at 0.3 gradients in a unit, and at twice as many absences.</summary>
+    public static UnevenTolerance Tuned { get; } = new(0.5, 0.1);
+
+    /// <summary>DADAO's certified constants stall at 0.6 gradients in a unit, and at twice as many absences.</summary>
+    public static UnevenTolerance Certified { get; } = new(0.8, 0.05);
+}
+
 /// <summary>
 /// The machines and links that a run in virtual time is imagined on. The unit of all times is what a gradient takes on a node of speed 1.
 /// Speeds and absences change which events happen; the rest only changes how long it would all take.
 /// </summary>
 public sealed record Machines
 {
-    /// <summary>DADAO's long steps keep their pace at so many gradients of a node in a unit, and diverge at 0.3.</summary>
-    private const double LeastRate = 0.5;
-
-    /// <summary>DADAO's long steps keep their pace at such absences, and diverge at twice as many.</summary>
-    private const double HarmlessAwayShare = 0.1;
-
     /// <summary>sᵢ, gradients per unit of time of each node that never waits.</summary>
     public required IReadOnlyList<double> Speeds { get; init; }
 
@@ -50,19 +56,19 @@ public sealed record Machines
     internal bool TimesGradients { get; init; }
 
     /// <summary>
-    /// Whether the clocks make up for very slow nodes and for frequent absences, which a method with long steps does not bear.
+    /// What a method with long steps bears; null for other methods. The clocks make up for slower nodes and for more absences.
     /// A unit of time then lasts longer, as on a real cluster: see <see cref="Stretch"/> and <see cref="Presence"/>.
     /// </summary>
-    internal bool KeepsRatesUp { get; init; }
+    internal UnevenTolerance? Bears { get; init; }
 
     /// <summary>The delays that the method bears. Only its limit on gradients counts here: all methods get the same unit beside slow links.</summary>
     internal DelayTolerance Delays { get; init; } = DelayTolerance.Usual;
 
-    /// <summary>The factor by which a unit grows, so that the slowest node takes <see cref="LeastRate"/> gradients in it. No node takes more than one.</summary>
-    internal double Stretch => KeepsRatesUp && !TimesGradients ? Math.Max(1, LeastRate / Speeds.Min()) : 1;
+    /// <summary>The factor by which a unit grows, so that the slowest node takes <see cref="UnevenTolerance.LeastRate"/> gradients in it. No node takes more than one.</summary>
+    internal double Stretch => Bears is not null && !TimesGradients ? Math.Max(1, Bears.LeastRate / Speeds.Min()) : 1;
 
     /// <summary>The share of time that a node is there, where clocks tick faster to make up for the rest; else 1.</summary>
-    internal double Presence => KeepsRatesUp && AwayShare > HarmlessAwayShare ? 1 - AwayShare : 1;
+    internal double Presence => AwayShare > Bears?.AwayShare ? 1 - AwayShare : 1;
 
     /// <summary>Whether plain steps are weighted by the <see cref="SpeedRule"/>.</summary>
     internal bool WeighsSteps { get; init; }
