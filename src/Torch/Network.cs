@@ -16,6 +16,7 @@ namespace Gossip.Torch;
 /// </summary>
 public sealed class Network : IModel
 {
+    private static readonly System.Runtime.CompilerServices.ConditionalWeakTable<object, object> s_taken = [];
     private readonly NetworkOptions _options;
     private readonly Func<torch.Device, torch.nn.Module> _make;
     private readonly List<string> _notes = [];
@@ -60,6 +61,7 @@ public sealed class Network : IModel
     /// <inheritdoc/>
     public IReadOnlyList<string> Notes => _options.Script is { } script
         ? [$"{Path.GetFileName(script)} is a program that runs with your permissions: use only TorchScript that you trust", .. field ??= ModuleModes.Notes(this, _options), .. _notes]
+        : _options.SeedsModule && _options.Module is not null ? [.. field ??= ModuleModes.Notes(this, _options), .. _notes]
         : _notes;
 
     /// <summary>The notes that only a process with the devices can give.</summary>
@@ -175,7 +177,7 @@ public sealed class Network : IModel
         try
         {
             ThreadModule made;
-            lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision };
+            lock (ModuleModes.Generator) made = new(_make(device), device, IsSingle) { MixesPrecision = _options.MixesPrecision, Loss = _options.Loss };
             if (_statistics is not null) ModuleBuffers.Read(made, _statistics);
             return made;
         }
@@ -187,7 +189,7 @@ public sealed class Network : IModel
 
     private static (Func<torch.Device, torch.nn.Module> Make, string Content) Maker(NetworkOptions options, long[] shape, int classes)
     {
-        if (options.Module is { } own) return (_ => own(), "a module");
+        if (options.Module is { } own) return (_ => New(options.SeedsModule ? Seeded(own, options.Seed) : own()), "a module");
         if (options.Script is not { } path) return (_ => Architectures.Build(options.Model ?? "softmax", shape, classes, options.Hidden), options.Model ?? "softmax");
         Consent.Require("problem.module", Path.GetFileName(path));
         byte[] bytes = InputFile.Bytes(path, "a TorchScript file written by torch.jit.save");
@@ -203,6 +205,29 @@ public sealed class Network : IModel
         return (Load, Convert.ToHexStringLower(SHA256.HashData(bytes)));
 
         torch.nn.Module Load(torch.Device device) => options.ReturnsLoss ? torch.jit.load<torch.Tensor, torch.Tensor, torch.Tensor>(bytes, device) : torch.jit.load<torch.Tensor, torch.Tensor>(bytes, device);
+    }
+
+    /// <summary>Refuses a module that shares a parameter with an earlier one: only the last of them would get x, and give a gradient.</summary>
+    private static torch.nn.Module New(torch.nn.Module module)
+    {
+        if (!module.parameters().Where(parameter => parameter.requires_grad).Distinct<object>(ReferenceEqualityComparer.Instance).All(parameter => s_taken.TryAdd(parameter, module)))
+            throw InputException.At("Module", "a module, or a layer, that an earlier call has returned", "a function that makes a new module at each call, and loads its weights if it has some");
+        return module;
+    }
+
+    /// <summary>Makes a module with libtorch's generator at a seed, and leaves the generator as it was.</summary>
+    private static torch.nn.Module Seeded(Func<torch.nn.Module> make, ulong seed)
+    {
+        using torch.Tensor before = torch.random.get_rng_state();
+        torch.Generator.Default.manual_seed((long)seed);
+        try
+        {
+            return make();
+        }
+        finally
+        {
+            torch.random.set_rng_state(before);
+        }
     }
 
     /// <summary>Tries the module on two samples; the shape of what it returns. Only a pass as in steps mixes precision, so the host need not have a GPU's kernels.</summary>

@@ -28,7 +28,7 @@ internal sealed record SiteRows(
 
     /// <inheritdoc cref="SiteClasses.Codes"/>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<string>? Codes { get; init; }
+    public Coding? Codes { get; init; }
 
     /// <summary>In a total without masks, the notes on how the sites differ; else null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -61,18 +61,17 @@ internal sealed record SiteRows(
             Described = FirstTable.Of(RowSums.HoldOut(options, read.Tables[0], node).Kept, read.Categories, options).Sums,
             Codes = read.Tables[0].Keys.OutcomeCodes is null
                 ? null
-                : SiteClasses.CodesOf(RowSums.Split(options, read.Tables[0], node).Training, options),
+                : Coding.Of(RowSums.Split(options, read.Tables[0], node).Training, options),
         };
     }
 
     /// <summary>The same with its <see cref="Digest"/>.</summary>
-    public SiteRows BoundTo(string file)
+    public SiteRows BoundTo(byte[] hashOfTable)
     {
-        using FileStream table = DiskFile.OpenRead(file);
         byte[] sums = Encoding.UTF8.GetBytes(
             string.Join('\n', Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
         );
-        return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. SHA256.HashData(table), .. sums])) };
+        return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. hashOfTable, .. sums])) };
     }
 
     /// <summary>All that sites without masks store: the total first, as behind masks, and then their shares without any sums.</summary>

@@ -3,6 +3,7 @@ using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Live;
@@ -120,10 +121,10 @@ internal sealed class SimulatedCluster : IDisposable
     /// <summary>What the nodes say of themselves. Time goes on until all have answered.</summary>
     public NodeReport[] Reports()
     {
-        Task<NodeReport>[] answers = Ask();
+        Task<NodesReport>[] answers = Ask();
         while (!answers.All(answer => answer.IsCompleted))
             Run(1e-3);
-        return [.. answers.Select(answer => answer.Result)];
+        return [.. answers.SelectMany(answer => answer.Result.Nodes)];
     }
 
     /// <summary>From now on, the first process chooses rates four times a second, as a leader does with <c>costs: measured</c>.</summary>
@@ -134,9 +135,9 @@ internal sealed class SimulatedCluster : IDisposable
         char[] known = CostTable.Blank(_planner.Graph.Edges.Length);
         Choose([]);
 
-        void Choose(Task<NodeReport>[] answers)
+        void Choose(Task<NodesReport>[] answers)
         {
-            IEnumerable<NodeReport> reports = answers.Where(answer => answer.IsCompleted).Select(answer => answer.Result);
+            IEnumerable<NodeReport> reports = answers.Where(answer => answer.IsCompleted).SelectMany(answer => answer.Result.Nodes);
             CostTable.Merge(known, CostTable.LevelsOf(_planner.Graph, reports));
             MembershipView epoch = leader.Nodes[0].Epoch;
             if (chooser.Choose(epoch, _table, RateOrder.Own, new(known), Now) is { } table)
@@ -145,7 +146,7 @@ internal sealed class SimulatedCluster : IDisposable
                 _table = table;
                 Announce();
             }
-            Task<NodeReport>[] next = Ask();
+            Task<NodesReport>[] next = Ask();
             After(0.25, () => Choose(next));
         }
     }
@@ -183,7 +184,7 @@ internal sealed class SimulatedCluster : IDisposable
             machine.Dispose();
     }
 
-    private Task<NodeReport>[] Ask() => [.. Running.SelectMany(machine => machine.Nodes.Select(node => machine.Ask(node.Id)))];
+    private Task<NodesReport>[] Ask() => [.. Running.SelectMany(machine => machine.Nodes.Select(node => machine.Ask(node.Id)))];
 
     private int OwnerOf(int node) => node * _machines.Length / Nodes;
 
@@ -300,9 +301,9 @@ internal sealed class SimulatedCluster : IDisposable
             _cluster.Bytes[header.Kind] = _cluster.Bytes.GetValueOrDefault(header.Kind) + 64 + 8 * vector.Length;
         }
 
-        public Task<NodeReport> Ask(int node)
+        public Task<NodesReport> Ask(int node)
         {
-            TaskCompletionSource<NodeReport> answer = new();
+            TaskCompletionSource<NodesReport> answer = new();
             _mailboxes[node].Tell(new Look(answer, Detail.Counts), ActorRefs.NoSender);
             return answer.Task;
         }
@@ -338,13 +339,13 @@ internal sealed class SimulatedCluster : IDisposable
             Units.Learn(id, new NodeFigures(0, LinkFigures.Unmeasured));
             return node;
 
-            void Compute(GradientTask task)
+            void Compute(Work task)
             {
                 double seconds = _cluster.GradientSeconds(id);
                 After(seconds, () =>
                 {
                     task.Run();
-                    _mailboxes[id].Tell(new GradientDone(seconds), ActorRefs.NoSender);
+                    _mailboxes[id].Tell(new WorkDone(id, seconds), ActorRefs.NoSender);
                 });
             }
         }
