@@ -7,6 +7,7 @@ using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
@@ -24,6 +25,7 @@ internal sealed class PacedNode : NodeBehaviour
     private readonly Action<Work> _compute;
     private readonly DeviceSteps? _device;
     private readonly LinkWatch _links;
+    private readonly LinkProbes _probes;
     private readonly SpeedCorrection? _correction;
     private readonly double[] _x;
     private readonly double[] _gradient;
@@ -48,7 +50,8 @@ internal sealed class PacedNode : NodeBehaviour
     public PacedNode(LiveNode node, NodeEnvironment around, Action<Work> compute)
         : base(around.Arrivals)
     {
-        (_node, _around, _compute, _links) = (node, around, compute, new(node));
+        (_node, _around, _compute) = (node, around, compute);
+        (_links, _probes) = (new(node, around.Units.Delays), new(node));
         _device = node.Term is null ? DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
         _correction = around.CorrectsSpeed ? new(node.Memory) : null;
         _x = new double[Padding.Of(node.Dimension)];
@@ -73,7 +76,13 @@ internal sealed class PacedNode : NodeBehaviour
             Step(_device, time, now);
     }
 
-    protected override void Hear(Arrival arrival) => _node.Receive(arrival.Header, arrival.Vector, _at.Time, _at.Now);
+    protected override void Hear(Arrival arrival)
+    {
+        if (arrival.Header.Kind is EdgeMessageKind.Probe or EdgeMessageKind.Echo)
+            _probes.Receive(arrival.Header, arrival.Vector, _at.Now);
+        else
+            _node.Receive(arrival.Header, arrival.Vector, _at.Time, _at.Now);
+    }
 
     protected override void Handle(object message)
     {
@@ -169,6 +178,8 @@ internal sealed class PacedNode : NodeBehaviour
         };
         _around.Units.Learn(_node.Id, figures);
         _node.Resend(time, now);
+        if (_around.Clock.IsRunning)
+            _probes.Look(time, now);
     }
 
     protected override void Write(double[]? mean)
@@ -212,9 +223,11 @@ internal sealed class PacedNode : NodeBehaviour
     private EdgeReport Edge(Link link)
     {
         long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, _node.Rate(link), finished, finished > 0 ? link.Typical : 0, link.Backlog)
+        return new(link.Peer, _node.Rate(link), finished, finished > 0 || link.IsTimed ? link.Typical : 0, link.Backlog)
         {
             Deadline = link.RoundTrip.Deadline,
+            Ping = _probes.RoundTripOf(link) is > 0 and var ping ? ping : 0,
+            BitsPerSecond = _probes.BandwidthOf(link) is > 0 and var numbers ? numbers * (_around.Float32 ? 32 : 64) : 0,
             Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
         };
     }
