@@ -234,7 +234,9 @@ public sealed class A_program_hosts_a_node : IDisposable
             Module = () => only ??= nn.Linear(Lab.Dimension, 1),
             Loss = (outputs, targets) => (outputs.squeeze(1) - targets).square(),
         };
-        (await Should.ThrowAsync<InputException>(Ends(new GossipNode(experiment, options)))).Message.ShouldContain("a new module at each call");
+        (await Should.ThrowAsync<InputException>(Ends(new GossipNode(experiment, options)))).Message.ShouldContain(
+            "a new module at each call"
+        );
     }
 
     [Fact]

@@ -8,7 +8,8 @@ public sealed class Alerts_and_workflows
         ShouldPass("promtool", "test", "rules", "tests/Deploy/alerts.yaml");
 
     [Fact]
-    public void Workflows_pass_actionlint() => ShouldPass("actionlint", ".github/workflows/ci.yml", ".github/workflows/long.yml", ".github/workflows/release.yml");
+    public void Workflows_pass_actionlint() =>
+        ShouldPass("actionlint", ".github/workflows/ci.yml", ".github/workflows/long.yml", ".github/workflows/release.yml");
 
     private static void ShouldPass(string name, params string[] arguments)
     {
