@@ -19,6 +19,20 @@ public class Measurements_of_links
         file.Notes[0].ShouldContain("the two directions of a - b differ by a factor of 59");
     }
 
+    [Theory]
+    [InlineData("source,target,latency|a,b,12 ms|b,c,1", "a - b has no latency ('12 ms' is not a plain number)")]
+    [InlineData("source,target,latency|a,b,3|a,b,-1|b,c,1", "failed measurements are ignored where a link has others")]
+    [InlineData("source,target,bandwidth|a,b,10|b,a,1000|b,c,1|c,d,1", "a - b is listed both ways with unlike numbers")]
+    public void What_does_not_count_as_it_seems_is_told(string text, string part) =>
+        Read(text, null).Notes.ShouldContain(note => note.Contains(part));
+
+    [Fact]
+    public void A_time_of_zero_is_no_measurement() =>
+        Read("source,target,rtt|a,b,200|b,a,0", null)
+            .Milliseconds()!
+            .Value.ToArray()
+            .ShouldBe([.. Read("source,target,rtt|a,b,200", null).Milliseconds()!.Value]);
+
     [Fact]
     public void An_exchange_gets_the_smaller_bandwidth_and_earlier_runs_keep_the_larger()
     {
@@ -35,6 +49,8 @@ public class Measurements_of_links
     [InlineData("a b 5|b c 6|a c inf|c c 0", LinkWeight.Latency)]
     [InlineData(",a,b,c|a,0,5,-1|b,5,0,6|c,2,6,0", LinkWeight.Latency)]
     [InlineData(",a,b,c|a,0,5,inf|b,5,0,6|c,inf,6,0", null)]
+    [InlineData(",a,b,c|a,0,5,2|b,5,0,6|c,timeout,6,0", LinkWeight.Ignore)]
+    [InlineData("source,target,latency|a,b,5|b,c,6|a,c,2|c,a,-1", null)]
     [InlineData(
         """{"nodes":["a","b","c"],"links":[{"source":"a","target":"b","rtt":5},{"source":"b","target":"c","rtt":6},{"source":"a","target":"c","rtt":-1}]}""",
         null
@@ -68,6 +84,9 @@ public class Measurements_of_links
     [InlineData("source,target,latency,bandwidth|a,b,5,inf|b,c,3,1", "net, line 2: found 'inf', expected a bandwidth")]
     [InlineData("site,a,b,c|a,0,1,2|b,1,0,slow|c,2,3,0", "net, line 3: found 'slow' in the column 'c', expected a number or a blank")]
     [InlineData("site,a,b,c|a,0,1,2|B,1,0,3|c,2,3,0", "net, line 3: found the row 'B', expected one row for each name")]
+    [InlineData("source,target,latency|a,b,1|b,a,slow", "net, line 3: found 'slow', expected a latency")]
+    [InlineData("-,5,7,9|5,-,3,4|7,3,-,6|9,4,6,-", "net: found a first row that may be names or measurements")]
+    [InlineData(",5,7,9|5,,3,4|7,3,,6|9,4,6,", "net: found a first row that may be names or measurements")]
     public void Another_value_is_refused_by_its_cell(string text, string message) =>
         Should.Throw<InputException>(() => Read(text, LinkWeight.Latency)).Message.ShouldStartWith(message);
 

@@ -56,6 +56,8 @@ internal static class ExportCommand
                 }
                 (isArchive ? Console.Error : Console.Out).WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : $"{status.NodeList.Length} of {status.Nodes} nodes at time {NumberFormat.Number(status.Time)}: {(isArchive ? "standard output" : folder.Path)}");
             }
+            if (status.Edges.Concat(status.UnusedEdges).CountBy(edge => edge.LatencySeconds > 0).ToDictionary() is { Count: 2 } isTimed)
+                Console.Error.WriteLine($"note: {RunFolder.Links} lacks the links that have not been timed yet ({isTimed[false]})");
             if (status.Silent.IsEmpty && status.NodeList.Length < status.Nodes)
                 Console.Error.WriteLine("note: the other nodes have left the cluster, so the model is the mean of these alone");
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");

@@ -39,7 +39,7 @@ internal sealed partial class Dot : GraphFormat
                 case "[": k = Attributes(k + 1, Take); break;
                 case "subgraph" when next != "{": k++; break;
                 case "subgraph": break;
-                case "edge" when next == "[" && to.ReadsMeasurements: k = Attributes(k + 2, (key, value) => usual = [.. usual, (key, value)]); break;
+                case "edge" when next == "[" && to.ReadsMeasurements: k = Attributes(k + 2, TakeUsual); break;
                 case "node" or "edge" or "graph" when next == "[": k = Array.IndexOf(tokens, "]", k) is >= 0 and var end ? end : tokens.Length; break;
                 case var _ when next == "=": k += 2; break;
                 case var name: Side([to.Node(Plain(name))]); break;
@@ -68,6 +68,13 @@ internal sealed partial class Dot : GraphFormat
                 take(Plain(tokens[at]), Plain(tokens[at += 2]));
             }
             return at;
+        }
+
+        void TakeUsual(string key, string value)
+        {
+            usual = [.. usual, (key, value)];
+            string note = $"the default '{key}' counts for the edges behind it; reading: 3 ignores it";
+            if (to.ColumnOf(key) is not null && !to.Notes.Contains(note)) to.Notes.Add(note);
         }
 
         // what stands behind a chain is said of all its links

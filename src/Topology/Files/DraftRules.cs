@@ -13,11 +13,12 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
     /// <summary>The graph with what is known of its links; it may have several parts.</summary>
     public GraphFile Apply()
     {
+        LinkMeasurements measured = new(draft, reading, Note);
+        if (reading is { ReadsMeasurements: true, Weight: LinkWeight.Ignore }) measured.FindSilentLinks();
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
         draft.Notes.ForEach(Note);
         if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
         int[] position = Numbered();
-        LinkMeasurements measured = new(draft, reading, Note);
         if (reading.ReadsMeasurements) measured.Apply();
         LinkBundles links = new(draft.Links, position, measured);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
@@ -30,7 +31,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
             if (draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
-                Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}, so the times of exchanges do not use that column");
+                Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}{Unread(weight, lacking)}, so the times of exchanges do not use that column");
         return new(
             new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
             isSum && (rates is not null || links.Parallel > 0) ? links.Sum(link => rates?[link] ?? 1) : rates is null ? null : links.Most(rates),
@@ -45,6 +46,10 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Notes = _notes,
         };
     }
+
+    /// <summary>Shows the text that a link has in the place of a number, such as one with a unit.</summary>
+    private string Unread(LinkWeight weight, int link) =>
+        draft.Numbers.Odd(weight).Where(cell => cell.Link == link && LinkMeasurements.ValueOf(cell.Text) is null).Select(cell => $" ('{cell.Text}' is not a plain number)").FirstOrDefault("");
 
     private double[]? Every(LinkWeight weight) => draft.Numbers.Every(weight, draft.Links.Count, draft.NameOf);
 

@@ -6,12 +6,20 @@ namespace Gossip.Topology.Files;
 /// A matrix with names above and in front, as spreadsheets have it. Its corner may hold a word, its columns may come in any order,
 /// and its cells may be blank.
 /// </summary>
-internal sealed class LabelledMatrix(GraphText file, string[] columns, List<(int Line, string[] Cells)> rows)
+internal sealed class LabelledMatrix(GraphText file, string corner, string[] columns, List<(int Line, string[] Cells)> rows)
 {
     /// <summary>Whether each name stands once above and once in front.</summary>
     public bool HasSameNames => rows.Count == columns.Length && Labels.Intersect(columns).Count() == columns.Length;
 
     private IEnumerable<string> Labels => rows.Select(row => row.Cells[0]);
+
+    /// <summary>A symmetric matrix without names and with a blank diagonal begins its rows and its columns with the same numbers.</summary>
+    private bool MayBeBare =>
+        corner is "" or "-"
+        && Labels.SequenceEqual(columns)
+        && columns.All(name => LinkMeasurements.ValueOf(name) is not null)
+        && !columns.Index().All(name => name.Item == $"{name.Index}")
+        && rows.Index().All(row => (row.Item.Cells.ElementAtOrDefault(row.Index + 1) ?? "") == corner);
 
     /// <summary>The matrix of a file, perhaps with mistakes. Null unless most rows have the name of a column, and most cells a number.</summary>
     public static LabelledMatrix? Of(GraphText file)
@@ -29,7 +37,7 @@ internal sealed class LabelledMatrix(GraphText file, string[] columns, List<(int
         string[] cells = [.. rows.SelectMany(row => row.Cells.Skip(1)).Where(cell => cell != "")];
         bool hasNames = 2 * rows.Select(row => row.Cells.FirstOrDefault("")).Intersect(columns).Count() > Math.Max(2, columns.Length);
         bool hasNumbers = 2 * cells.Count(cell => LinkMeasurements.ValueOf(cell) is not null) > cells.Length;
-        return hasNames && hasNumbers ? new(file, columns, rows) : null;
+        return hasNames && hasNumbers ? new(file, corner, columns, rows) : null;
     }
 
     /// <summary>The names in the order of the rows, and the numbers in that order; NaN for a blank.</summary>
@@ -37,6 +45,12 @@ internal sealed class LabelledMatrix(GraphText file, string[] columns, List<(int
     public (string[] Names, double[][] Rows) Read()
     {
         string[] names = [.. Labels];
+        if (MayBeBare)
+            throw InputException.At(
+                file.Name,
+                "a first row that may be names or measurements",
+                "0 on the diagonal, or a word in the corner"
+            );
         int[] places = [.. names.Select(name => Array.IndexOf(columns, name))];
         foreach ((int k, (int line, string[] cells)) in rows.Index())
         {

@@ -9,7 +9,7 @@ namespace Gossip.Topology.Files;
 internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, Action<string> note)
 {
     /// <summary>Directions that differ by this factor get a note.</summary>
-    private const double Unlike = 2;
+    private const double Unlike = 1.01;
 
     private static readonly LinkWeight[] s_measured = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Bandwidth, LinkWeight.Cost];
 
@@ -24,7 +24,7 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             ? number
             : cell.Trim().ToLowerInvariant() switch
             {
-                "inf" or "+inf" or "∞" or "timeout" or "unreachable" => double.PositiveInfinity,
+                "inf" or "+inf" or "∞" or "timeout" or "timed out" or "failed" or "unreachable" => double.PositiveInfinity,
                 "-inf" => double.NegativeInfinity,
                 "" or "nan" or "na" or "n/a" or "#n/a" or "null" or "none" or "-" => double.NaN,
                 _ => null,
@@ -32,6 +32,9 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
 
     /// <summary>Whether a link is left out.</summary>
     public bool IsDown(int link) => _down.Contains(link);
+
+    /// <summary>Finds the links without an answer among numbers that have no name, before <c>weight: ignore</c> drops these.</summary>
+    public void FindSilentLinks() => FindFailures(LinkWeight.Ignore);
 
     /// <summary>Finds the links that are down, and gives both directions of the others the numbers of an exchange.</summary>
     /// <exception cref="Core.InputException">A number is neither a measurement nor the sign of a failed one.</exception>
@@ -41,12 +44,16 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             FindFailures(weight);
         LinkWeight[] measured = [.. s_measured.Where(weight => Of(weight) is not null)];
         // Offers have prices, and only the cheapest counts.
-        (int[] Forth, int[] Back)[] pairs = measured.Length > 0 && Of(LinkWeight.Price) is null ? BothWays() : [];
-        HasDirections = pairs.Length > 0;
+        (int[] Forth, int[] Back)[] pairs = (measured.Length > 0 || _down.Count > 0) && Of(LinkWeight.Price) is null ? BothWays() : [];
         foreach ((int[] forth, int[] back) in pairs.Where(pair => pair.Forth.All(IsDown) || pair.Back.All(IsDown)))
             _down.UnionWith([.. forth, .. back]);
-        if (_down.Count > 0)
-            note($"links whose measurement has failed are left out, such as {draft.NameOf(_down.Min())}");
+        HasDirections = measured.Length > 0 && pairs.Length > 0 && (draft.IsDirected || AreMost(pairs.Length));
+        NoteFailures();
+        if (!HasDirections)
+        {
+            NoteParallels(pairs, measured);
+            pairs = [];
+        }
         foreach (LinkWeight weight in measured)
             Join(weight, [.. pairs.Select(pair => (Working(pair.Forth), Working(pair.Back))).Where(pair => pair.Item1.Length > 0)]);
         // A link that does not count must not make its columns look incomplete.
@@ -62,6 +69,33 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
     private bool IsLoop(int link) => draft.Links[link].From == draft.Links[link].To;
 
     private int[] Working(int[] links) => Array.FindAll(links, link => !IsDown(link));
+
+    /// <summary>A pair of nodes keeps its link if another measurement in the same direction has succeeded.</summary>
+    private void NoteFailures()
+    {
+        if (_down.Count == 0)
+            return;
+        HashSet<(int, int)> working = [.. draft.Links.Where((_, link) => !IsDown(link))];
+        ILookup<bool, int> isLinked = _down.Order().ToLookup(link => working.Contains(draft.Links[link]));
+        if (isLinked[false].Any())
+            note($"links whose measurement has failed are left out, such as {draft.NameOf(isLinked[false].First())}");
+        if (isLinked[true].Any())
+            note($"failed measurements are ignored where a link has others, such as {draft.NameOf(isLinked[true].First())}");
+    }
+
+    /// <summary>Tells of a pair that is listed both ways with unlike numbers, in a file whose links have no directions.</summary>
+    private void NoteParallels((int[] Forth, int[] Back)[] pairs, LinkWeight[] measured)
+    {
+        double[][] columns = [.. measured.Select(weight => Of(weight)!)];
+        int first = Array.FindIndex(pairs, pair =>
+            !IsDown(pair.Forth[0]) && columns.Any(of => Math.Abs(Math.Log(of[pair.Forth[0]] / of[pair.Back[0]])) >= Math.Log(2))
+        );
+        if (first >= 0)
+            note(
+                $"{draft.NameOf(pairs[first].Forth[0])} is listed both ways with unlike numbers, which count as parallel links; "
+                    + "if they are its two directions, list at least half of the links both ways"
+            );
+    }
 
     /// <summary>Tools write −1 or an infinite time for a link that does not answer, and −1 or 0 for its bandwidth.</summary>
     private void FindFailures(LinkWeight weight)
@@ -84,26 +118,30 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             _down.UnionWith(Enumerable.Range(0, speeds.Length).Where(link => speeds[link] == 0 && !IsLoop(link)));
     }
 
-    /// <summary>The links of each pair of nodes that has both directions. Unless the file is directed, most pairs must have them.</summary>
+    /// <summary>The links of each pair of nodes that has both directions.</summary>
     private (int[] Forth, int[] Back)[] BothWays()
     {
-        ILookup<(int From, int To), int> ways = Enumerable
-            .Range(0, draft.Links.Count)
-            .Where(link => !IsLoop(link))
-            .ToLookup(link => draft.Links[link]);
-        (int[], int[])[] pairs =
+        ILookup<(int From, int To), int> ways = Enumerable.Range(0, draft.Links.Count).ToLookup(link => draft.Links[link]);
+        return
         [
             .. from way in ways
             where way.Key.From < way.Key.To && ways.Contains((way.Key.To, way.Key.From))
             select (way.ToArray(), ways[(way.Key.To, way.Key.From)].ToArray()),
         ];
-        return draft.IsDirected || 2 * pairs.Length >= ways.Count - pairs.Length ? pairs : [];
     }
+
+    /// <summary>Whether so many pairs are at least half of all pairs of linked nodes.</summary>
+    private bool AreMost(int pairs) => 2 * pairs >= draft.Links.Where(link => link.From != link.To).Distinct().Count() - pairs;
 
     /// <summary>Writes the number of an exchange to all links of each pair. A direction without a number is taken to be like the other.</summary>
     private void Join(LinkWeight weight, (int[] Forth, int[] Back)[] pairs)
     {
         double[] numbers = Of(weight)!;
+        HashSet<int> joined = [.. pairs.SelectMany(pair => pair.Forth.Concat(pair.Back))];
+        // An unknown word may mean a failure, so the other direction must not stand in for it.
+        foreach ((int Link, int Line, string Text) cell in draft.Numbers.Odd(weight))
+            if (joined.Contains(cell.Link) && ValueOf(cell.Text) is null)
+                throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", or -1 for a link that is down");
         bool isSpeed = weight == LinkWeight.Bandwidth;
         bool isSum = isSpeed && reading.Parallel == ParallelLinks.Sum;
         (double Factor, int Link) most = (1, 0);
@@ -121,13 +159,15 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
         if (most.Factor < Unlike)
             return;
         note(
-            Invariant($"the two directions of {draft.NameOf(most.Link)} differ by a factor of {most.Factor:0.#} in ")
+            Invariant($"the two directions of {draft.NameOf(most.Link)} differ by a factor of {most.Factor:0.##} in ")
                 + $"{weight.ToString().ToLowerInvariant()}; an exchange needs both, so {(isSpeed ? "the smaller" : "their mean")} counts"
         );
 
+        bool IsMeasured(double number) => double.IsFinite(number) && (number > 0 || weight != LinkWeight.Time);
+
         double Best(int[] way)
         {
-            double[] known = [.. way.Select(link => numbers[link]).Where(double.IsFinite).DefaultIfEmpty(double.NaN)];
+            double[] known = [.. way.Select(link => numbers[link]).Where(IsMeasured).DefaultIfEmpty(double.NaN)];
             return isSum ? known.Sum()
                 : isSpeed ? known.Max()
                 : known.Min();
