@@ -15,13 +15,15 @@ public sealed class Conditions_on_real_processes : IDisposable
     public void Dispose() => _lab.Dispose();
 
     /// <summary>Load hides what this looks for, and makes it take minutes, so it needs a quiet machine.</summary>
-    [LongFact]
-    public void The_quickstart_converges_in_about_the_units_of_its_simulation()
+    [Theory]
+    [LongData("paper")]
+    [LongData("certified")]
+    public void The_quickstart_converges_in_about_the_units_of_its_simulation(string constants)
     {
         string quickstart = Path.Combine(Repository.Root, "examples", "quickstart.yaml");
-        string[] paper = ["--set", "method=dadao"];
-        _lab.Start(["run", quickstart, "--out", "simulated", .. paper]).Code().ShouldBe(0);
-        Running run = _lab.Start(["cluster", quickstart, "--processes", "2", "--out", "real", .. paper]);
+        string[] method = ["--set", $"method.constants={constants}"];
+        _lab.Start(["run", quickstart, "--out", "simulated", .. method]).Code().ShouldBe(0);
+        Running run = _lab.Start(["cluster", quickstart, "--processes", "2", "--out", "real", .. method]);
         run.Code().ShouldBe(0, run.Said);
         ((string)_lab.Summary("real")["stop_reason"]!).ShouldBe("error", run.Said);
         ((double)_lab.Summary("real")["time"]!).ShouldBeLessThan(1.3 * (double)_lab.Summary("simulated")["time"]!);

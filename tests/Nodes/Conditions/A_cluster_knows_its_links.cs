@@ -65,6 +65,19 @@ public class A_cluster_knows_its_links
     }
 
     [Fact]
+    public void Links_that_take_turns_to_be_some_milliseconds_slower_change_no_plan()
+    {
+        using SimulatedCluster run = new(s_complete, _rows.PlayersOf("dadao certified"), 6, 1) { GradientSeconds = _ => 1e-3 };
+        run.MeasureCosts();
+        foreach (int late in Enumerable.Range(1, 3))
+        {
+            run.Cables = (one, other) => new(Delay: (one, other) == (0, late) ? 3e-3 : 1e-3);
+            run.Run(4);
+        }
+        Plans(run).ShouldBeEmpty();
+    }
+
+    [Fact]
     public void A_plan_without_a_slow_link_stays_connected_when_a_member_goes()
     {
         RatedGraph ring = UniformRates.Smallest(GraphSpec.Parse("ring:6", 1));

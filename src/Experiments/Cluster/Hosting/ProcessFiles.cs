@@ -25,7 +25,7 @@ internal sealed class ProcessFiles : IDisposable
                 Hold(FolderLock.Take(checkpoints.Folder, plan.Name, s_endPatience, stop));
             if (plan.Options.Events is { } events)
             {
-                Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events)));
+                Hold(FolderLock.Take(Path.GetDirectoryName(Path.GetFullPath(events))!, Path.GetFileName(events), stop: stop));
                 if (plan.HasServer)
                     Updates = Hold(new UpdateLog(events));
                 else

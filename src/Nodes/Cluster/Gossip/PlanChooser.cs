@@ -28,6 +28,9 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
     /// <summary>The first plan holds at once if it gains so much. Less may come from a process that is still compiling.</summary>
     private const double GainAtOnce = 4;
 
+    /// <summary>Up to so many seconds, the times of links differ by how soon a busy machine wakes a thread.</summary>
+    private const double Jitter = 0.02;
+
     /// <summary>The seconds for which the first choice waits until all links are measured.</summary>
     private const double Patience = 3;
 
@@ -136,9 +139,10 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
 
         public Situation(ViewPlanner planner, TimeScaleController units, MembershipView epoch, RateOrder order, CostTable table)
         {
-            (_planner, _units, _epoch, _order, _table) = (planner, units, epoch, order, table);
-            _levels = planner.LevelsOf(Graph, table);
-            _bottleneck = ViewPlanner.Bottleneck(Graph, _levels);
+            (_planner, _units, _epoch, _order) = (planner, units, epoch, order);
+            _bottleneck = ViewPlanner.Bottleneck(Graph, planner.LevelsOf(Graph, table));
+            _table = table with { Levels = string.Concat(table.Levels.Select(WithoutJitter)) };
+            _levels = planner.LevelsOf(Graph, _table);
             _withoutLinks = units.NeedWithoutLinks();
         }
 
@@ -171,6 +175,10 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
             }
             return best!;
         }
+
+        /// <summary>A short time counts as that of the slowest link that is needed, unless it is more than four times as long.</summary>
+        private char WithoutJitter(char level) =>
+            level > _bottleneck && level <= Math.Min(CostTable.Level(Jitter), _bottleneck + 2 * CostTable.Doubling) ? _bottleneck : level;
 
         private Candidate Plan(char limit, bool isWeighted)
         {
