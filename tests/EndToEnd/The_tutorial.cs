@@ -42,6 +42,6 @@ public sealed partial class The_tutorial : IDisposable
     [GeneratedRegex("```bash\n(?<commands>[^`]*)```\n\n```text\n(?<output>[^`]*)```")]
     private static partial Regex Step();
 
-    [GeneratedRegex(@"^\s*(speed|seconds)\b")]
+    [GeneratedRegex(@"^\s*(speed|seconds|busiest)\b")]
     private static partial Regex OfMachine();
 }

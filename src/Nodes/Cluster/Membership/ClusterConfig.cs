@@ -29,6 +29,7 @@ internal static class ClusterConfig
           loglevel = WARNING
           loggers = ["Gossip.Nodes.Live.NoticeLogger, Gossip.Nodes"]
           stdout-loglevel = OFF
+          stdout-logger-class = "Gossip.Nodes.Live.SilentLogger, Gossip.Nodes"
           # a logger that starts late on a busy machine would be replaced by one that prints
           logger-startup-timeout = 10m
           log-dead-letters = off

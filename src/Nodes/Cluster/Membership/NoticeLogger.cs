@@ -1,14 +1,14 @@
 using System.ComponentModel;
 using Akka.Actor;
+using Akka.Dispatch;
 using Akka.Event;
 using Gossip.Nodes.Actors;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>Hands Akka's errors to the process's notices; its warnings are about what the cluster mends by itself.</summary>
-/// <remarks>It has an ordinary mailbox. That of Akka's loggers prints what is left in it when the system ends.</remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class NoticeLogger : UntypedActor
+public sealed class NoticeLogger : UntypedActor, IRequiresMessageQueue<ILoggerMessageQueueSemantics>
 {
     /// <inheritdoc/>
     protected override void OnReceive(object message)
@@ -23,4 +23,10 @@ public sealed class NoticeLogger : UntypedActor
                 break;
         }
     }
+}
+
+/// <summary>Takes the place of Akka's logger for the console, which would print the errors that come while an actor system ends.</summary>
+internal sealed class SilentLogger : MinimalLogger
+{
+    protected override void Log(object message) { }
 }
