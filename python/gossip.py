@@ -635,6 +635,8 @@ def _bytes_in(batch: Any) -> int:
 
 def _complete(path: str, arrays: Dict[str, Any]) -> None:
     """Adds buffers and frozen parameters to a run's safetensors file, and marks the model.pt beside it as the run's."""
+    if not os.path.exists(path):    # save was called outside a run
+        return
     with open(path, "rb") as file:
         header = json.loads(file.read(int.from_bytes(file.read(8), "little")))
         numbers = bytearray(file.read())

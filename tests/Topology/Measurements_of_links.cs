@@ -27,11 +27,7 @@ public class Measurements_of_links
         Read(text, null).Notes.ShouldContain(note => note.Contains(part));
 
     [Fact]
-    public void A_time_of_zero_is_no_measurement() =>
-        Read("source,target,rtt|a,b,200|b,a,0", null)
-            .Milliseconds()!
-            .Value.ToArray()
-            .ShouldBe([.. Read("source,target,rtt|a,b,200", null).Milliseconds()!.Value]);
+    public void A_time_of_zero_is_no_measurement() => Read("source,target,rtt|a,b,200|b,a,0", null).Times!.Value.ShouldBe([200.0]);
 
     [Fact]
     public void An_exchange_gets_the_smaller_bandwidth_and_earlier_runs_keep_the_larger()
