@@ -60,14 +60,14 @@ public sealed class Installed_from_packages : IDisposable
         double[] mean = [.. Workers("worker").Select(folder => _shell.Read($"{folder}/state.csv")).Distinct().Single().Split('\n')[1].Split(',')[3..].Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))];
         mean.ShouldBe([8.0 / 6, 16.0 / 6], 1e-9);
         string[] networks = Workers("network-worker");
-        networks.Select(folder => Convert.ToHexString(File.ReadAllBytes(_shell[$"{folder}/parameters.safetensors"]))).Distinct().Count().ShouldBe(1);
+        networks.Select(folder => Convert.ToHexString(File.ReadAllBytes(_shell[$"{folder}/model.safetensors"]))).Distinct().Count().ShouldBe(1);
         // the best line has a loss of 0.17
         JsonNode.Parse(_shell.Read($"{networks[0]}/summary.json"))!["loss"]!.GetValue<double>().ShouldBeLessThan(0.02);
 
         // GPUs
         _libtorch = Repository.PathOf("tests/Torch/obj/standin/torch");
         Assert.SkipUnless(Directory.Exists(_libtorch), "no stand-in for CUDA: tests/Torch/standin/build.sh builds it");
-        Try("tools/gossip", onGpus).Error.ShouldContain("auto computes on cuda:0, cuda:1");
+        Try("tools/gossip", onGpus).Error.ShouldMatch("auto computes on .*: a gradient takes .* on cuda:0");
         Do("tools/gossip", "doctor", "--device", "cuda:1").ShouldContain("4 nodes on cuda:1 reach");
     }
 
