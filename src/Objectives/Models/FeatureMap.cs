@@ -27,6 +27,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>What has made <see cref="Columns"/> of the file's columns, where a formula has; else null.</summary>
     internal Formulas.ModelMatrix? Matrix { get; init; }
 
+    /// <summary>Where <see cref="Columns"/> are the numbers of slots of a <see cref="FeatureHash"/>, its bits; else null.</summary>
+    internal int? HashBits { get; init; }
+
     /// <summary>Whether the spelling of numbers matters in new rows, since some levels or classes are codes.</summary>
     internal bool HasCodes => Data.Formats.Codes.AreSpelt(Classes) || (Matrix?.Levels ?? Categories).Values.Any(Data.Formats.Codes.AreAmong);
 

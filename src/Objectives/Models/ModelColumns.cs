@@ -21,8 +21,9 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
         if (data.Names is { } names && (numbers is null || wanted.All(names.Contains)))
         {
             int[] found = [.. wanted.Select(name => Array.IndexOf(names, name) is >= 0 and var at ? at : throw InputException.At(data.Source, $"no column '{name}'", $"every feature of the model{Nearest.Hint(name, names)}"))];
-            int[] targets = [.. map.Targets.Select(name => Array.IndexOf(names, name))];
-            return targets.Length > 0 && !targets.Contains(-1) ? new(found, targets, null) : new(found, [], $"no column '{string.Join("', '", map.Targets)}': nothing is measured");
+            IReadOnlyList<string> sought = map.Targets.Count > 0 ? map.Targets : TargetsOfLines(model);
+            int[] targets = [.. sought.Select(name => Array.IndexOf(names, name))];
+            return !targets.Contains(-1) ? new(found, targets, null) : new(found, [], $"no column '{string.Join("', '", sought)}': nothing is measured");
         }
         if (data.Width == count) return new([.. Enumerable.Range(0, count)], [], "columns are taken in their order, without names; nothing is measured");
         int outputs = model.IsClassifier ? 1 : model.Outputs.Count;
@@ -31,6 +32,10 @@ internal sealed record ModelColumns(int[] Features, int[] Targets, string? Note)
             throw InputException.At(data.Source, $"{data.Width} columns{(data.Names is null ? " without names" : "")}", numbers is null ? "names of columns as in training" : $"{count}, or {count + outputs} with what is to be predicted");
         return new(numbers, places, $"columns are taken in their order; predictions are compared with column {string.Join(", ", places.Select(data.NameOf))}");
     }
+
+    /// <summary>The targets of a model that has learned from lines: y, or y1, y2, and so on.</summary>
+    public static string[] TargetsOfLines(IPredictor model) =>
+        model.IsClassifier || model.Outputs.Count == 1 ? ["y"] : [.. model.Outputs.Select((_, o) => $"y{o + 1}")];
 
     /// <summary>The places of x1, x2, …, as columns without names are called; null if other names are among them.</summary>
     public static int[]? NumbersOf(string[] names)

@@ -18,9 +18,8 @@ public static class ModelFile
     /// <summary>The key by which a Cox model records <see cref="ModelFormula.EditionOfR"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
     private const string TiesNearTimes = "ties_near_times";
 
-    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, or the formula of the third.</summary>
-    private const int Plain = 1, Gated = 2, WithFormula = 3;
-
+    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, or the hash of the fourth.</summary>
+    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4;
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -38,6 +37,7 @@ public static class ModelFile
         if (features.Targets.Count > 0) json["targets"] = Texts(features.Targets);
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
+        if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
         json["outputs"] = Outputs(model.Terms);
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
@@ -90,7 +90,7 @@ public static class ModelFile
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();
-            FileFormat.Require(path, (int?)json["format"], WithFormula);
+            FileFormat.Require(path, (int?)json["format"], Hashed);
             return read(json);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or NullReferenceException or FormatException or ArgumentException)
@@ -104,6 +104,7 @@ public static class ModelFile
         JsonNode? preparation = json["preparation"];
         return new(columns, TextsOf(json["targets"]), Numbers("subtracted", 0), Numbers("then_multiplied_by", 1), (bool?)preparation?["intercept"] ?? true, TextsOf(json["classes"]))
         {
+            HashBits = HashBitsOf(json, columns),
             Categories = Each("categories").ToDictionary(column => column.Key, column => TextsOf(column.Value)),
             Fills = Each("gaps_become").ToDictionary(column => column.Key, column => (double)column.Value!),
             Reading = new()
@@ -125,6 +126,10 @@ public static class ModelFile
 
         double[] Numbers(string key, double otherwise) => [.. columns.Select(name => (double?)preparation?[key]?[name] ?? otherwise)];
     }
+
+    private static int? HashBitsOf(JsonObject json, string[] slots) => (int?)json["hash_bits"] is not { } bits ? null
+        : bits is > 0 and <= FeatureHash.MostBits && slots.Select(slot => int.TryParse(slot, NumberStyles.None, CultureInfo.InvariantCulture, out int k) && k < 1 << bits ? k : -1).Except([-1]).Count() == slots.Length ? bits
+        : throw new FormatException("no slots");
 
     private static JsonObject PreparationOf(FeatureMap features, string[] names)
     {

@@ -25,7 +25,8 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     {
         ColumnOptions given = columns ?? model.Features.Reading;
         ModelRows[] parts = [.. DataSource.Find(path, given with { ClientColumn = null }).Files.Select(file =>
-            model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
+            model.Features.HashBits is not null ? OfHashed(DataFile.ReadRaw(file, given, reading), model, given)
+            : model is TrainedModel { Features.Matrix: not null } linear ? OfFormula(file, linear, given, reading) : Of(ReadFor(model, file, given, reading), model, given))];
         Table? labelled = Array.Find(parts, part => part.IsLabelled)?.Rows;
         Table rows = HeldOut.Joined([.. parts.Select(part => part.IsLabelled || labelled is null ? part.Rows : part.Rows.WithUnknownTargets(labelled.Outputs))]);
         List<string> notes = [.. parts.SelectMany(part => part.Notes).Distinct()];
@@ -46,6 +47,23 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         Table rows = matrix.Apply(read.Rows);
         return rows.Columns.SequenceEqual(model.Features.Columns) ? read with { Rows = rows }
             : throw InputException.At("the model's file", "other coefficients than its formula has features", "model.json as a run wrote it");
+    }
+
+    /// <summary>A hashed model has no list of columns: all but the targets are features.</summary>
+    private static ModelRows OfHashed(RawData data, IPredictor model, ColumnOptions given)
+    {
+        if (data.Rows == 0) throw InputException.At(data.Source, "no rows", "one sample a line");
+        List<string> notes = [.. data.Notes];
+        string[] names = [.. given.Target?.Names ?? ModelColumns.TargetsOfLines(model)];
+        int[] places = data.Labels is not null ? [] : given.Target is not null ? [.. names.Select(name => data.Column(name, "target"))] : data.Names is null ? [] : [.. names.Select(data.Find).Where(k => k >= 0)];
+        int[] columns = [.. Enumerable.Range(0, data.Width).Except(places).Except(data.Unreadable.Keys)];
+        SparseRows features = new HashedColumns(model.Features).Of(data, columns, notes);
+        RawData labels = data.Labels ?? (places is [var target] ? GapWords.AsTexts(data, target, model.Features.Classes) : data);
+        if (data.Labels is not null) places = [.. Enumerable.Range(0, labels.Width)];
+        bool isLabelled = places.Length == (model.IsClassifier ? 1 : model.Outputs.Count);
+        if (!isLabelled) notes.Add($"no column '{string.Join("', '", names)}': nothing is measured; --set problem.target=NAME names another");
+        double[] targets = !isLabelled ? new double[data.Rows] : model.IsClassifier ? Classes(labels, places[0], model) : Numbers(labels, places);
+        return new(new(data.Source, model.Features.Columns, features, targets, data.Lines, isLabelled ? places.Length : 1), isLabelled, notes);
     }
 
     /// <summary>Reads new rows. Where a model tells codes apart, its column is read as spelt even if it has only numbers.</summary>

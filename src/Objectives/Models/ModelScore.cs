@@ -65,7 +65,7 @@ public sealed record ModelScore
     }
 
     /// <summary>The class with the largest number; of two the second, if its number is above 0.</summary>
-    private static int ClassOf(double[] numbers) => numbers.Length == 1 ? numbers[0] > 0 ? 1 : 0 : Array.IndexOf(numbers, numbers.Max());
+    internal static int ClassOf(double[] numbers) => numbers.Length == 1 ? numbers[0] > 0 ? 1 : 0 : Array.IndexOf(numbers, numbers.Max());
 
     private static long[][] Confused(IPredictor model, Table rows, double[][] told)
     {
@@ -76,7 +76,7 @@ public sealed record ModelScore
     }
 
     /// <summary>exp(found), made to sum to 1.</summary>
-    private static double[] Shares(double[] found)
+    internal static double[] Shares(double[] found)
     {
         double largest = found.Max(), sum = found.Sum(each => Math.Exp(each - largest));
         return [.. found.Select(each => Math.Exp(each - largest) / sum)];

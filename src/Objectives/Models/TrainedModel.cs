@@ -68,6 +68,7 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <inheritdoc/>
     public string AddTo(OnnxGraph graph)
     {
+        if (Features.HashBits is not null) throw Core.InputException.At("ONNX", "a model of hashed features", "one whose problem.stream.features lists them: ONNX cannot hash their names");
         string rows = graph.Add("Cast", [OnnxGraph.Features], ("to", OnnxGraph.Double));
         int width = Features.Columns.Count;
         return Units.Aggregate(Scores(Terms), (sum, unit) =>

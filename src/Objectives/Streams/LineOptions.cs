@@ -21,4 +21,19 @@ public sealed record LineOptions(int Features)
 
     /// <summary>Whether a feature that is always 1 is appended.</summary>
     public bool Bias { get; init; }
+
+    /// <summary>Where features are not listed, they are hashed into 2^bits slots; else null.</summary>
+    internal int? HashBits { get; init; }
+
+    /// <summary>The labels of the classes; null where targets are numbers.</summary>
+    internal LiveClasses? Classes { get; init; }
+
+    /// <summary>Whether a line may have an <c>id</c>.</summary>
+    internal bool TakesIds { get; init; }
+
+    /// <summary>The limit of the size of numbers.</summary>
+    internal double LargestNumber { get; init; } = double.MaxValue;
+
+    /// <summary>The weights of one output of the model. That of the bias is the last.</summary>
+    internal int Slots => (HashBits is { } bits ? 1 << bits : Features) + (Bias ? 1 : 0);
 }

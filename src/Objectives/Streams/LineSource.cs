@@ -16,7 +16,9 @@ public abstract class LineSource : IDisposable
     public abstract string Name { get; }
 
     /// <summary>Where the line read last stands.</summary>
-    public string Place => $"{Name}, line {_number}";
+    public string Place => $"{Line}";
+
+    internal LinePlace Line => new(Name, _number);
 
     /// <summary>Whether there will be no further line.</summary>
     public bool IsOver { get; private set; }

@@ -14,13 +14,13 @@ internal sealed class LiveFeatures(LineOptions options)
     /// <summary>Features of a prepared row.</summary>
     public int Count => options.Features + (options.Bias ? 1 : 0);
 
-    /// <summary>Prepares a row in place.</summary>
-    public void Prepare(Span<double> row)
+    /// <summary>Prepares a row in place. Only a row that <paramref name="counts"/> changes the moments.</summary>
+    public void Prepare(Span<double> row, bool counts)
     {
         for (int k = 0; k < options.Features; k++)
         {
             double x = row[k] / options.Scale;
-            row[k] = double.IsNaN(x) ? 0 : options.Standardise ? Standardised(k, x) : x;
+            row[k] = double.IsNaN(x) ? 0 : options.Standardise ? Standardised(k, x, counts) : x;
         }
         if (options.Bias) row[^1] = 1;
     }
@@ -46,11 +46,14 @@ internal sealed class LiveFeatures(LineOptions options)
 
     private double[][] Everything => options.Standardise ? [_count, _mean, _square] : [];
 
-    private double Standardised(int k, double x)
+    private double Standardised(int k, double x, bool counts)
     {
-        double from = x - _mean[k];
-        _mean[k] += from / ++_count[k];
-        _square[k] += from * (x - _mean[k]);
+        if (counts)
+        {
+            double from = x - _mean[k];
+            _mean[k] += from / ++_count[k];
+            _square[k] += from * (x - _mean[k]);
+        }
         return Deviation(k, x) is > 0 and var deviation ? (x - _mean[k]) / deviation : 0;
     }
 

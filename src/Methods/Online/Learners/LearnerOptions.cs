@@ -17,7 +17,7 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
     public Convexity Curvature { get; init; }
 
     /// <summary>X.</summary>
-    [Key("the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file", Word = "kind")]
+    [Key("the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file, and for sea-omd on a live stream", Word = "kind")]
     public Domain Domain { get; init; } = new Ball(1);
 
     /// <summary>M.</summary>
@@ -104,11 +104,14 @@ public abstract record LearnerOptions : MethodOptions, IChecked, IRunsOnNodes
         };
     }
 
+    /// <summary>β of the average.</summary>
+    internal double Decay => Averaging ?? UsualAveraging;
+
     /// <summary>What makes M of past gradients.</summary>
     private protected Online.Optimism Predictor => Optimism switch
     {
         Expectation.LastGradient => Online.Optimism.LastGradient,
-        Expectation.Average => Online.Optimism.Average(Averaging ?? UsualAveraging),
+        Expectation.Average => Online.Optimism.Average(Decay),
         _ => Online.Optimism.None,
     };
 

@@ -9,18 +9,21 @@ internal static partial class PythonJson
     /// <summary>The document, with these words as strings; null where the text is no JSON.</summary>
     public static JsonDocument? TryParse(string text)
     {
-        bool hasWords = text.Contains("NaN", StringComparison.Ordinal) || text.Contains("Infinity", StringComparison.Ordinal);
         try
         {
-            return JsonDocument.Parse(
-                hasWords ? StringOrWord().Replace(text, match => match.Value[0] == '"' ? match.Value : $"\"{match.Value}\"") : text
-            );
+            return JsonDocument.Parse(WithQuotedWords(text));
         }
         catch (JsonException)
         {
             return null;
         }
     }
+
+    /// <summary>The text with these words as strings.</summary>
+    public static string WithQuotedWords(string text) =>
+        text.Contains("NaN", StringComparison.Ordinal) || text.Contains("Infinity", StringComparison.Ordinal)
+            ? StringOrWord().Replace(text, match => match.Value[0] == '"' ? match.Value : $"\"{match.Value}\"")
+            : text;
 
     [GeneratedRegex(
         """
