@@ -1,6 +1,8 @@
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
 using Gossip.Experiments.Outside;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
@@ -23,6 +25,16 @@ internal sealed class ExportRoom : IEndpointModule
         await ClusterExport.Write(visit, status, null, new(folder), stop);
         return folder;
     }
+
+    /// <summary>Offers the present model of a service's first node. That needs no other process.</summary>
+    public void Serve(ServedNodes services) =>
+        Prepare = (scratch, _) =>
+        {
+            if (services.Unavailable is { } why)
+                throw new RunFailedException(why);
+            new RunFolder(scratch).WriteModel(services.Find(node: null).Model());
+            return Task.FromResult(scratch);
+        };
 
     public void Map(IEndpointRouteBuilder routes) => routes.MapGet("/api/export", Download);
 

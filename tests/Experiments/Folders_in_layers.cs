@@ -44,6 +44,7 @@ public partial class Folders_in_layers
             "Engines/Federated/Secure",
             "Engines/Federated",
             "Engines/Online",
+            "Engines/Services",
             "Engines/Peers",
             "Cluster/Wire",
             "Cluster/Connections",
@@ -106,7 +107,7 @@ public partial class Folders_in_layers
     [
         // Entry points hand over to the reader, and to the method's family.
         "Experiment: ExperimentReader MethodProfile",
-        "Setup: FederatedSetup FitSetup GossipSetup OnlineSetup PeerSetup",
+        "Setup: FederatedSetup FitSetup GossipSetup OnlineSetup PeerSetup ServiceSetup",
         // The experiment lists the keys of the features, and the summary lists their results.
         "Experiment: AuditOptions LocalSettings PrivacySettings",
         "Summary: Dispatch OneProcess PrivacyFacts Sparsity",

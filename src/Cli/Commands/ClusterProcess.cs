@@ -62,7 +62,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         ProcessEnd end = _out is null ? Live(signals, progress: null) : Show(progress => Live(signals, progress));
         bool isInterrupted = signals.First is { IsCompletedSuccessfully: true, Result: PosixSignal.SIGINT };
         int code = end.Failure?.Code ?? (isInterrupted ? ExitCode.Interrupted : ExitCode.Done);
-        if (_out is null)
+        // Being stopped is how a service ends.
+        if (_out is null || Experiment.Serves)
             return code;
         return end.Work?.Summary is { } summary ? Conclude(summary, new(_out)) : Unfinished(code);
     }
@@ -100,13 +101,25 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     private ProcessEnd Live(Signals signals, Action<string>? progress)
     {
         _progress = progress;
-        SiteOptions? page = SiteSettings.Of(parsed);
+        SiteOptions? page = Experiment.Serves ? SiteSettings.OrDefault(parsed) : SiteSettings.Of(parsed);
+        using ServiceRoom? service = Experiment.Serves ? new(node.Services) : null;
         using Telemetry? telemetry = _telemetry = page is not null || Telemetry.IsWanted ? new(node.Name, node.Health) : null;
         using MemoryLimit? memory = _memory = MemoryLimit.Watch(Tell);
         using TemporaryPageHost hosted = TemporaryPageHost.Start(
             page,
-            telemetry is null ? [] : [new PageRoom(_board), new HealthRoom(node.Health), telemetry, _download]
+            telemetry is null
+                ? []
+                :
+                [
+                    new PageRoom(_board),
+                    new HealthRoom(node.Health),
+                    telemetry,
+                    _download,
+                    .. service is null ? [] : (IEndpointModule[])[service],
+                ]
         );
+        if (service is not null)
+            _download.Serve(node.Services);
         _pageMetrics = hosted.IsOpen ? telemetry : null;
         _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
         return node.Run(this, signals.Token).GetAwaiter().GetResult();
@@ -117,20 +130,24 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     {
         if (_pageMetrics is not { } telemetry)
             return null;
-        _download.Prepare = async (scratch, stop) =>
-        {
-            ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
-            await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
-            return await ExportRoom.OfCluster(visit, scratch, stop);
-        };
+        if (!Experiment.Serves)
+            _download.Prepare = Export;
         ClusterFeed feed = new(_board, Experiment.Name, $"{Experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
+            OwnTiles = () => ServiceFigureViews.Tiles(node.Services),
         };
         return new ClusterSource(new(options.Visitor($"page {Guid.NewGuid():N}")), [host.Lane], feed, setup.Live?.Graph, _meter)
         {
             Own = () => host.Lane,
         };
+
+        async Task<string> Export(string scratch, CancellationToken stop)
+        {
+            ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
+            await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
+            return await ExportRoom.OfCluster(visit, scratch, stop);
+        }
 
         // The process has its own metrics of time and counts. With a meter, the counts of the cluster stand beside them.
         bool IsNew(string column) => column != "time" && (_meter is not null || !Column.Of(column).IsCount);

@@ -33,7 +33,7 @@ internal static class Execution
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print the summary as one JSON object on standard output, everything else on standard error." };
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, ClusterLaunch? cluster = null)
+    public static int Run(Experiment experiment, string folder, bool resume, bool json, ClusterLaunch? cluster = null, Nodes.Engines.Services.ServedNodes? services = null)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -45,6 +45,7 @@ internal static class Execution
                 Folder = folder,
                 Resume = resume,
                 Compares = true,
+                Services = services,
                 Progress = progress => told(ProgressView.Words(progress)),
                 Planning = told,
                 Notice = view.Note,

@@ -55,6 +55,7 @@ internal static class NodeCommand
             Replicas = NodeOptions.ReplicasOf(parsed, layout),
             Folder = folder,
             IsEndless = folder is null,
+            Checkpoint = NodeOptions.Checkpoint.Of(parsed) ?? UsualCheckpoints(experiment, folder),
             Events = events,
             IsInsecure = parsed.GetValue(NodeOptions.Insecure),
             WithParent = parsed.GetValue(WithParent),
@@ -63,4 +64,8 @@ internal static class NodeCommand
         });
         return new ClusterProcess(parsed, node) { MeasuresError = parsed.GetValue(Measure) }.Run();
     }
+
+    /// <summary>A service saves even where nobody has named a folder. The processes of one machine can share this one.</summary>
+    private static string? UsualCheckpoints(Experiment experiment, string? folder) =>
+        experiment is { Serves: true, Cluster.Checkpoint: null } && folder is null ? Path.Combine("runs", experiment.Name, Experiments.Running.RunFolder.Checkpoints) : null;
 }

@@ -31,6 +31,7 @@ internal static class RunCommand
     public static Command Create()
     {
         Command command = new("run", "Run an experiment and write its numbers, picture and report to a folder.") { File, Execution.Set, Execution.Out, Resume, Threads, Execution.Json };
+        foreach (NodeOption option in SiteSettings.All) command.Add(option.Option);
         command.SetAction(Run);
         return command;
     }
@@ -49,7 +50,10 @@ internal static class RunCommand
         if (LearnerComparison.Read(file, changes) is { } several)
             return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, parsed.GetValue(Execution.Json));
         Experiment experiment = Experiment.Read(file, changes);
-        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json));
+        if (!experiment.Serves && SiteSettings.All.FirstOrDefault(option => parsed.GetValue(option.Option) is not null) is { } unused)
+            throw InputException.At(unused.Option.Name, "a run that serves nothing", "problem.stream.input: http as well; 'gossip dashboard' shows other runs");
+        using ServicePage? page = experiment is { Serves: true, Graph.Specs.Count: 0 } ? new(experiment, SiteSettings.OrDefault(parsed)) : null;
+        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json), services: page?.Services);
     }
 
     private static string[] ThreadsAsChange(string? threads) => Options.Threads(threads) is { } count ? [$"runtime.threads={count}"] : [];

@@ -39,6 +39,9 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     /// <summary>Told what is measured of the whole cluster, by columns: where nobody else measures, how far apart the nodes that were heard are.</summary>
     public Action<IEnumerable<(string Column, double Value)>>? Measured { get; init; }
 
+    /// <summary>The figures that only the process of the page knows.</summary>
+    internal Func<IEnumerable<Tile>> OwnTiles { get; init; } = () => [];
+
     /// <summary>Whether anybody sees the board.</summary>
     internal bool IsWatched => board.IsWatched;
 
@@ -61,7 +64,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             RunStatus status = Status(reports) with { Title = title, Subtitle = subtitle };
             if (_nodes.Count == 0)
             {
-                board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status);
+                board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status with { Tiles = [.. OwnTiles()] });
                 return;
             }
             Draw();
@@ -187,7 +190,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
 
     private List<Tile> Tiles(ClusterSnapshot sight, IReadOnlyList<ProcessReport> reports, double consensus)
     {
-        List<Tile> tiles = [];
+        List<Tile> tiles = [.. OwnTiles()];
         ServerReport? server = Server(reports);
         if (sight.Point is { } point)
         {

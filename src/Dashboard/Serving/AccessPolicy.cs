@@ -48,7 +48,9 @@ internal sealed class AccessPolicy(string? token, bool isLoopback, string host)
             }
         }
         bool changes = !HttpMethods.IsGet(request.Method) && !HttpMethods.IsHead(request.Method);
-        if (changes && !isBearer && request.Headers.Origin != $"{request.Scheme}://{request.Host}")
+        // browsers name an origin whenever they post, so a request without one is a program of this machine
+        bool isProgram = _token is null && request.Headers.Origin.Count == 0 && context.GetEndpoint()?.Metadata.GetMetadata<AllowPrograms>() is not null;
+        if (changes && !isBearer && !isProgram && request.Headers.Origin != $"{request.Scheme}://{request.Host}")
         {
             await Refuse(response, StatusCodes.Status403Forbidden, "changes require a page of this site, or its token").ConfigureAwait(false);
             return;

@@ -21,7 +21,7 @@ namespace Gossip.Dashboard.Serving;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class PageHost : IAsyncDisposable
 {
-    private const int LargestRequest = 8 << 20;
+    internal const int LargestRequest = 8 << 20;
     private readonly WebApplication _app;
 
     private PageHost(WebApplication app, Uri address) => (_app, Address) = (app, address);

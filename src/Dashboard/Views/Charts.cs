@@ -19,7 +19,7 @@ internal static class Charts
     [
         new("Regret", "round", "rounds", false,
             [new("regret", "regret", "error"), new("regret_hindsight", "in hindsight", "consensus"), new("dynamic_regret", "dynamic regret", "suboptimality"), new("bound", "proven bound", "bound")]),
-        new("Loss", "round", "rounds", false, [new("loss", "loss", "error")]),
+        new("Loss", "round", "rounds", false, [new("loss", "loss", "error"), new("recent_loss", "recent loss", "suboptimality")]),
     ];
 
     /// <summary>Those that some of the columns are for.</summary>

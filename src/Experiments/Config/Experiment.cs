@@ -186,6 +186,9 @@ public sealed record Experiment
     /// <summary>Whether the method counts a node by its gradients, and the run corrects that for unequal speeds.</summary>
     internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? Runtime.IsReal) && Profile.CountsGradients;
 
+    /// <summary>Whether the run is a service, which predicts and learns on request until it is stopped.</summary>
+    internal bool Serves => Problem.Stream is { IsServed: true };
+
     /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
     public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Rates.Plan?.Objective != Sdp.RateObjective.Time);
 

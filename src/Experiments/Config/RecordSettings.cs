@@ -47,6 +47,10 @@ public sealed record RecordSettings(
     [Key("for networks: how 'gossip worth' inverts the curvature afterwards; default: the first that a plug-in adds (docs/how-to/worth.md)")]
     public InverseCurvature? Curvature { get; init; }
 
+    /// <summary>The share of a learner's rounds after which its played points are averaged; null keeps the last point.</summary>
+    [Key("the model is the mean of the points that were played after this share of the rounds, which suits independent or shuffled rows; default: the last point", Name = "average-from", Least = 0, Below = 1, For = typeof(LearnerOptions))]
+    public double? AveragePointsFrom { get; init; }
+
     /// <summary>Further times at which a row is recorded, ascending.</summary>
     public IReadOnlyList<double> At => [.. (Further ?? []).Distinct().Order()];
 

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;
@@ -53,6 +54,9 @@ public sealed record SetupOptions
 
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>
     public LineSource? Lines { get; init; }
+
+    /// <summary>Gets the learners of a service; null where nobody could send them requests.</summary>
+    internal ServedNodes? Services { get; init; }
 
     /// <summary>Told what takes long.</summary>
     public Action<string>? Told { get; init; }

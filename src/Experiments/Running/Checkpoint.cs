@@ -33,6 +33,10 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     /// <summary>The newest whole checkpoint of a folder.</summary>
     public static Checkpoint Load(RunFolder folder) => Read(folder, ReadFields);
 
+    /// <summary>Whether a folder has a checkpoint with the very settings of an experiment.</summary>
+    public static bool IsOf(Experiment experiment, RunFolder folder) =>
+        (File.Exists(folder[RunFolder.Checkpoint]) || File.Exists(folder[RunFolder.PreviousCheckpoint])) && Load(folder).Settings.SequenceEqual(SettingsOf(experiment));
+
     /// <summary>Hands what the runtime said then to <paramref name="runtime"/>.</summary>
     public static void Restore(RunFolder folder, Action<BinaryReader> runtime) => Read(folder, from =>
     {

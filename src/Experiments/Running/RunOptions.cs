@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Running;
@@ -21,6 +22,9 @@ public sealed record RunOptions
 
     /// <summary>The lines of a live stream; null where they are what the experiment names.</summary>
     public LineSource? Lines { get; init; }
+
+    /// <summary>Gets the learner of a service; null where nobody could send it requests.</summary>
+    internal ServedNodes? Services { get; init; }
 
     /// <summary>The secret noise of each node, so that a test can give two runs the same; null takes it from the system.</summary>
     internal Func<int, Noise>? SecretNoise { get; init; }

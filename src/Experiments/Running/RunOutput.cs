@@ -147,7 +147,7 @@ internal static class RunOutput
             RunFolder.Coefficients => e.Profile.IsFit || Constraints.Terms.KeyOf(e) is not null,
             RunFolder.Descriptives => e.Profile.IsFit,
             RunFolder.Covariance => e.Method is Methods.Fits.NewtonOptions,
-            RunFolder.Predictions => e.Record.Predictions ?? e.Problem.Stream is { Input: not null },
+            RunFolder.Predictions => e.Record.Predictions ?? e.Problem.Stream is { IsLive: true, IsServed: false },
             RunFolder.ParquetMetrics or RunFolder.TensorBoard => e.Record.Formats?.Any(format => format != "csv") == true,
             RunFolder.PngPlot => e.Record.Pictures?.Contains(Settings.RecordSettings.Png) == true,
             _ => file.StartsWith("plan", StringComparison.Ordinal) && e.Rates.Plan is not null,

@@ -141,12 +141,12 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
         while (true)
         {
             if (Judge() is { } reason) return reason;
-            double next = _agenda.After(run.Time);
+            double next = _agenda.After(Math.Min((1 + run.Spacing) * run.Time, Math.Max(run.Time, Math.BitDecrement(_agenda.End))));
             // saved only here, where every measurement up to now has been taken
             while (run.Time < next && !run.IsOver && !IsSpent)
             {
                 if (stop.IsCancellationRequested) return StopReason.Interrupted;
-                if (run.Time >= saveAt)
+                if (run.Time >= saveAt || run.IsSaveDue)
                 {
                     _save();
                     saveAt = run.Time + every;

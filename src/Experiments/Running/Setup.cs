@@ -1,4 +1,5 @@
 using Gossip.Experiments.Families.Fits;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
@@ -121,6 +122,7 @@ public abstract class Setup : IDisposable
     internal static Setup AsGiven(Experiment experiment, SetupOptions? options) => experiment.Method switch
     {
         _ when experiment.EachModel.Count > 0 => throw Support.SeveralModels.NotHere(experiment),
+        LearnerOptions when experiment.Problem.Stream is { IsServed: true } or { IsHashed: true } => ServiceSetup.Of(experiment, options ?? new()),
         LearnerOptions => OnlineSetup.Of(experiment, options),
         ServerOptions => FederatedSetup.Of(experiment, options),
         Methods.Fits.FitOptions => FitSetup.Of(experiment, options),

@@ -23,8 +23,8 @@ internal static class ExperimentReader
         if (new NetworkDefaults(document).Changes() is [_, ..] defaults)
             return Read(document.With(defaults), path) with { Defaults = defaults };
         Experiment experiment = Bind(document, path);
-        if (AsynchronousDefaults.Of(experiment).ToArray() is [_, ..] ofRealTime)
-            return Read(document.WithDefaults(ofRealTime), path);
+        if (AsynchronousDefaults.Of(experiment).Concat(LiveDefaults.Of(experiment)).ToArray() is [_, ..] dependent)
+            return Read(document.WithDefaults(dependent), path);
         NoteMistakes(experiment);
         foreach (Objection objection in SupportTable.Objections(experiment, Moment.Keys))
             document.Refuse(objection.Key, objection.Expected);

@@ -153,7 +153,7 @@ internal static class LearnerRules
             {
                 Example = Example.Learner("method={ name: sea-omd, domain: all, map: diagonal }", "graph=ring:4"),
                 Check = (e, method) =>
-                    e.Graph.Specs.Count > 0 && method.Map == Distance.Diagonal
+                    e.Graph.Specs.Count > 0 && method.Map == Distance.Diagonal && !e.Problem.Stream!.IsLive
                         ? new("method.map", "euclidean, with a domain: neighbours do not share a box that grows")
                         : null,
             },
@@ -190,8 +190,8 @@ internal static class LearnerRules
                     "problem={ stream: { input: stdin, loss: logistic, features: 2 } }"
                 ),
                 Check = (e, _) =>
-                    e.Graph.Specs.Count > 0 && e.Problem.Stream!.IsLive
-                        ? new("problem.stream.input", "a file or a synthetic stream, divided between the nodes")
+                    e.Graph.Specs.Count > 0 && e.Problem.Stream!.IsLive && !e.Serves
+                        ? new("problem.stream.input", "http, at which each node takes its own rows; or a file or a synthetic stream")
                         {
                             Found = $"'{e.Problem.Stream.Input}' on a graph",
                         }
@@ -203,6 +203,14 @@ internal static class LearnerRules
                 Check = (e, _) =>
                     e.Graph.Specs.Count > 0 && e.Record.Predictions == true
                         ? new("record.predictions", "no predictions: every node has its own") { Found = "'true' on a graph" }
+                        : null,
+            },
+            new Rule<LearnerOptions>("mean-of-points-on-graph", Reason.NotBuilt)
+            {
+                Example = Example.Learner("graph=ring:4", "method.schedule=asynchronous", "record.average-from=0"),
+                Check = (e, _) =>
+                    e.Graph.Specs.Count > 0 && e.Record.AveragePointsFrom is not null
+                        ? new("record.average-from", "no average-from: only a single learner averages its points")
                         : null,
             },
             new Rule<LearnerOptions>("events-of-synchronous-learners", Reason.NoEffect)

@@ -60,9 +60,15 @@ public static class Runner
     private static RunResult RunInVirtualTime(Experiment experiment, RunOptions options)
     {
         RunFolder folder = new(options.Folder);
+        // whoever restarts a service repeats its command
+        if (experiment.Serves && !options.Resume && Checkpoint.IsOf(experiment, folder))
+        {
+            options.Notice?.Invoke($"the service continues from its checkpoint in {options.Folder}; another --out starts anew");
+            options = options with { Resume = true };
+        }
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
         experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
-        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
+        using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Services = options.Services, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
         checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);

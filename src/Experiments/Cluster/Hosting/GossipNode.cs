@@ -4,9 +4,11 @@ using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Vitals;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Programs;
+using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments;
 
@@ -36,7 +38,12 @@ public sealed class GossipNode : IDisposable
     public GossipNode(Experiment experiment, GossipNodeOptions options)
         : this(ProcessPlan.Of(experiment, options), options.Folder is { } folder ? FolderLock.Take(folder) : null) { }
 
-    private GossipNode(ProcessPlan plan, FolderLock? held) => (Plan, _held) = (plan, held);
+    private GossipNode(ProcessPlan plan, FolderLock? held)
+    {
+        (Plan, _held) = (plan, held);
+        if (plan.Experiment.Serves)
+            Health.Unavailable = () => Services.Unavailable;
+    }
 
     /// <summary>The name by which the other members know this one.</summary>
     public string Name => Plan.Name;
@@ -56,7 +63,16 @@ public sealed class GossipNode : IDisposable
     /// <summary>The task of <see cref="RunAsync"/>, also before that is called, as by a hosted service.</summary>
     public Task<TrainingResult> Completion => _completion.Task;
 
+    /// <summary>
+    /// Done when <see cref="Predict"/> and <see cref="Learn"/> can be called, in an experiment with <c>problem.stream.input: http</c>.
+    /// If the run ends before that, it ends as <see cref="Completion"/> does.
+    /// </summary>
+    public Task Serving => field ??= Task.WhenAny(Services.Ready, Completion).Unwrap();
+
     internal ProcessPlan Plan { get; }
+
+    /// <summary>The learners of its nodes, where the run is a service.</summary>
+    internal ServedNodes Services { get; } = new();
 
     /// <summary>What probes report of it.</summary>
     internal Health Health { get; } = new();
@@ -92,6 +108,18 @@ public sealed class GossipNode : IDisposable
         _ = Task.Run(() => Train(stop), CancellationToken.None).ContinueWith(_completion.SetFromTask, TaskScheduler.Default);
         return Completion;
     }
+
+    /// <summary>Predicts a row, as <c>POST /api/predict</c> does. Any number of threads may call it, and it never waits for learning.</summary>
+    /// <param name="row">The features, and an id if a label will follow.</param>
+    /// <exception cref="InputException">The row does not suit the experiment.</exception>
+    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, or has too many open ids.</exception>
+    public Prediction Predict(LiveRow row) => ServiceRequests.Predict(ServiceOf(row), row.ToJson());
+
+    /// <summary>Accepts a label, as <c>POST /api/learn</c> does. The node learns from it within a moment. Any number of threads may call it.</summary>
+    /// <param name="row">The label, with the features or with the id of an earlier prediction.</param>
+    /// <exception cref="InputException">The row does not suit the experiment, or no prediction waits under its id.</exception>
+    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, or too many rows wait.</exception>
+    public void Learn(LiveRow row) => ServiceRequests.Learn(ServiceOf(row), row.ToJson());
 
     /// <summary>Frees the folder of a node that has not run. One that runs begins to leave; <see cref="Completion"/> says when it has.</summary>
     public void Dispose()
@@ -142,7 +170,7 @@ public sealed class GossipNode : IDisposable
             checkpoints = ProcessFiles.CheckpointsOf(Plan);
             ProcessEnd end;
             using (ProcessFiles files = new(Plan, checkpoints, stop))
-                end = await Guarded(Withheld, new ProcessStages(Plan, files, observer, health, stop).Run);
+                end = await Guarded(Withheld, new ProcessStages(Plan, files, observer, health, Services, stop).Run);
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
             if (end.Work?.Summary is { StopReason: not StopReason.Diverged } && Plan.KeptCheckpoints is null)
@@ -165,6 +193,11 @@ public sealed class GossipNode : IDisposable
             Remove(Unpacked);
         }
     }
+
+    private LearnerService ServiceOf(LiveRow row) =>
+        Plan.Experiment.Serves
+            ? Services.Find(row.Node)
+            : throw new InvalidOperationException("only an experiment with problem.stream.input: http predicts and learns on request");
 
     private static T Guarded<T>(string? remedy, Func<T> work) => remedy is null ? work() : Consent.Withheld(remedy, work);
 

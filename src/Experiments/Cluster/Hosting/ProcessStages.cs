@@ -8,6 +8,7 @@ using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Virtual;
@@ -33,8 +34,16 @@ internal sealed record ProcessEnd(HostExit? Failure = null, SiteWork? Work = nul
 /// <param name="files">Its checkpoints and logs.</param>
 /// <param name="observer">Whoever looks on.</param>
 /// <param name="health">The state that its probes report.</param>
+/// <param name="services">Where requests find the learners of a service.</param>
 /// <param name="stop">Makes it leave.</param>
-internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, ProcessObserver observer, Health health, CancellationToken stop)
+internal sealed class ProcessStages(
+    ProcessPlan plan,
+    ProcessFiles files,
+    ProcessObserver observer,
+    Health health,
+    ServedNodes services,
+    CancellationToken stop
+)
 {
     private static readonly TimeSpan s_endPatience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_movePatience = TimeSpan.FromSeconds(60);
@@ -69,6 +78,9 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
             Record = files.Recorder is { } recorder ? recorder.Add : null,
             Traces = observer.Traces,
         };
+        if (files.Checkpoints is { } checkpoints)
+            services.Keep(checkpoints.Folder, _experiment.Cluster.CheckpointEvery);
+        services.Notice = options.Notice;
         for (bool isFirst = true; ; isFirst = false)
         {
             if (options.Layout is { } layout && layout.Replica >= layout.Replicas)
@@ -102,6 +114,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
                 return (new(Work: site.Work), null);
             }
 
+            services.Start(setup.Services);
             options = options with { Site = site?.State };
             CheckpointTransfer? transfer = await Fetch(options, setup);
             host = NeedsHost(setup, site) ? await Start(options, setup, lobby.Host) : lobby.Host!;
@@ -111,6 +124,8 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
                 ClusterClient.TimeFor((long)setup.OwnNodes.Count * DimensionOf(setup)) + (transfer?.Patience ?? TimeSpan.Zero);
             HostExit? exit = await End(host, site, saving);
 
+            if (setup.Services is [var served, ..] && _asked.Folder is { } folder && FailureIn(exit) is null)
+                setup.Model!.Write(new(folder), served.Service.Point());
             if (exit?.Next is { } layout && !stop.IsCancellationRequested)
                 return (new(), options with { Layout = layout, Known = host.Known, Port = host.Address.Port });
             if (FailureIn(exit) is null && site?.Request.Ends != true)
@@ -120,6 +135,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
         finally
         {
             await building.CancelAsync();
+            await services.Stop();
             await Free(built, () => host ?? lobby.Host);
         }
     }
@@ -131,7 +147,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
         return new(plan.Name, options.Notice, observer.Progress)
         {
             Out = _asked.Folder ?? (_asked.WithParent ? Path.Combine(files.Checkpoints!.Folder, plan.Name) : null),
-            Ends = !_asked.IsEndless || _asked.WithParent,
+            Ends = (!_asked.IsEndless || _asked.WithParent) && !_experiment.Serves,
             WithParent = _asked.WithParent,
             Checkpoints = files.Checkpoints,
             Ledger = files.Ledger,
@@ -161,6 +177,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
             Advises = !_asked.WithParent,
             Secret = plan.Security.Secret,
             Sites = site?.Others,
+            Services = services,
             Parsed = isInvited ? new() : null,
             Stop = building,
         };
@@ -228,7 +245,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
         // A parent has printed all notes, but it opens no device.
         foreach (string note in setup.Warnings.Where(note => _experiment.DeviceNotes?.Contains(note) ?? true))
             observer.Tell($"note: {note}");
-        if (site is { Request.Ends: false })
+        if (site is { Request.Ends: false } && !_experiment.Serves)
             observer.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
         if (site is { WasOver: true })
             observer.Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
@@ -286,6 +303,7 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
         Told(end);
         bool moves = end?.Next is not null;
         health.Wait(moves ? "it is switching to other nodes" : "it is leaving");
+        await services.Stop();
         if (study.IsCompleted)
             await Task.Delay(s_linger, _asked.TimeProvider, CancellationToken.None);
         bool withAll = observer.Parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully;

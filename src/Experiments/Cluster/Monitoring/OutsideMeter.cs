@@ -32,7 +32,7 @@ public sealed class OutsideMeter
 
     /// <summary>The same where the data of all nodes are here; null for a cluster of sites, or beside the files of some nodes only.</summary>
     internal static OutsideMeter? Where(Experiment experiment, string digest, SetupOptions options) =>
-        digest == Convert.ToHexStringLower(Cluster.Sites.StudyDigest.Of(experiment)) || LacksData(experiment) ? null : Of(experiment, digest, options);
+        digest == Convert.ToHexStringLower(Cluster.Sites.StudyDigest.Of(experiment)) || experiment.Serves || LacksData(experiment) ? null : Of(experiment, digest, options);
 
     private static bool LacksData(Experiment experiment)
     {

@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Families.Fits;
 using Gossip.Experiments.Families.Graphs;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Families.Peers;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
@@ -16,6 +17,7 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
@@ -68,6 +70,9 @@ public sealed class NodeSetup
 
     /// <summary>The setup of a fit or of peers, which need no host of nodes and stay in the lobby; else null.</summary>
     internal Setup? InLobby { get; }
+
+    /// <summary>The learners of the own nodes, where the run is a service; else empty.</summary>
+    internal IReadOnlyList<SharedService> Services { get; private init; } = [];
 
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
@@ -134,6 +139,7 @@ public sealed class NodeSetup
         return experiment.Method switch
         {
             ServerOptions => OfFederated(experiment, ownOf, options),
+            LearnerOptions when experiment.Serves => OfServices(experiment, ownOf, options),
             LearnerOptions => OfLearners(experiment, ownOf, options),
             Methods.Fits.FitOptions when experiment.EachModel.Count > 0 => new(new ModelsSetup(experiment, options, all => ownOf(all, null))),
             Methods.Fits.FitOptions => new(FitSetup.Of(experiment, options, all => ownOf(all, null))),
@@ -251,6 +257,30 @@ public sealed class NodeSetup
             Digest = digest,
         };
         return new(definition, null, share.Nodes, [.. setup.Warnings, .. RealTimeNotes.Of(experiment)]) { Model = SiteModel.Of(setup, [.. share.Nodes.Select(node => node.Node)]) };
+    }
+
+    private static NodeSetup OfServices(Experiment experiment, OwnOf ownOf, SetupOptions options)
+    {
+        ServedNodes services = options.Services ?? throw ServiceSetup.NotServed(experiment);
+        LearnerGraph graph = LearnerGraph.Of(experiment, options)!;
+        ServiceModel model = new(experiment);
+        SharedService[] own = [.. ownOf(graph.Schedule.Nodes, null).Select(node => services.Resume(model.Service(node, options.Stop)))];
+        RatedGraph rated = graph.Schedule.Graphs[0];
+        LiveRun definition = new()
+        {
+            Graph = rated.Graph,
+            Rate = new EpochRates(experiment, rated, RateValidator.Kappa, double.PositiveInfinity).Of,
+            MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
+            IsAccelerated = false,
+            IsExclusive = true,
+            NewcomersAdopt = true,
+            Method = (_, _) => HiddenIterate.Moved(experiment.Method.Name),
+            Dimension = own[0].Dimension,
+            Seed = experiment.Seed,
+            Digest = ClusterDigest.OfLearners(experiment, graph.Schedule, own[0].Dimension, null, 0),
+        };
+        HostedNode[] nodes = [.. own.Select(shared => new HostedNode(shared.Service.Node, shared, shared.Weights.Start()))];
+        return new(definition, null, nodes, [.. model.Notes, .. graph.Notes]) { Model = SiteModel.Of(experiment, graph, model, own), Services = own };
     }
 
     private static HostedNode[] Hosted(GraphParts parts, StateVectors start) => [.. parts.Own.Select((node, k) => new HostedNode(node, parts.Objectives[k], Rows(start, k)))];

@@ -1,10 +1,12 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Families.Graphs;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
 using Gossip.Objectives;
@@ -46,6 +48,9 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
     /// <summary>The rounds of each learner.</summary>
     public long? Rounds { get; init; }
 
+    /// <summary>Makes the model's numbers of a mean of the nodes' vectors.</summary>
+    public Func<double[], double[]> OfMean { get; init; } = mean => mean;
+
     public FeatureMap? Features => Problem?.Features;
 
     public static SiteModel Of(Experiment experiment, GraphParts parts) =>
@@ -76,6 +81,25 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
             Weights = [.. own.Select(all.Weight)],
             Starts = setup.Point is { } start ? [.. own.Select(_ => start)] : null,
         };
+    }
+
+    public static SiteModel Of(Experiment experiment, LearnerGraph graph, ServiceModel model, IReadOnlyList<SharedService> own)
+    {
+        SharedService any = own[0];
+        int[] nodes = [.. own.Select(shared => shared.Service.Node)];
+        return new(experiment, graph.Schedule.Nodes, nodes, any.Service.Dimension, (folder, x) => folder.WriteModel(model.Of(x)))
+        {
+            Schedule = graph.Schedule,
+            Plans = graph.Plans,
+            OfMean = mean => any.Weights.WeightsOf(mean),
+            Learner = Read,
+        };
+
+        (double[], long, double) Read(NodeReport report)
+        {
+            ServiceFigures figures = own[Array.IndexOf(nodes, report.Node)].Service.Figures;
+            return (any.Weights.WeightsOf(report.Rows), figures.Rows, figures.SummedLoss);
+        }
     }
 
     public static SiteModel Of(OnlineSetup setup, IReadOnlyList<int> own)

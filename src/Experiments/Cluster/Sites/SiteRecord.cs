@@ -32,7 +32,7 @@ internal sealed class SiteRecord : IDisposable
         _site.BeginOutput();
         if (_site.Folder is { } folder)
             _file ??= new(folder[RunFolder.Metrics], Columns, _rows);
-        else if (!_site.Ends)
+        if (!_site.Ends)
             _rows.Clear();
         _rows.Add(row);
         Count++;

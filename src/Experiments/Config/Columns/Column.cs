@@ -30,6 +30,8 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
         new("bound", "proven bound"),
         new("test_loss", "test loss", IsGoal: true),
         new("test_accuracy", "test accuracy", MeasureKind.Quality, true),
+        new("recent_loss", "recent loss"),
+        new("recent_accuracy", "recent accuracy", MeasureKind.Quality),
         new("regret", "regret"),
         new("regret_hindsight", "regret in hindsight"),
         new("regret_min", "regret of the best node"),

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;
 
@@ -17,10 +18,7 @@ internal static class GrowingDefault
         if (
             experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Graph.Specs.Count: 0, Privacy: null }
             || experiment.Reading == ReadingRules.First
-            || experiment.Source.Root.Child("method").Has("domain")
-            || experiment.Source.Root.Child("method").Has("map")
-            || method.Optimism is Expectation.Hint or Expectation.MiddleGradient
-            || method != new SeaOmd { Optimism = method.Optimism, Averaging = method.Averaging }
+            || !LiveDefaults.IsPlain(experiment, method)
         )
             return experiment;
         SeaOmd growing = method with { Domain = new AllSpace(), Map = Distance.Diagonal };

@@ -18,6 +18,7 @@ internal sealed class LearnerRun : Runnable
     private readonly VariationEstimator? _estimator;
     private readonly LiveStream? _live;
     private readonly LiveRegret? _regret;
+    private readonly MeanOfPoints? _mean;
     private PredictionFile? _predictions;
 
     public LearnerRun(OnlineSetup setup)
@@ -30,9 +31,13 @@ internal sealed class LearnerRun : Runnable
             _regret = LiveRegret.Of(_live, setup.Method.Domain, setup.Experiment.Seed);
         }
         _estimator = rows is null || setup.SparesComparators ? null : new(rows);
-        _run = setup.Run(rows is null ? null : loss =>
+        _mean = MeanOfPoints.Of(setup);
+        _live?.Unlabelled = () => Predict(_live, null);
+        _run = setup.Run(rows is null && _mean is null ? null : loss =>
         {
-            if (setup is { WritesPredictions: true, Folder: { } folder }) (_predictions ??= new(folder[RunFolder.Predictions], rows.Loss, _run!.Rounds)).Add(rows, _run!.Learner.Point, loss);
+            _mean?.Add(_run!.Rounds, _run.Learner.Point);
+            if (rows is null) return;
+            Predict(rows, loss);
             _estimator?.Observe(_run!.Learner.Point);
             _regret?.Observe(rows, loss);
         });
@@ -70,7 +75,7 @@ internal sealed class LearnerRun : Runnable
 
     public override double Releases(int node) => _setup.Uses(node, _run.Rounds);
 
-    public override double[] Result => _run.Learner.Point[.._setup.Dimension].ToArray();
+    public override double[] Result => _mean?.Value ?? _run.Learner.Point[.._setup.Dimension].ToArray();
 
     public override void Advance(double until)
     {
@@ -103,6 +108,8 @@ internal sealed class LearnerRun : Runnable
         _estimator?.Save(to);
         _live?.Save(to);
         _regret?.Save(to);
+        _mean?.Save(to);
+        _live?.Classes?.Save(to);
     }
 
     public override void Load(BinaryReader from)
@@ -113,11 +120,14 @@ internal sealed class LearnerRun : Runnable
         if (from.BaseStream.Position == from.BaseStream.Length) return;
         _live?.Load(from);
         _regret?.Load(from);
+        _mean?.Load(from);
+        // earlier releases knew no labels, so only the checksum follows
+        if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes) _live?.Classes?.Load(from, hasRounds: _run.Rounds > 0);
     }
 
     public override void Leave(RunFolder folder)
     {
-        _setup.WriteModel(folder, _run.Learner.Point);
+        _setup.WriteModel(folder, Result);
         if (DomainEdge.Note(_setup, [_run.Learner.Point.ToArray()]) is { } held) _setup.Notice?.Invoke(held);
         if (_setup.Experiment.Record.State != true) return;
         folder.Write(RunFolder.State, text =>
@@ -146,6 +156,7 @@ internal sealed class LearnerRun : Runnable
             PathInequality = double.IsNaN(path) ? null : last["linear_regret"] <= path + Rounding * (1 + Math.Abs(path)),
             RoundsPerSecond = run.EventsPerSecond,
             SkippedLines = _live?.Skips,
+            AveragedModel = _mean?.Value,
         };
     }
 
@@ -153,6 +164,18 @@ internal sealed class LearnerRun : Runnable
     {
         _predictions?.Dispose();
         _run.Dispose();
+    }
+
+    /// <summary>Writes what the learner says of the stream's present row, and answers where somebody listens.</summary>
+    private void Predict(RowStream rows, double? loss)
+    {
+        if (!_setup.WritesPredictions && _live is null) return;
+        double[] scores = new double[rows.Loss.DimensionFor(1)];
+        for (int k = 0; k < scores.Length; k++) scores[k] = InOrder.Dot(rows.Row(0), _run.Learner.Point[(k * rows.Features)..]);
+        Prediction prediction = Prediction.Of(scores, rows.Loss, _live?.Classes);
+        _live?.Answer(prediction, loss);
+        if (_setup is { WritesPredictions: true, Folder: { } folder })
+            (_predictions ??= new(folder[RunFolder.Predictions], rows.Loss, _run.Rounds)).Add(rows.Round, prediction, loss is null ? [] : rows.Target(0), loss);
     }
 
     private double Hindsight() => _setup.Stream switch

@@ -52,9 +52,10 @@ internal sealed class OnlineSetup : Setup
         if (Method is GrowingMethod growing && account is null) Method = growing with { FirstRadii = table?.UnitCoefficients() };
         SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Reading != ReadingRules.First
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
-        Start = StartOf(experiment);
+        ModelStart? model = ModelStart.Of(experiment);
+        Start = StartOf(experiment, model);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
-        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. HalvedLoss.Notes(experiment), .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
+        Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. HalvedLoss.Notes(experiment), .. model?.Notes ?? [], .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
         Fingerprint = FingerprintOf();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
@@ -168,7 +169,7 @@ internal sealed class OnlineSetup : Setup
     }
 
     /// <summary>A run before its first round.</summary>
-    public OnlineRun Run(Action<double>? played) => new(Stream, Method.Start(Stream.Dimension, Start), new(Method.Domain, Stream.Dimension, Comparators))
+    public OnlineRun Run(Action<double>? played) => new(Stream, FirstLearner(), new(Method.Domain, Stream.Dimension, Comparators))
     {
         TellsMiddle = Options.Optimism == Expectation.MiddleGradient,
         Played = played,
@@ -203,8 +204,8 @@ internal sealed class OnlineSetup : Setup
     internal override TrainedModel? LinearModel(ReadOnlySpan<double> x) => OfRows() is var (loss, features) ? TrainedModel.Of(loss, features, x[..Dimension]) : null;
 
     /// <summary>The loss and the features of a stream of rows; null for other streams, and where a rotation has mixed the features.</summary>
-    private (RowsLoss Loss, FeatureMap Features)? OfRows() => Experiment.Problem.Stream is { OfRows: { } loss, FeatureRotation: 0 } settings
-        && (_table?.Features ?? (Stream as LiveStream)?.Map(FeatureMap.Names(loss.Labels, settings.Classes ?? 0))) is { } features ? (loss, features) : null;
+    private (RowsLoss Loss, FeatureMap Features)? OfRows() => Experiment.Problem.Stream is { OfRows: { } loss, FeatureRotation: 0 }
+        && (_table?.Features ?? (Stream is LiveStream live ? live.Map(live.Classes?.Names ?? []) : null)) is { } features ? (loss, features) : null;
 
     /// <inheritdoc/>
     internal override RunDescription Description => new OnlineDescription(this);
@@ -236,6 +237,11 @@ internal sealed class OnlineSetup : Setup
         base.Dispose();
     }
 
+    /// <summary>Nobody knows the sizes of live features in advance, so a box that grows follows them. Noise would hide no row from that.</summary>
+    private IOnlineLearner FirstLearner() => Stream is LiveStream live && Method is GrowingMethod && Account is null
+        ? new LiveRowLearner(new(live.Loss, Experiment.Problem.Stream!.OfRows!.Labels, live.Features, hasBias: false, Options, Start), live)
+        : Method.Start(Stream.Dimension, Start);
+
     /// <summary>How often a node has used its most used row after so many rounds.</summary>
     public double Uses(int node, long rounds) => RowsOf(Stream, node).Uses(rounds);
 
@@ -243,7 +249,7 @@ internal sealed class OnlineSetup : Setup
 
     private static LossStream StreamOf(Experiment experiment, StreamSettings s, TableReader? table, ObjectiveProgram? program, LearnerGraph? graph, SetupOptions options)
     {
-        if (s.IsLive) return Live(experiment, s, options.Lines ?? LinesOf(s));
+        if (s.IsLive) return Live(experiment, options);
         long rounds = experiment.Stop.Rounds ?? UsualRounds;
         if (program is not null) return graph is null ? program.Stream(0, rounds) : new JointStream([.. Enumerable.Range(0, graph.Schedule.Nodes).Select(i => program.Stream(i, rounds))]) { IsMeasured = options.ComparesLater ? experiment.Record.ComparatorFile is not null : experiment.Record.ComparedWith is not null };
         if (graph is null) return table is null ? Synthetic(experiment, s) : Rows(experiment, s, table, table.Table);
@@ -288,18 +294,10 @@ internal sealed class OnlineSetup : Setup
     internal static LineSource LinesOf(StreamSettings s) =>
         StreamSettings.PortOf(s.Input!) is { } port ? new SocketLines(port) : new TextLines("standard input", InputFile.OpenText(Console.OpenStandardInput(), "standard input"));
 
-    private static LiveStream Live(Experiment experiment, StreamSettings s, LineSource lines)
+    private static LiveStream Live(Experiment experiment, SetupOptions options)
     {
-        ProblemSettings problem = experiment.Problem;
-        return new(lines, HalvedLoss.Of(experiment, s.OfRows!.OfRow(s.Classes ?? 0)), new(s.Features)
-        {
-            Names = s.Names,
-            Skips = s.OnInvalidLine == "skip",
-            TakesHints = experiment.Method is LearnerOptions { Optimism: Expectation.Hint },
-            Scale = problem.Scale,
-            Standardise = problem.Standardise,
-            Bias = problem.Bias,
-        });
+        LineOptions lines = LiveLines.OptionsOf(experiment, ModelStart.Of(experiment));
+        return new(options.Lines ?? LinesOf(experiment.Problem.Stream!), HalvedLoss.Of(experiment, LiveLines.LossOf(experiment, lines)), lines);
     }
 
     private static LossStream Synthetic(Experiment experiment, StreamSettings s, int node = 0, int nodes = 1)
@@ -324,12 +322,12 @@ internal sealed class OnlineSetup : Setup
         Heterogeneity = s.Heterogeneity,
     });
 
-    private double[] StartOf(Experiment experiment)
+    private double[] StartOf(Experiment experiment, ModelStart? model)
     {
         bool isUsual = experiment.Start.From == StartSettings.Auto;
         if (isUsual && _program is null || experiment.Start.From == StartSettings.Origin) return [];
         int d = Stream.Dimension;
-        double[] start = isUsual ? _program!.Start : StartingPoints.Of(experiment, d), padded = new double[Padding.Of(d)];
+        double[] start = isUsual ? _program!.Start : model?.For(OfRows()?.Features) ?? StartingPoints.Of(experiment, d), padded = new double[Padding.Of(d)];
         start.CopyTo(padded, 0);
         double outside = Method.Domain.Violation(padded, d);
         return outside <= 1e-9 ? padded

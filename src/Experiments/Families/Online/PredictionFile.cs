@@ -20,13 +20,11 @@ internal sealed class PredictionFile : IDisposable
         if (isNew) _text.WriteLine($"round,{Heads("prediction", loss.Outputs)},{Heads("target", loss.Outputs)},loss");
     }
 
-    /// <summary>Writes the round that is being played, and answers where somebody listens.</summary>
-    public void Add(RowStream stream, ReadOnlySpan<double> x, double loss)
+    /// <summary>Writes a row of a round. A line without a label has neither targets nor a loss, and the number of the round before it.</summary>
+    public void Add(long round, Prediction prediction, ReadOnlySpan<double> targets, double? loss)
     {
-        double[] said = new double[stream.Loss.Outputs];
-        for (int k = 0; k < said.Length; k++) said[k] = stream.Loss.Predict(x, stream.Row(0), k);
-        _text.WriteLine(string.Join(',', ((double[])[stream.Round, .. said, .. stream.Target(0), loss]).Select(each => each.ToString(CultureInfo.InvariantCulture))));
-        if (stream is LiveStream live) live.Answer(said, loss);
+        string cells = string.Join(',', ((double[])[round, .. prediction.Values, .. targets]).Select(each => each.ToString(CultureInfo.InvariantCulture)));
+        _text.WriteLine(loss is { } paid ? $"{cells},{paid.ToString(CultureInfo.InvariantCulture)}" : cells + new string(',', prediction.Values.Count + 1));
     }
 
     public void Flush() => _text.Flush();

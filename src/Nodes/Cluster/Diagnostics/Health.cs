@@ -18,6 +18,9 @@ public sealed class Health : IDisposable
     /// <summary>The pulse of the process in real time that runs; null where none does.</summary>
     public StatusSampler? Pulse => Volatile.Read(ref _pulse);
 
+    /// <summary>Says why a process that serves predictions cannot, or null. Such a process is ready without the others.</summary>
+    internal Func<string?>? Unavailable { get; set; }
+
     /// <summary>The process has no host at present, and this is why.</summary>
     public void Wait(string why)
     {
@@ -56,6 +59,7 @@ public sealed class Health : IDisposable
     /// <summary>Whether it has joined, has its share of the nodes, is in its epoch, and is not cut off from the majority.</summary>
     public HealthCheckResult Ready()
     {
+        if (Unavailable is not null) return Of(Unavailable() is { } why ? [why] : []);
         if (Pulse is not { } pulse) return Of(_phase.Length > 0 ? [_phase] : []);
         return Of([.. Faults(pulse), .. Lacks(pulse)]);
     }

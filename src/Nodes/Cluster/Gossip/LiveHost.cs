@@ -39,7 +39,7 @@ public sealed class LiveHost : ProcessHost
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         Units.Delays = alone.Kernel.Method.Delays;
-        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient };
+        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient, IsExclusive = definition.IsExclusive };
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
         Units.Window = _window = new(Clock, _nodes, Post);
         Clocks.Looked = next => _window.Look(next, Units.Asked);

@@ -473,7 +473,7 @@ internal sealed unsafe class LiveNode : IDisposable
     /// <summary>Begins exchanges for ticks that wait, as far as there is room.</summary>
     private void OfferWaiting(double time, double now)
     {
-        (Link? next, OldestOpen) = OfferTurns.Of(_links.Values);
+        (Link? next, OldestOpen) = OfferTurns.Of(_links.Values, _options.IsExclusive);
         if (next is null) return;
         (next.Backlog, next.Sequence, next.IsInFlight, next.SentAt, next.Resends) = (next.Backlog - 1, next.Sequence + 1, true, now, 0);
         Offer(next, time, now);
@@ -496,7 +496,9 @@ internal sealed unsafe class LiveNode : IDisposable
             _post.Send(Header(EdgeMessageKind.Answer, link, link.EpochOfW), link.Coded?.Sent ?? Vector(link.W));
             return;
         }
-        if (offer.Era != Era || offer.Epoch != Epoch.Id || !WantsExchanges)
+        // offers go to higher numbers only, so nodes that refuse each other cannot form a circle
+        bool isBusy = _options.IsExclusive && _links.Values.Any(own => own.IsInFlight);
+        if (offer.Era != Era || offer.Epoch != Epoch.Id || !WantsExchanges || isBusy)
         {
             _post.Send(Header(EdgeMessageKind.Refuse, link, Epoch.Id) with { Sequence = offer.Sequence }, []);
             return;

@@ -8,4 +8,7 @@ internal sealed record LiveOptions(double FirstRoundTrip = 0.02, double LeastDea
 {
     /// <summary>The units of time after which a gradient is overdue. Between two gradients, rows flow for twice as long at most.</summary>
     public double LongestGradient { get; init; } = double.PositiveInfinity;
+
+    /// <summary>Whether a node takes part in one exchange at a time. Its rows then always are means of rows, and never overshoot.</summary>
+    public bool IsExclusive { get; init; }
 }

@@ -15,7 +15,7 @@ internal static class OfferTurns
     public static (double Time, int Peer) NoneOpen => (double.PositiveInfinity, 0);
 
     /// <summary>Of the links with a waiting tick, the one that has offered longest ago, if there is room; and the oldest open exchange.</summary>
-    public static (Link? Next, (double Time, int Peer) OldestOpen) Of(Dictionary<int, Link>.ValueCollection links)
+    public static (Link? Next, (double Time, int Peer) OldestOpen) Of(Dictionary<int, Link>.ValueCollection links, bool isExclusive)
     {
         (Link? next, int offers, (double Time, int Peer) oldest) = (null, 0, NoneOpen);
         foreach (Link link in links)
@@ -23,7 +23,10 @@ internal static class OfferTurns
             if (link.OpenSince < oldest.Time)
                 oldest = (link.OpenSince, link.Peer);
             if (link.IsInFlight)
-                offers += link.Resends == 0 ? 1 : 0;
+                offers +=
+                    isExclusive ? MostOffers
+                    : link.Resends == 0 ? 1
+                    : 0;
             else if (link.Backlog > 0 && (next is null || link.SentAt < next.SentAt))
                 next = link;
         }

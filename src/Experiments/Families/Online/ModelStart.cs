@@ -1,0 +1,120 @@
+using System.Globalization;
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Objectives;
+using Gossip.Objectives.Models;
+
+namespace Gossip.Experiments.Families.Online;
+
+/// <summary>The <c>model.json</c> that a learner starts from. Its coefficients are in the units of the rows, and are found by their names.</summary>
+internal sealed class ModelStart
+{
+    private readonly Experiment _experiment;
+    private readonly TrainedModel _model;
+
+    private ModelStart(Experiment experiment, TrainedModel model) => (_experiment, _model) = (experiment, model);
+
+    /// <summary>The labels of its classes; null where it has none.</summary>
+    public IReadOnlyList<string>? Classes => _model.Features.Classes is [_, ..] classes ? classes : null;
+
+    public int? HashBits => _model.Features.HashBits;
+
+    /// <summary>What the user should know, a sentence each.</summary>
+    public IEnumerable<string> Notes =>
+        _experiment.Problem.Stream!.IsLive && _model.Features.Fills.Count > 0
+            ?
+            [
+                $"a feature that a line leaves out counts as 0, where the model of start.from filled the gaps of {WordList.Of([.. _model.Features.Fills.Keys])}",
+            ]
+            : [];
+
+    /// <summary>The model that an experiment names; null where its start is no model.</summary>
+    /// <exception cref="InputException">The file holds no linear model of the stream's loss.</exception>
+    public static ModelStart? Of(Experiment experiment)
+    {
+        string path = experiment.Locate(experiment.Start.From);
+        if (!path.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
+            return null;
+        string? loss = experiment.Problem.Stream!.OfRows?.Name;
+        if (loss is null || ModelFile.ReadNetwork(path) is not null)
+            throw Refusal(experiment, loss is null ? "a model for a stream without rows" : "a network", "a linear model of rows");
+        TrainedModel model = ModelFile.Read(path);
+        if (model.Loss.Name != loss)
+            throw Refusal(experiment, $"a model of the loss {model.Loss.Name}", $"one of {loss}");
+        if (model.Features.Matrix is not null || model.Units.Count > 0)
+            throw Refusal(experiment, "a model with a formula or gates", "one whose features are the columns themselves");
+        if (experiment.Problem is { Stream.IsLive: true, Standardise: true })
+            throw Refusal(experiment, "a model beside problem.standardise", "one of the two: the units of live lines would keep changing");
+        return new(experiment, model);
+    }
+
+    /// <summary>The weights with which a learner of these features predicts as the model does, output after output.</summary>
+    /// <exception cref="InputException">The learner lacks a feature, a class or the intercept of the model.</exception>
+    public double[] For(FeatureMap? features)
+    {
+        if (features is null)
+            throw Refusal(_experiment, "a model beside rotated features", "one of the two");
+        int[] slots = [.. _model.Features.Columns.Select((name, k) => SlotOf(name, k, features))];
+        int width = (features.HashBits is { } bits ? 1 << bits : features.Columns.Count) + (features.HasBias ? 1 : 0);
+        IReadOnlyList<LinearOutput> terms = TermsFor(features.Classes);
+        double[] x = new double[terms.Count * width];
+        foreach ((int output, LinearOutput term) in terms.Index())
+        {
+            double intercept = term.Intercept;
+            foreach ((int slot, double coefficient) in slots.Zip(term.Coefficients))
+            {
+                (double shift, double factor) = features.HashBits is null ? (features.Shifts[slot], features.Factors[slot]) : (0, 1);
+                x[output * width + slot] += factor == 0 ? 0 : coefficient / factor;
+                intercept += coefficient * shift;
+            }
+            if (features.HasBias)
+                x[(output + 1) * width - 1] = intercept;
+            else if (intercept != 0)
+                throw Refusal(_experiment, "a model with an intercept", "problem.bias: true as well");
+        }
+        return x;
+    }
+
+    private IReadOnlyList<LinearOutput> TermsFor(IReadOnlyList<string> classes)
+    {
+        IReadOnlyList<string> own = _model.Features.Classes;
+        if (_model.Loss.Labels == Labels.Vectors && _experiment.Problem.Stream is { IsLive: true, OfRows: { } loss })
+            return loss.OfRow(0).Outputs == _model.Terms.Count
+                ? _model.Terms
+                : throw Refusal(
+                    _experiment,
+                    $"a model of {_model.Terms.Count} targets",
+                    $"problem.stream.outputs: {_model.Terms.Count} as well"
+                );
+        return own.SequenceEqual(classes) || (own is ["-1", "1"] && classes is ["0", "1"])
+            ? _model.Terms
+            : throw Refusal(_experiment, $"a model of the classes {WordList.Of(own)}", $"one of {WordList.Of(classes)}, in this order");
+    }
+
+    private int SlotOf(string name, int place, FeatureMap features)
+    {
+        if (HashBits is { } own)
+            return own == features.HashBits
+                ? int.Parse(name, CultureInfo.InvariantCulture)
+                : throw Refusal(
+                    _experiment,
+                    $"a model of features that are hashed with {own} bits",
+                    "a live stream with the same hash-bits, and no list of features"
+                );
+        if (features.HashBits is { } bits)
+            return FeatureHash.Slot(name, bits);
+        if (features.Columns is NumberedNames && features.Columns.Count == _model.Features.Columns.Count)
+            return place;
+        int slot = Array.IndexOf([.. features.Columns], name);
+        return slot >= 0
+            ? slot
+            : throw Refusal(
+                _experiment,
+                $"a model with the feature '{name}'",
+                $"only features of the stream: {WordList.Of(features.Columns)}"
+            );
+    }
+
+    private static InputException Refusal(Experiment experiment, string found, string expected) =>
+        InputException.At($"{experiment.Source.Root.Place("start")}: {experiment.Start.From}", found, expected);
+}

@@ -1,0 +1,41 @@
+using Gossip.Experiments.Yaml;
+using Gossip.Methods.Online;
+
+namespace Gossip.Experiments.Support;
+
+/// <summary>
+/// The defaults of <c>sea-omd</c> on a live stream. Nobody knows the constants of rows that have yet to come, so its box grows. On a graph,
+/// a service gossips about ten times a second, since its clocks have no gradients to wait for.
+/// </summary>
+internal static class LiveDefaults
+{
+    private const double SecondsPerUnit = 0.1;
+
+    /// <summary>The keys that the experiment's file leaves open.</summary>
+    public static IEnumerable<Change> Of(Experiment experiment)
+    {
+        if (experiment is not { Method: SeaOmd method, Problem.Stream.IsLive: true, Privacy: null })
+            yield break;
+        Document file = experiment.Source;
+        if (IsPlain(experiment, method with { Pace = null, Mixing = null, Deviation = null }))
+        {
+            yield return file.Default("method.domain", "all");
+            yield return file.Default("method.map", "diagonal");
+        }
+        if (!experiment.Serves)
+            yield break;
+        if (!file.Has("record.state"))
+            yield return file.Default("record.state", "false");
+        if (experiment.Graph.Specs.Count > 0 && !file.Root.Child("method").Has("schedule"))
+            yield return file.Default("method.schedule", "asynchronous");
+        if (experiment.Graph.Specs.Count > 0 && !file.Has("cluster.min-time-scale"))
+            yield return file.Default("cluster.min-time-scale", SecondsPerUnit);
+    }
+
+    /// <summary>Whether the file says nothing of the method's domain or steps.</summary>
+    public static bool IsPlain(Experiment experiment, SeaOmd method) =>
+        !experiment.Source.Root.Child("method").Has("domain")
+        && !experiment.Source.Root.Child("method").Has("map")
+        && method.Optimism is not (Expectation.Hint or Expectation.MiddleGradient)
+        && method == new SeaOmd { Optimism = method.Optimism, Averaging = method.Averaging };
+}

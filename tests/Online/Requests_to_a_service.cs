@@ -1,0 +1,230 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json.Nodes;
+using Gossip.Methods.Online;
+using Gossip.Nodes.Engines.Services;
+using Gossip.Objectives;
+using Gossip.Objectives.Streams;
+
+namespace Gossip.Online.Tests;
+
+/// <summary>Bodies of lines, and what a service answers to them.</summary>
+public sealed class Requests_to_a_service
+{
+    private const string Row = """{"x": {"age": 40, "job": "cook"}""";
+
+    private readonly Wall _wall = new();
+    private readonly List<string> _told = [];
+
+    [Fact]
+    public void Record_the_loss_of_the_prediction_that_was_served()
+    {
+        LearnerService service = Service();
+        Predict(service, Row + """, "id": 7}""")[0]["prediction"]!.GetValue<double>().ShouldBe(0.5);
+        Learn(service, [.. Enumerable.Repeat(Row + """, "y": 1}""", 100)]);
+        service.LearnWaiting();
+        double before = service.Figures.SummedLoss;
+        Learn(service, """{"id": "7", "y": 1}""")[0]["accepted"]!.GetValue<bool>().ShouldBeTrue();
+        service.LearnWaiting();
+        (service.Figures.SummedLoss - before).ShouldBe(Math.Log(2), 1e-12);
+        ErrorOf(Learn(service, """{"id": 7, "y": 1}""")[0]).ShouldContain("the id '7', which is not open at node 3");
+        Learn(service, Row + """, "id": 7, "y": 1}""")[0]["accepted"].ShouldNotBeNull();
+    }
+
+    [Theory]
+    [InlineData("age,job", "found 'age,job', expected {\"x\"")]
+    [InlineData("""{"x": {"a": 1}, "y": 1} {}""", "expected {\"x\"")]
+    [InlineData("""{"x": 3, "y": 1}""", "expected {\"x\"")]
+    [InlineData("""{"x": {"a": "\ud800"}, "y": 1}""", "expected {\"x\"")]
+    [InlineData("""{"x": {"a": 1}}""", "found no y")]
+    [InlineData("""{"y": 1}""", "found neither x nor id")]
+    [InlineData("""{"x": {"a": {"b": 1}}, "y": 1}""", """found {"b": 1} in a, expected a finite number""")]
+    [InlineData("""{"x": {"a": [1]}, "y": 1}""", "found 1 in a, expected a list of texts")]
+    [InlineData("""{"x": {"a": Infinity}, "y": 1}""", "in a, expected a finite number")]
+    [InlineData("""{"x": {"a": 1e31}, "y": 1}""", "found 1e31 in a, expected a number within")]
+    [InlineData("""{"x": {"a": 1}, "y": 2}""", "found y 2, expected 0 or 1")]
+    [InlineData("""{"x": {"a": 1}, "y": "spam"}""", "problem.stream.labels")]
+    [InlineData("""{"x": {"a": 1}, "y": 1, "weight": -1}""", "found weight -1")]
+    [InlineData("""{"id": [1], "y": 1}""", "found [1] in id")]
+    public void Answer_a_bad_line_with_its_mistake_and_take_the_others(string line, string expected)
+    {
+        LearnerService service = Service();
+        JsonNode[] answers = Learn(service, Row + """, "y": 1}""", " \r", line, """{"x": {"a": NaN, "tags": ["p", "q"]}, "y": false}""");
+        answers.Select(answer => answer["accepted"] is not null).ShouldBe([true, false, true]);
+        ErrorOf(answers[1]).ShouldStartWith("the request, line 3: ");
+        ErrorOf(answers[1]).ShouldContain(expected);
+        service.Figures.WaitingRows.ShouldBe(2);
+    }
+
+    [Fact]
+    public void Name_the_classes_as_their_texts_come_and_keep_all_over_a_restart()
+    {
+        LearnerService service = Service();
+        Predict(service, """{"x": {"word": "cash"}, "id": "late"}""");
+        string[] pair = ["""{"x": {"word": "cash"}, "y": "spam"}""", """{"x": {"word": "lunch"}, "y": "h\u00e4m"}"""];
+        Learn(service, [.. Enumerable.Repeat(pair, 50).SelectMany(lines => lines)]);
+        using MemoryStream saved = new();
+        service.Save(new(saved));
+        saved.Position = 0;
+        LearnerService again = Service();
+        again.Load(new(saved));
+
+        JsonNode answer = Predict(again, """{"x": {"word": "lunch"}}""")[0];
+        answer.ToJsonString().ShouldBe(Predict(service, """{"x": {"word": "lunch"}}""")[0].ToJsonString());
+        answer["prediction"]!.GetValue<string>().ShouldBe("häm");
+        answer["probabilities"]!["spam"]!.GetValue<double>().ShouldBeLessThan(0.1);
+        again.Figures.Rows.ShouldBe(100);
+        JsonNode[] answers = Learn(
+            again,
+            """{"id": "late", "y": "eggs"}""",
+            """{"id": "late", "y": 1}""",
+            """{"id": "late", "y": "spam"}"""
+        );
+        answers[..2].ShouldAllBe(each => ErrorOf(each).EndsWith("expected one of the labels spam, häm"));
+        answers[2]["accepted"].ShouldNotBeNull();
+    }
+
+    [Fact]
+    public void Are_refused_whole_beyond_the_limits()
+    {
+        LearnerService service = Service();
+        string[] most = [.. Enumerable.Repeat("""{"x": [1], "y": 1}""", ServiceLimits.WaitingRows)];
+        Should.Throw<ServiceRefusal>(() => Learn(service, [.. most, most[0]])).Kind.ShouldBe(RefusalKind.TooLarge);
+        Learn(service, most[1..]);
+        Should.Throw<ServiceRefusal>(() => Learn(service, most[..2])).Kind.ShouldBe(RefusalKind.Full);
+        service.LearnWaiting();
+        service.Figures.Rows.ShouldBe(most.Length - 1);
+
+        Predict(service, WithId("a"), WithId("b"));
+        Should.Throw<ServiceRefusal>(() => Predict(service, WithId("c"), WithId("d"))).Kind.ShouldBe(RefusalKind.Full);
+        Predict(service, WithId("a"), WithId("c"), Row + "}").Length.ShouldBe(3);
+        (service.Figures.OpenIds, service.Figures.RefusedLines).ShouldBe((3, 4));
+
+        service.Close();
+        Should.Throw<ServiceRefusal>(() => Learn(service, most[0])).Kind.ShouldBe(RefusalKind.Unavailable);
+        Predict(service, Row + "}").Length.ShouldBe(1);
+    }
+
+    [Fact]
+    public void Forget_an_id_after_its_lifetime_and_say_so()
+    {
+        LearnerService service = Service();
+        Predict(service, WithId("old"));
+        _wall.Now += TimeSpan.FromSeconds(40);
+        Predict(service, WithId("young"));
+        _wall.Now += TimeSpan.FromSeconds(40);
+        service.LearnWaiting();
+        (service.Figures.OpenIds, service.Figures.ExpiredIds).ShouldBe((1, 1));
+        _told.ShouldHaveSingleItem().ShouldContain("id-lifetime");
+        Learn(service, """{"id": "old", "y": 1}""", """{"id": "young", "y": 1}""")
+            .Select(each => each["error"] is null)
+            .ShouldBe([false, true]);
+    }
+
+    [Fact]
+    public async Task Are_answered_while_the_learner_is_busy()
+    {
+        using HeldLoss loss = new();
+        LearnerService service = Service(loss);
+        Learn(service, Row + """, "y": 1}""");
+        Task learning = Task.Run(service.LearnWaiting, TestContext.Current.CancellationToken);
+        loss.Entered.Wait(TestContext.Current.CancellationToken);
+        Predict(service, WithId("a"))[0]["prediction"].ShouldNotBeNull();
+        Learn(service, """{"id": "a", "y": 0}""")[0]["accepted"].ShouldNotBeNull();
+        loss.Released.Set();
+        await learning;
+    }
+
+    private static string WithId(string id) => Row + $$""", "id": "{{id}}"}""";
+
+    private static string ErrorOf(JsonNode answer) => answer["error"]!.GetValue<string>();
+
+    private static JsonNode[] Predict(LearnerService service, params string[] lines)
+    {
+        ArrayBufferWriter<byte> answers = new();
+        ServiceRequests.Predict(service, Encoding.UTF8.GetBytes(string.Join('\n', lines)), answers);
+        return Lines(answers);
+    }
+
+    private static JsonNode[] Learn(LearnerService service, params string[] lines)
+    {
+        ArrayBufferWriter<byte> answers = new();
+        ServiceRequests.Learn(service, Encoding.UTF8.GetBytes(string.Join('\n', lines)), answers);
+        return Lines(answers);
+    }
+
+    private static JsonNode[] Lines(ArrayBufferWriter<byte> answers) =>
+        [.. Encoding.UTF8.GetString(answers.WrittenSpan).Split('\n')[..^1].Select(line => JsonNode.Parse(line)!)];
+
+    private LearnerService Service(RowLoss? loss = null)
+    {
+        loss ??= new LogisticRowLoss();
+        LineOptions lines = new(0)
+        {
+            HashBits = 10,
+            Bias = true,
+            TakesIds = true,
+            LargestNumber = SparseLearner.LargestNumber,
+            Classes = new(Labels.Signs, 2, null, takesNew: true),
+        };
+        SparseLearner learner = new(loss, Labels.Signs, lines.Slots, hasBias: true, new SeaOmd(), []);
+        LearnerService service = new(3, learner, loss, lines, new(OpenIds: 3, TimeSpan.FromMinutes(1), _wall))
+        {
+            Kind = "a test",
+            ModelOf = _ => throw new NotSupportedException(),
+        };
+        service.Reader.Notice = _told.Add;
+        return service;
+    }
+
+    private sealed class Wall : TimeProvider
+    {
+        public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch;
+
+        public override DateTimeOffset GetUtcNow() => Now;
+    }
+
+    /// <summary>The logistic loss, whose gradient lasts until the test lets it end.</summary>
+    private sealed class HeldLoss : RowLoss, IDisposable
+    {
+        private readonly LogisticRowLoss _loss = new();
+
+        public ManualResetEventSlim Entered { get; } = new();
+
+        public ManualResetEventSlim Released { get; } = new();
+
+        public override double AddGradient(
+            ReadOnlySpan<double> x,
+            ReadOnlySpan<double> a,
+            ReadOnlySpan<double> y,
+            double factor,
+            Span<double> gradient
+        )
+        {
+            Entered.Set();
+            Released.Wait();
+            return _loss.AddGradient(x, a, y, factor, gradient);
+        }
+
+        public override double Value(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y) => _loss.Value(x, a, y);
+
+        public override double Predict(ReadOnlySpan<double> x, ReadOnlySpan<double> a, int output) => _loss.Predict(x, a, output);
+
+        public override double? Target(double given) => _loss.Target(given);
+
+        public override void Curvature(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y, Span<double> to) =>
+            throw new NotSupportedException();
+
+        public override double Smoothness(double square) => throw new NotSupportedException();
+
+        public override double GradientBound(double size, double y, double reach) => throw new NotSupportedException();
+
+        public override double ExpConcavity(double size, double largestTarget, double reach) => throw new NotSupportedException();
+
+        public void Dispose()
+        {
+            Entered.Dispose();
+            Released.Dispose();
+        }
+    }
+}
