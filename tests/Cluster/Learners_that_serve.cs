@@ -42,7 +42,7 @@ public sealed class Learners_that_serve : IDisposable
         await TarFile.ExtractToDirectoryAsync(await s_http.GetStreamAsync(Address(first, "export"), Never), _lab.Folder, true, Never);
         _lab.Write("half.csv", "a,y\n0.5,2\n");
         _lab.Start("score", "model.json", "half.csv", "--out", "half-out.csv").Code().ShouldBe(0);
-        File.ReadAllLines(_lab["half-out.csv"])[1].ShouldContain(served.ToString(CultureInfo.InvariantCulture)[..10]);
+        Number(File.ReadAllLines(_lab["half-out.csv"])[1].Split(',')[0]).ShouldBe(served, 1e-12);
 
         await SavedAfterNow("out/checkpoint.bin", first);
         first.Signal(Running.Kill);
@@ -123,7 +123,7 @@ public sealed class Learners_that_serve : IDisposable
     {
         string script = Path.Combine(Repository.Root, "examples/service/shops.py");
         string gossip = Path.Combine(AppContext.BaseDirectory, "gossip");
-        using Running example = Running.Of(Python.With(), script, "--gossip", gossip, "--port", "23700");
+        using Running example = Running.Of(Python.With("json"), script, "--gossip", gossip, "--port", "23700");
         example.Code(300).ShouldBe(0, example.Said);
         double[][] table =
         [

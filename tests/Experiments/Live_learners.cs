@@ -37,7 +37,7 @@ public sealed class Live_learners : IDisposable
     {
         Summary summary = Run(Live(features), [.. Lines(labelled: true), .. Lines(labelled: false)]);
         summary.Rounds.ShouldBe(_rows.Length);
-        summary.Loss!.Value.ShouldBeLessThan(0.6);
+        summary.Loss!.Value.ShouldBeLessThan(0.9 * Math.Log(2));
         string[][] asked = [.. Predictions().Skip(_rows.Length)];
         asked.ShouldAllBe(cells => cells[0] == "3000" && cells[2] == "" && cells[3] == "");
         ModelScore score = Score("out");

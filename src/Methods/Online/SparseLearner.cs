@@ -241,9 +241,9 @@ internal sealed class SparseLearner
         double share = C / Math.Sqrt(w.Largest + w.Deviation);
         w.Cover();
         w.Hidden -= share * w.Radius * g;
+        w.Cover();
         w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
         _played[k] = w.Hidden - share * w.Radius * w.Hint;
-        w.Cover();
     }
 
     private static bool IsNegligible(double value) => Math.Abs(value) < 1 / LargestNumber;

@@ -124,8 +124,11 @@ internal sealed class ProcessStages(
                 ClusterClient.TimeFor((long)setup.OwnNodes.Count * DimensionOf(setup)) + (transfer?.Patience ?? TimeSpan.Zero);
             HostExit? exit = await End(host, site, saving);
 
-            if (setup.Services is [var served, ..] && _asked.Folder is { } folder && FailureIn(exit) is null)
-                setup.Model!.Write(new(folder), served.Service.Point());
+            if (site is { Folder: { } folder, Work: { } work } && services.Ready.IsCompleted)
+            {
+                work.BeginOutput();
+                folder.WriteModel(services.All[0].Model());
+            }
             if (exit?.Next is { } layout && !stop.IsCancellationRequested)
                 return (new(), options with { Layout = layout, Known = host.Known, Port = host.Address.Port });
             if (FailureIn(exit) is null && site?.Request.Ends != true)

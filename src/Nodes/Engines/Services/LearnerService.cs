@@ -16,7 +16,9 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
     /// <summary>Held while the weights change.</summary>
     private readonly Lock _learning = new();
 
-    private readonly SemaphoreSlim _arrived = new(0);
+    /// <summary>Pulsed when rows have arrived.</summary>
+    private readonly object _arrived = new();
+
     private readonly OpenIds _ids = new(limits);
     private readonly ServiceMeter _meter = new(limits.Wall);
     private readonly double[] _scores = new double[loss.DimensionFor(1)];
@@ -116,13 +118,18 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
                 isAccepted[k] = true;
             }
         }
-        if (_arrived.CurrentCount == 0)
-            _arrived.Release();
+        lock (_arrived)
+            Monitor.Pulse(_arrived);
         return isAccepted;
     }
 
     /// <summary>Waits until rows have arrived, but no longer than the patience lasts.</summary>
-    public void WaitForRows(TimeSpan patience) => _arrived.Wait(patience, CancellationToken.None);
+    public void WaitForRows(TimeSpan patience)
+    {
+        lock (_arrived)
+            if (Figures.WaitingRows == 0)
+                Monitor.Wait(_arrived, patience);
+    }
 
     /// <summary>Learns all rows that wait, and forgets the ids that are too old.</summary>
     public void LearnWaiting()

@@ -145,10 +145,10 @@ internal sealed class ServedNodes
             node.Service.Close();
         if (_starting is not null)
             return;
-        bool areSaved = nodes.Count(node => !TrySave(node.Service)) == 0;
+        bool[] areSaved = [.. nodes.Select(node => TrySave(node.Service))];
         if (nodes.Any(node => node.Merges > 0))
             Thread.Sleep(s_lastGossip);
-        if (!areSaved)
+        if (areSaved.Contains(false))
             throw new RunFailedException(
                 $"the last checkpoint could not be written to {_checkpoints?.Folder}, so the latest labels may be lost"
             );
