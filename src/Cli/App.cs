@@ -11,9 +11,9 @@ namespace Gossip.Cli;
 /// <summary>The <c>gossip</c> command: parses, runs, and turns every failure into one line and an exit code.</summary>
 internal static class App
 {
-    private static readonly Option<bool> Verbose = new("--verbose")
+    public static readonly Option<bool> Verbose = new("--verbose")
     {
-        Description = "Show the stack trace of an unexpected error.",
+        Description = "Also show internal hashes, such as a run's digest, and the stack trace of an unexpected error.",
         Recursive = true,
     };
 

@@ -51,11 +51,15 @@ internal sealed class ProgressView : IDisposable
     public static string Words(Progress p)
     {
         string measured = double.IsNaN(p.Value) ? "" : $", {p.Words.Measured} {NumberFormat.Number(p.Value)}{(p.Cluster is { } part && part.Nodes < part.AllNodes && double.IsFinite(part.ErrorOfAll) ? $" ({NumberFormat.Number(part.ErrorOfAll)} from the optimum of all)" : "")}";
-        string cluster = p.Cluster is { Unit: not double.NaN } c ? $", unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "";
+        string cluster = p.Cluster is { Unit: not double.NaN } c ? $", unit of time {Unit(c.Unit, c.Margin)}" : "";
         string members = p.Cluster is { } all ? $", {all.Nodes} of {all.AllNodes} {p.Words.Node}s in {all.Processes} processes{(all.Paused.Length > 0 ? $", {all.Paused}" : "")}" : "";
         string time = p.Words.Clock == "round" ? Display.Count((long)p.Time) : NumberFormat.Number(p.Time);
         return $"{p.Words.Clock} {time}{measured}{cluster}, {Display.Count((long)p.EventsPerSecond)} {p.Words.Events}/s{members}{(p.Remaining is { } seconds ? $", {Duration(seconds)} left" : "")}";
     }
+
+    /// <summary>A cluster's unit of time in words. The margin is that unit divided by the shortest safe one.</summary>
+    public static string Unit(double seconds, double margin) =>
+        $"{NumberFormat.Number(seconds * 1e3)} ms{(double.IsFinite(margin) ? $" ({NumberFormat.Number(margin)} times the shortest safe unit)" : "")}";
 
     /// <summary>How far a sweep is, in words.</summary>
     public static string Words(SweepProgress p) =>

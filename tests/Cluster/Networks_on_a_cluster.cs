@@ -32,7 +32,7 @@ public sealed class Networks_on_a_cluster : IDisposable
     {
         // long enough for the others to be sure that it is dead, which takes them some ten seconds of the wall
         Running run = _lab.Start("cluster", "net.yaml", "--processes", "3", "--set", "stop.time=600", "--out", "out");
-        run.Tells("^p2: membership [0-9a-f]+: 8 of 8 nodes");
+        run.Tells("^p2: membership: 8 of 8 nodes");
         Running.Signal(run.Child("p2"), Running.Kill);
         run.Code(400).ShouldBe(0, run.Said);
         run.Tells("^6 of 8 nodes take part, without 6-7$");

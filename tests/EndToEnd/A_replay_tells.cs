@@ -29,6 +29,18 @@ public sealed class A_replay_tells : IDisposable
     }
 
     [Fact]
+    public void The_digest_only_with_verbose()
+    {
+        string digest = System.Text.Json.Nodes.JsonNode.Parse(_shell.Read("runs/run/summary.json"))!["digest"]!.GetValue<string>()[..16];
+        string[][] commands = [["replay", "runs/run"], ["run", "runs/run/experiment.yaml", "--out", "again"]];
+        foreach (string[] command in commands)
+        {
+            _shell.Inside(command).Out.ShouldNotContain(digest);
+            _shell.Inside([.. command, "--verbose"]).Out.ShouldContain(digest);
+        }
+    }
+
+    [Fact]
     public void Which_event_differs_first()
     {
         string[] events = File.ReadAllLines(_shell["runs/run/events.csv"]);

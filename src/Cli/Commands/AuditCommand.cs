@@ -32,7 +32,7 @@ internal static class AuditCommand
             "seeded-noise" => AuditFault.SeededNoise,
             var other => throw InputException.At("--fault", $"'{other}'", "clip-of-mean or seeded-noise"),
         });
-        int code = Execution.Run(audit.Of(experiment), parsed.GetValue(Execution.Out) ?? Path.Combine("runs", $"{experiment.Name}-{parsed.GetValue(Fault) ?? "audit"}"), resume: false, parsed.GetValue(Execution.Json));
+        int code = Execution.Run(audit.Of(experiment), parsed.GetValue(Execution.Out) ?? Path.Combine("runs", $"{experiment.Name}-{parsed.GetValue(Fault) ?? "audit"}"), resume: false, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose));
         if (code == ExitCode.Interrupted) Console.Error.WriteLine("note: a resumed run has no audit; for that, start 'gossip audit' again");
         return code;
     }

@@ -25,8 +25,8 @@ internal static class DesignText
         string rates = facts.Gap < 1e-4 ? "at the best rates" : $"within {Percent(facts.Gap)} of the best rates";
         table.Line(DesignFiles.NameOf(problem.Objective), problem.Objective switch
         {
-            RateObjective.Time => $"{Number(facts.Value)} on exchanges for each gradient, {rates}",
-            RateObjective.Communications => $"{Number(facts.Value)} on exchanges of all nodes for each gradient, {rates}",
+            RateObjective.Time => $"spends {Number(facts.Value)} times as long on exchanges as on gradients, {rates}",
+            RateObjective.Communications => $"all exchanges of a unit of time take as long as {Number(facts.Value)} gradients, {rates}",
             _ => $"{Number(facts.Value)} at unit total cost, {rates}",
         });
         table.Line("bound", $"{Number(facts.Bound)}: no choice of links, with any rates, has {(isMore ? "more" : "less")}{(facts.AllLinks is { } all ? $"; building all {Display.Count(facts.Candidates)} links gives {Number(all)}" : "")}");

@@ -33,7 +33,10 @@ internal static class Execution
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print the summary as one JSON object on standard output, everything else on standard error." };
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, ClusterLaunch? cluster = null)
+    /// <summary>What a rate of convergence measures.</summary>
+    public const string RateUnit = "(fall of ln error per unit of time)";
+
+    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -69,7 +72,7 @@ internal static class Execution
         {
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
-        Print(experiment, result.Summary, json);
+        Print(experiment, result.Summary, json, verbose);
         return ExitCode.Of(result.Summary);
     }
 
@@ -83,7 +86,7 @@ internal static class Execution
         return [isRuntime ? Environment.ProcessPath! : "dotnet", library];
     }
 
-    private static void Print(Experiment experiment, Summary summary, bool json)
+    private static void Print(Experiment experiment, Summary summary, bool json, bool verbose)
     {
         string folder = Shown(summary.Folder);
         if (summary.StopReason is StopReason.Diverged or StopReason.LostQuorum) Console.Error.WriteLine($"error: {summary.Name} {summary.Outcome}; its results are in {folder}");
@@ -110,13 +113,14 @@ internal static class Execution
         if (summary.RateGain is { } gain) Console.Out.WriteLine($"  optimal rates   uniform ones need {Display.Number(gain)} times their exchanges, by the SDP's plan");
         foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         Print(summary.Privacy?.Entries());
-        if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)}");
+        if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)} sent in all");
         if (summary.SimulatedTime is { } simulated && (experiment.Links != new Experiments.Settings.LinkSettings() || !experiment.Overlaps)) Console.Out.WriteLine($"  simulated time  as long as {NumberFormat.Number(simulated)} gradients");
         if (summary is { BusiestNode: { } load, BusiestNodeId: { } node } && (summary.Cluster is not null || !experiment.Overlaps)) Console.Out.WriteLine($"  busiest node    {new BusiestNode(node, load)}");
         if (summary.OneProcess is { } alone) Console.Out.WriteLine($"  one process     {alone.Beside(summary)}, with all rows and as many gradients");
         if (summary.Cluster is { } c)
-            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted{(!experiment.Profile.EndsByItself ? $"; unit {NumberFormat.Number(c.Unit * 1e3)} ms, margin {NumberFormat.Number(c.Margin)}" : "")}");
-        Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
+            Console.Out.WriteLine($"  processes       {c.ProcessesAlive} of {c.Processes} at the end, {c.Deaths} died, {c.Left} left, {c.Restarts} restarted");
+        if (summary.Cluster is { } pace && !experiment.Profile.EndsByItself) Console.Out.WriteLine($"  unit of time    {ProgressView.Unit(pace.Unit, pace.Margin)}");
+        if (verbose) Console.Out.WriteLine($"  digest          {summary.Digest[..Math.Min(16, summary.Digest.Length)]}");
         foreach (string line in summary.Fit is { } fit ? CoefficientText.Lines(fit) : []) Console.Out.WriteLine(line);
         if (summary.Advice is { } advice) Console.Out.WriteLine($"warning: {advice}");
         Console.Out.WriteLine($"report: {Shown(Path.Combine(summary.Folder, RunFolder.Report))}");
@@ -137,7 +141,7 @@ internal static class Execution
         if (double.IsFinite(summary.Error))
         {
             string expected = summary.ForecastRate is { } rate ? $", {NumberFormat.Number(rate)} predicted" : "";
-            Console.Out.WriteLine($"  rate            {(summary.ConvergenceRate is { } measured ? NumberFormat.Number(measured) : "-")} measured{expected}, {(summary.ProvenRate is { } proven ? NumberFormat.Number(proven) : "none")} proven");
+            Console.Out.WriteLine($"  rate            {(summary.ConvergenceRate is { } measured ? NumberFormat.Number(measured) : "none")} measured{expected}, {(summary.ProvenRate is { } proven ? NumberFormat.Number(proven) : "none")} proven {RateUnit}");
         }
         PrintSpeed(summary, "events");
     }
@@ -161,7 +165,7 @@ internal static class Execution
         if (summary.Staleness is { } staleness) Console.Out.WriteLine($"  staleness       {staleness.Words(value => NumberFormat.Number(value))}");
         Console.Out.WriteLine($"  loss            {NumberFormat.Number(summary.Loss ?? double.NaN)}{(summary.TestLoss is { } test ? $", {NumberFormat.Number(test)} on the test set" : "")}");
         PrintModel(summary);
-        if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by {NumberFormat.Number(distance)}")}");
+        if (summary.SurrogateOptimumDistance is { } distance) Console.Out.WriteLine($"  client weights  {(distance == 0 ? "add no bias" : $"move the optimum by a distance of {NumberFormat.Number(distance)}")}");
         PrintSpeed(summary, "updates");
     }
 

@@ -111,17 +111,18 @@ internal sealed record ForecastFacts
     {
         FactTable table = new FactTable()
             .Line("experiment", $"{Name}: {Method} on {Graph}, {Nodes} nodes, dimension {Dimension}")
-            .Line("rate", $"{Text(Rate)} expected, {Text(MeanRate)} for the mean alone, {Text(ProvenRate)} proven")
-            .Line("accuracy", Words(Regime) + (NearOptimum ? ", near the optimum" : ""));
-        if (StableBatchRate is { } most) table.Line("stable step", NumberFormat.Number(most));
+            .Line("rate", $"{Text(Rate)} predicted, {Text(ProvenRate)} proven {Execution.RateUnit}")
+            .Line("rate of mean", $"{Text(MeanRate)} for the model's expectation over all random events")
+            .Line("forecast", Words(Regime) + (NearOptimum ? ", near the optimum" : ""));
+        if (StableBatchRate is { } most) table.Line("stable step", $"{NumberFormat.Number(most)}, the largest step size that the batches allow");
         if (Time is { } time)
-            table.Line($"to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}", $"time {NumberFormat.Number(time)}, {Display.Count((long)Gradients!)} gradients, {Display.Count((long)Communications!)} exchanges");
+            table.Line($"to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}", $"{NumberFormat.Number(time)} units of time, {Display.Count((long)Gradients!)} gradients, {Display.Count((long)Communications!)} exchanges");
         if (BusiestNode is { } load) table.Line("busiest node", new BusiestNode(BusiestNodeId!.Value, load).Words(BusiestName));
         if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
         if (Threshold is { } threshold)
             table.Line("diverges", threshold == 0 ? "not even at 1% of the edges' rates" : $"if edges fire at less than {threshold:P0} of their rates".Replace(" %", "%", StringComparison.Ordinal));
         if (PlannedThreshold is > 0 and var planned)
-            table.Line("lower rates", $"diverge below a factor of {NumberFormat.Number(planned)}, even with matching constants");
+            table.Line("lower rates", $"diverge below {NumberFormat.Number(planned)} times these rates, if the method's constants are set for them");
         if (UniformOverOptimal is { } ratio) table.Line("uniform rates", $"need {NumberFormat.Number(ratio)} times the exchanges of optimal rates");
         return table.ToString();
     }

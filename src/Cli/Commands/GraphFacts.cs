@@ -90,13 +90,13 @@ internal sealed record GraphFacts
     public string ToText() => new FactTable()
         .Line("graph", $"{Graph}: {Nodes} nodes, {Edges} {(Edges == 1 ? "edge" : "edges")}")
         .Line("degrees", $"{MinDegree} to {MaxDegree}, mean {Number(MeanDegree)}")
-        .Line("total rate", Number(TotalRate))
+        .Line("total rate", $"{Number(TotalRate)} exchanges per unit of time")
         .Line("λ₂", Number(Lambda2) + (Lambda2Bound is { } most ? $"; at most {Number(most)} on any graph of this size and degree" : ""))
         .Line("χ₁ = 1/λ₂", Number(Chi1))
         .Line("χ₂", Number(Chi2) + (Chi2IsExact ? "" : " (an upper bound)"))
         .Line("resistances", $"{Number(MinResistance)} to {Number(MaxResistance)}")
         .Line("T = √(χ₁χ₂)", $"{Number(T)} at unit total rate, {Number(TUniform)} with equal rates")
-        .Line("smallest rate", $"{Number(SmallestTotalRate)} in these proportions; lower rates are not proven")
+        .Line("smallest rate", $"{Number(SmallestTotalRate)} exchanges per unit of time, in these proportions; lower rates are not proven")
         .Line("busiest node", $"B = {Number(BusiestNode)} at the smallest rate, {Busiest}")
         .ToString() + (Rounds is null ? "" : $"\n{Rounds}");
 

@@ -21,6 +21,7 @@ internal static class ReplayCommand
         Options.RefuseAsArgument(folder, parsed.CommandResult.Command);
         ReplayVerdict verdict = ProgressView.Watch("replay", "reading", (told, stop) => Replay.Of(folder, progress => told(ProgressView.Words(progress)), told, stop));
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? verdict.ToJson() : verdict.Text);
+        if (parsed.GetValue(App.Verbose) && !parsed.GetValue(Options.Json) && !verdict.Interrupted) Console.Out.WriteLine($"digest: {verdict.Digest}");
         return verdict.Interrupted ? ExitCode.Interrupted : verdict.Equal ? ExitCode.Done : ExitCode.Failed;
     }
 }

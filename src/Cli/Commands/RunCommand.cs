@@ -49,7 +49,7 @@ internal static class RunCommand
         if (LearnerComparison.Read(file, changes) is { } several)
             return ComparisonText.Run(several, resume ?? output ?? Path.Combine("runs", several.Name), resume is not null, parsed.GetValue(Execution.Json));
         Experiment experiment = Experiment.Read(file, changes);
-        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json));
+        return Execution.Run(experiment, resume ?? output ?? Path.Combine("runs", experiment.Name), resume is not null, parsed.GetValue(Execution.Json), parsed.GetValue(App.Verbose));
     }
 
     private static string[] ThreadsAsChange(string? threads) => Options.Threads(threads) is { } count ? [$"runtime.threads={count}"] : [];

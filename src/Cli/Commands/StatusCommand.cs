@@ -26,7 +26,7 @@ internal static class StatusCommand
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
             ClusterStatus status = await visit.Look(Apart, stop).ConfigureAwait(false);
             if (meter?.Measure(await visit.Ask(allRows: false, stop).ConfigureAwait(false)) is { } point) status = status with { Error = point["relative_squared_distance"] };
-            Console.Out.WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : StatusText.Of(status));
+            Console.Out.WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : StatusText.Of(status, parsed.GetValue(App.Verbose)));
             return status.Healthy ? ExitCode.Done : ExitCode.Failed;
         });
     }

@@ -11,23 +11,23 @@ internal static class StatusText
     /// <summary>Tables longer than this show what is worst.</summary>
     private const int MostRows = 20;
 
-    public static string Of(ClusterStatus status)
+    public static string Of(ClusterStatus status, bool verbose)
     {
         StringBuilder text = new();
         if (status.IsOfPeers) return OfPeers(status);
         if (status.Processes.IsEmpty) Line(text, "the cluster's state is unknown");
-        else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}, membership {status.Epoch}");
-        string pace = double.IsNaN(status.UnitSeconds) ? "" : $", unit {NumberFormat.Number(status.UnitSeconds * 1e3)} ms, margin {NumberFormat.Number(status.Margin)}";
+        else Line(text, $"{status.Members} of {status.Nodes} nodes in {status.Processes.Length} {(status.Processes.Length == 1 ? "process" : "processes")}{(status.Unseen.Length > 0 ? $", without {status.Unseen}" : "")}{(verbose ? $", membership {status.Epoch}" : "")}");
+        string pace = double.IsNaN(status.UnitSeconds) ? "" : $", unit of time {ProgressView.Unit(status.UnitSeconds, status.Margin)}";
         if (!status.Processes.IsEmpty) Line(text, $"time {NumberFormat.Number(status.Time)}{pace}{(double.IsNaN(status.Error) ? "" : $", error {NumberFormat.Number(status.Error)}")}{(double.IsNaN(status.ConsensusDistance) ? "" : $", consensus distance {NumberFormat.Number(status.ConsensusDistance)}")}");
         if (MeasuredText(status.Measured) is { Length: > 0 } measured) Line(text, $"the common model at time {NumberFormat.Number(status.Measured!["time"])}: {measured}");
         if (status is { BusiestNode: { } load, BusiestNodeId: { } node, GradientSeconds: { } gradient }) Line(text, $"busiest node: {new BusiestNode(node, load)}; a gradient takes {NumberFormat.Number(gradient * 1e3)} ms");
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");
         if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
-        Table(text, ["process", "nodes", "unit", "margin", "checkpoint", "state"], status.Processes.Select(p =>
+        Table(text, ["process", "nodes", "unit of time", "over shortest safe", "checkpoint", "state"], status.Processes.Select(p =>
             (string[])[p.Name, p.Nodes, Milliseconds(p.UnitSeconds), double.IsNaN(p.Margin) ? "-" : NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
         Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient", "busy"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>
             (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds), n.Busy is { } busy ? SlowdownAnalysis.Share(busy) : "-"]), status.NodeList.Length);
-        Table(text, ["edge", "planned", "realised", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
+        Table(text, ["edge", "planned per unit", "realised per unit", "latency", "deadline", "backlog"], status.Edges.OrderBy(e => double.IsNaN(e.RealisedRate) ? 0 : e.RealisedRate / e.PlannedRate).Take(MostRows).OrderBy(e => (e.I, e.J)).Select(e =>
             (string[])[$"{e.I}-{e.J}", NumberFormat.Number(e.PlannedRate), double.IsNaN(e.RealisedRate) ? "-" : $"{NumberFormat.Number(e.RealisedRate)} ({(100 * e.RealisedRate / e.PlannedRate).ToString("0", CultureInfo.InvariantCulture)} %)", Milliseconds(e.LatencySeconds), Milliseconds(e.DeadlineSeconds), $"{e.Backlog}"]), status.Edges.Length);
         // where exchanges are short and all edges are used, the table above says all
         EdgeStatus[] links = [.. status.UnusedEdges, .. status.Edges.Where(e => e.BitsPerSecond > 0)];

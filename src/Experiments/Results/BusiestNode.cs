@@ -16,5 +16,5 @@ public sealed record BusiestNode(int Node, double Load)
     public override string ToString() => Words($"{Node}");
 
     /// <summary>The same where the node has a name.</summary>
-    public string Words(string name) => $"{NumberFormat.Number(Load)} on exchanges for each gradient, at node {name}";
+    public string Words(string name) => $"node {name} spends {NumberFormat.Number(Load)} times as long on exchanges as on gradients";
 }

@@ -22,7 +22,7 @@ public sealed record ReplayVerdict(bool Equal, string Digest, string Expected, s
     /// <summary>One sentence.</summary>
     public string Text =>
         Interrupted ? "interrupted"
-        : Equal ? $"bit-equal: {Digest}"
+        : Equal ? "bit-equal: the run came out the same again"
         : $"not bit-equal: {FirstDifference}";
 
     /// <summary>As one JSON object.</summary>

@@ -142,7 +142,7 @@ public sealed class LiveHost : ProcessHost
         Tell(new SwitchTo(epoch));
         Clocks.Set(_nodes.Zip(Actors, (node, actor) => PoissonClock.Of(node.Id, actor, epoch, _definition.Seed)).SelectMany(clocks => clocks), Actors);
         int nodes = epoch.Incarnations.Count(i => i != 0);
-        Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership {epoch.Id:x16}: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit"));
+        Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit of time"));
         Resume();
     }
 

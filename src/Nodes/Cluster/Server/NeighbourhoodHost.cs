@@ -140,7 +140,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
             return;
         Tell(Array.ConvertAll(lives, life => life != 0));
         _members = new(id, lives.Count(life => life != 0), _members.Number + 1);
-        Notice(NoticeKind.Membership, FormattableString.Invariant($"membership {id:x16}: {_members.Nodes} of {AllNodes} nodes"));
+        Notice(NoticeKind.Membership, FormattableString.Invariant($"membership: {_members.Nodes} of {AllNodes} nodes"));
     }
 
     /// <summary>Who takes part: a hash of the members' lives, 0 for none; how many nodes they have; and how many memberships there have been.</summary>
