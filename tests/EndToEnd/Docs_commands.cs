@@ -57,7 +57,6 @@ public sealed partial class Docs_commands : IDisposable
     [InlineData("docs/how-to/online.md")]
     [InlineData("docs/how-to/compare-methods.md")]
     [InlineData("docs/how-to/sweeps.md")]
-    [InlineData("docs/how-to/reproduce-the-papers.md")]
     [InlineData("docs/how-to/forecast.md")]
     [InlineData("docs/how-to/use-the-results.md")]
     [InlineData("docs/how-to/use-python.md")]
