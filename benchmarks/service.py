@@ -156,7 +156,8 @@ def compare_losses(name: str, rows: list[Row], gossip: str, vw: list[str]) -> No
         service = Service(stack, [gossip, "run"]).ready()
         service.learn(bodies(rows))
         ours = service.progressive_loss()
-    said = subprocess.run([*vw, "--loss_function", "logistic"], input=vw_lines(rows), capture_output=True, check=True)
+        Path(service.folder, "rows.vw").write_bytes(vw_lines(rows))
+        said = subprocess.run([*vw, "--loss_function", "logistic", "--data", "rows.vw"], cwd=service.folder, capture_output=True, check=True)
     theirs = float(re.findall(rb"average loss = (\S+)", said.stdout + said.stderr)[0])
     print(f"progressive loss, {name}: {ours:.4f} against {theirs:.4f}, {ours / theirs:.2f} times", flush=True)
 

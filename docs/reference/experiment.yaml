@@ -45,7 +45,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
     beta: null              # nesterov: the decay of the direction per exchange; default 0.9
   # for an online learner:
   curvature: null           # the curvature of the losses: convex | strongly-convex (sea-omd, oftl, ogd) | exp-concave (sea-omd)
-  domain:                   # the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file
+  domain:                   # the feasible set; default a ball of radius 1, but a box that grows for a single sea-omd on a file, and for sea-omd on a
+                            #   live stream
     kind: null              # all | ball | box | ellipsoid | simplex
     ball: null              # ball: the radius; default 1
     box: null               # box: [low, high] for every coordinate (required)
@@ -256,7 +257,7 @@ problem:                    # the objective and its data
   batch: full               # rows per stochastic gradient, or full for exact gradients
   stream:                   # for online learners: the losses, one per round (docs/how-to/online.md)
     file: null              # a data file, read in order; target, scale, standardise and bias above apply
-    input: null             # live: stdin, or tcp:PORT of this machine: lines of JSON, {"x": [1, 2], "y": 0.5}
+    input: null             # live: stdin | tcp:PORT of this machine | http (a service at --http): lines of JSON, {"x": [1, 2], "y": 0.5}
     loss: null              # the loss of synthetic streams: quadratic | linear | regression | experts; default quadratic | (file | input) (required)
                             #   the loss of rows: functional-tucker | huber | least-squares | logistic | multi-output-least-squares | poisson |
                             #   rastrigin | relu-network | softmax | squared-hinge
@@ -276,15 +277,21 @@ problem:                    # the objective and its data
                             #   within stop.rounds; default 1
     label-shift-periods: null # (file) periods of rising and falling class shares, by which rows are drawn; default 0
     feature-rotation: null  # (file) full rotations of feature pairs, as a drift; default 0
-    features: null          # (input) (required) the number of features in x, or their names, [age, income], if lines name them: {"x": {"age": 42},
-                            #   "y": 1}
-    classes: null           # (loss: softmax) the number of classes of a live line's y
-    on-invalid-line: null   # (input) an invalid line ends the run (fatal), or is reported and skipped (skip): fatal | skip; default fatal
+    features: null          # (input) the number of features in x, or their names, [age, income], if lines name them: {"x": {"age": 42}, "y": 1}.
+                            #   Without it, sea-omd hashes any names and texts
+    classes: null           # (loss: softmax) the number of classes of a live line's y; labels gives their names instead
+    on-invalid-line: null   # (input) an invalid line ends the run (fatal), or is reported and skipped (skip); a service always answers it with an
+                            #   error, and goes on: fatal | skip; default fatal
     command: null           # (command) the program that computes losses and gradients, with its arguments, such as [python3, model.py]; it runs in
                             #   the folder of this file, with your permissions (required)
     devices: null           # (command) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices) | auto (these, or else the CPU): the
                             #   program runs once for each; default: once per thread, on the CPU
     timeout: null           # (command) seconds that an answer may take; default 300
+    labels: null            # (input) the labels of the classes of a live line's y, such as [ham, spam]; default: numbers from 0, or for a single
+                            #   learner the texts in the order in which they come
+    hash-bits: null         # (input) without features: names and texts share 2^bits weights; default 16
+    open-ids: null          # (input: http) the most predictions of a node that wait for their label; default 100000
+    id-lifetime: null       # (input: http) the seconds for which a prediction waits for its label; default 86400
     kind: null              # synthetic: the movement of the mean: alternating | corrupt | drift | iid | label-shift | random-order | shift; default
                             #   iid
     amplitude: null         # alternating: the mean's distance from 0 (required)
@@ -552,7 +559,8 @@ record:                     # the output in addition to the summary
                             #   accuracy-least | accuracy-median | attacked-accuracy | bandit-regret | earlier-accuracy | epsilon | gradient-norm |
                             #   hessian-trace | learned-l2 | loss | r2 | sharpness | stability-edge
   average-from: null        # averaged_model is the mean of the models after this share of the rounds; default 2/3, or 0.02 with random times or
-                            #   cohorts
+                            #   cohorts | the model is the mean of the points that were played after this share of the rounds, which suits independent
+                            #   or shuffled rows; default: the last point
   predictions: null         # for rows: write predictions.csv; default true for live streams
   comparators: null         # the comparators of dynamic regret. For rows: the number of parts, each with its best point; default 10 | a file of
                             #   points c1..cd, each for an equal part of the rounds, or round,c1..cd, each from that round on

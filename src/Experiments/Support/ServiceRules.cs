@@ -60,7 +60,7 @@ internal static class ServiceRules
             },
             new Rule<LearnerOptions>("sharing-of-services", Reason.NotBuilt)
             {
-                Example = Example.Learner(Served, "graph=ring:4", "method.mixing=gradient-tracking"),
+                Example = Example.Learner(Served, "stop=null", "graph=ring:4", "method.mixing=gradient-tracking"),
                 Check = (e, method) =>
                     e.Serves
                     && Rule.FirstGiven(
@@ -77,7 +77,7 @@ internal static class ServiceRules
             {
                 Where = RunsOn.OneProcess | RunsOn.VirtualCluster,
                 When = Moment.Start,
-                Example = Example.Learner(Served, "graph=ring:4"),
+                Example = Example.Learner(Served, "stop=null", "graph=ring:4"),
                 Check = (e, _) => e.Serves && e.Graph.Specs.Count > 0 ? new("graph", OwnProcesses) : null,
             },
         ];
