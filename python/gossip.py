@@ -640,7 +640,8 @@ def _complete(path: str, arrays: Dict[str, Any]) -> None:
     with open(path, "rb") as file:
         header = json.loads(file.read(int.from_bytes(file.read(8), "little")))
         numbers = bytearray(file.read())
-    header["__metadata__"]["beside"] = "model.pt"
+    with open(os.path.join(os.path.dirname(path), "model.pt"), "rb") as file:
+        header["__metadata__"].update(beside="model.pt", beside_sha256=hashlib.sha256(file.read()).hexdigest())
     for name, array in arrays.items():
         header[name] = {"dtype": f"F{8 * array.itemsize}", "shape": array.shape, "data_offsets": [len(numbers), len(numbers) + array.nbytes]}
         numbers += array.tobytes()

@@ -50,6 +50,12 @@ public sealed class The_saved_model : IDisposable
 
         string ofProgram = folders.First(folder => File.Exists(_lab[$"{folder}/model.pt"]));
         File.WriteAllText(_lab[$"{folders[0]}/model.pt"], "the user's own");
+        Directory.CreateDirectory(_lab["overwritten"]);
+        foreach (string file in Directory.GetFiles(_lab[ofProgram]))
+            File.Copy(file, _lab[$"overwritten/{Path.GetFileName(file)}"]);
+        File.WriteAllText(_lab["overwritten/model.pt"], "tuned by the user");
+        Train(ways[0], "overwritten");
+        File.ReadAllText(_lab["overwritten/model.pt"]).ShouldBe("tuned by the user");
         Train(ways[0], ofProgram);
         Train(ways[0], folders[0]);
         File.Exists(_lab[$"{ofProgram}/model.pt"]).ShouldBeFalse("the module of the run before is gone");

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Running;
@@ -36,9 +37,9 @@ internal static partial class RunFiles
             return IsResolved(folder);
         if (file is RunFolder.Checkpoint or RunFolder.PreviousCheckpoint)
             return true;
-        // Users give their own modules this name too, so from_torch claims it in the header of the parameters.
+        // Users give their own modules this name too, so from_torch claims it by its hash, in the header of the parameters.
         if (file == RunFolder.TorchState)
-            return FileMark.Head(folder[RunFolder.Parameters]).Contains($"\"beside\": \"{file}\"", StringComparison.Ordinal);
+            return IsClaimed(folder[file], FileMark.Head(folder[RunFolder.Parameters]));
         if (IsResolved(folder) && KeyThatAsksFor(file) is { } key)
             return Regex.IsMatch(FileMark.Head(folder[RunFolder.Experiment], most: 1 << 24), key, RegexOptions.Multiline);
         bool hasRun = IsResolved(folder) || HasMark(folder, RunFolder.Metrics) || HasMark(folder, RunFolder.State);
@@ -137,4 +138,12 @@ internal static partial class RunFiles
 
     [GeneratedRegex("^folder: ", RegexOptions.Multiline)]
     private static partial Regex FolderKey();
+
+    private static bool IsClaimed(string path, string header)
+    {
+        if (!header.Contains("\"beside_sha256\"", StringComparison.Ordinal) || !File.Exists(path))
+            return false;
+        using FileStream file = DiskFile.OpenRead(path);
+        return header.Contains(Convert.ToHexStringLower(SHA256.HashData(file)), StringComparison.Ordinal);
+    }
 }
