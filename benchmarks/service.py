@@ -166,7 +166,7 @@ def daemon_pass(port: int, lines: bytes) -> None:
     with socket.create_connection(("127.0.0.1", port)) as line, line.makefile("rb") as answers:
         threading.Thread(target=line.sendall, args=(lines,)).start()
         for _ in range(lines.count(b"\n")):
-            answers.readline()
+            assert answers.readline(), "the daemon has ended"
 
 
 def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
@@ -174,7 +174,7 @@ def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
     batches, lines, port = 8 * bodies(rows), 8 * vw_lines(rows), free_port()
     with ExitStack() as stack:
         service = Service(stack, [gossip, "run"])
-        options = ["--loss_function", "logistic", "--daemon", "--foreground", "--num_children", "1", "--quiet", "--port", str(port)]
+        options = ["--loss_function", "logistic", "--daemon", "--foreground", "--num_children", "1", "--passes", "1", "--quiet", "--port", str(port)]
         daemon = stack.enter_context(started([*vw, *options], service.folder))
         service.ready()
         time.sleep(3)

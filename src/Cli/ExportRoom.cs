@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
@@ -26,24 +27,27 @@ internal sealed class ExportRoom : IEndpointModule
         return folder;
     }
 
-    /// <summary>Offers the present model of a service's first node. That needs no other process.</summary>
-    public void Serve(ServedNodes services) =>
-        Prepare = (scratch, _) =>
-        {
-            if (services.Unavailable is { } why)
-                throw new RunFailedException(why);
-            new RunFolder(scratch).WriteModel(services.Find(node: null).Model());
-            return Task.FromResult(scratch);
-        };
+    /// <summary>The services of the process, whose present models need no other process; null where it serves nothing.</summary>
+    public ServedNodes? Services { get; init; }
 
     public void Map(IEndpointRouteBuilder routes) => routes.MapGet("/api/export", Download);
+
+    private static string OfService(ServedNodes services, HttpRequest request, string folder)
+    {
+        if (services.Unavailable is { } why)
+            throw new RunFailedException(why);
+        new RunFolder(folder).WriteModel(services.Find(ServiceRoom.NodeOf(request)).Model());
+        return folder;
+    }
 
     private async Task Download(HttpContext context)
     {
         DirectoryInfo scratch = Directory.CreateTempSubdirectory("gossip-export-");
         try
         {
-            string folder = await Prepare(scratch.FullName, context.RequestAborted);
+            string folder = Services is null
+                ? await Prepare(scratch.FullName, context.RequestAborted)
+                : OfService(Services, context.Request, scratch.FullName);
             context.Response.ContentType = "application/x-tar";
             context.Response.Headers.ContentDisposition = "attachment; filename=model.tar";
             await ResultFiles.Archive(folder, context.Response.Body, context.RequestAborted);

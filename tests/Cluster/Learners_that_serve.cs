@@ -47,7 +47,9 @@ public sealed class Learners_that_serve : IDisposable
         await SavedAfterNow("out/checkpoint.bin", first);
         first.Signal(Running.Kill);
         first.Code();
-        Running second = await Ready(_lab.Start(command));
+        Running otherLoss = _lab.Start([.. command, "--set", "problem.stream.loss=huber"]);
+        otherLoss.Code().ShouldBe(2, otherLoss.Said);
+        Running second = await Ready(_lab.Start([.. command, "--set", "problem.stream.open-ids=500"]));
         (await Predict(second)).ShouldBe(served);
         (await Post(second, "learn", """{"id": "late", "y": 3}""")).Lines[0]["accepted"].ShouldNotBeNull();
         second.Signal(Running.Terminate);

@@ -73,6 +73,24 @@ public sealed class Live_rows_in_any_units
     }
 
     [Fact]
+    public void Recover_from_one_absurd_target()
+    {
+        SparseLearner learner = Trained(slope: 2, rows: 2000);
+        learner.Learn([new(0, 0.5)], [1e9], 1);
+        Math.Abs(learner.Point[0]).ShouldBeLessThan(10);
+        Train(learner, slope: 2, rows: 200);
+        learner.Point[0].ShouldBe(2, 0.01);
+    }
+
+    [Fact]
+    public void Of_nodes_that_were_apart_all_count_after_a_restart()
+    {
+        SparseLearner[] nodes = [Trained(slope: 2, rows: 3000), Trained(slope: -2, rows: 1000)];
+        new Network(nodes).Gossip();
+        nodes[1].Point[0].ShouldBe(1, 0.02);
+    }
+
+    [Fact]
     public void Stay_near_a_good_start()
     {
         SparseLearner learner = Squares(2, start: [200, 1000]);

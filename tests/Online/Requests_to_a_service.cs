@@ -61,13 +61,14 @@ public sealed class Requests_to_a_service
     {
         LearnerService service = Service();
         Predict(service, """{"x": {"word": "cash"}, "id": "late"}""");
+        ErrorOf(Learn(service, """{"id": "never", "y": "spma"}""")[0]).ShouldContain("not open");
         string[] pair = ["""{"x": {"word": "cash"}, "y": "spam"}""", """{"x": {"word": "lunch"}, "y": "h\u00e4m"}"""];
         Learn(service, [.. Enumerable.Repeat(pair, 50).SelectMany(lines => lines)]);
         using MemoryStream saved = new();
         service.Save(new(saved));
         saved.Position = 0;
         LearnerService again = Service();
-        again.Load(new(saved));
+        again.Load(new(saved), "saved");
 
         JsonNode answer = Predict(again, """{"x": {"word": "lunch"}}""")[0];
         answer.ToJsonString().ShouldBe(Predict(service, """{"x": {"word": "lunch"}}""")[0].ToJsonString());
@@ -95,6 +96,7 @@ public sealed class Requests_to_a_service
         service.LearnWaiting();
         service.Figures.Rows.ShouldBe(most.Length - 1);
 
+        Should.Throw<ServiceRefusal>(() => Predict(service, [.. "abcd".Select(id => WithId($"{id}"))])).Kind.ShouldBe(RefusalKind.TooLarge);
         Predict(service, WithId("a"), WithId("b"));
         Should.Throw<ServiceRefusal>(() => Predict(service, WithId("c"), WithId("d"))).Kind.ShouldBe(RefusalKind.Full);
         Predict(service, WithId("a"), WithId("c"), Row + "}").Length.ShouldBe(3);

@@ -23,7 +23,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     private readonly string? _out = node.Plan.Options.Folder;
     private readonly bool _withParent = node.Plan.Options.WithParent;
     private readonly DashboardState _board = new();
-    private readonly ExportRoom _download = new();
+    private readonly ExportRoom _download = new() { Services = node.Plan.Experiment.Serves ? node.Services : null };
     private ProgressView _view = null!;
     private OutsideMeter? _meter;
     private MemoryLimit? _memory;
@@ -118,8 +118,6 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
                     .. service is null ? [] : (IEndpointModule[])[service],
                 ]
         );
-        if (service is not null)
-            _download.Serve(node.Services);
         _pageMetrics = hosted.IsOpen ? telemetry : null;
         _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
         return node.Run(this, signals.Token).GetAwaiter().GetResult();
@@ -130,8 +128,12 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     {
         if (_pageMetrics is not { } telemetry)
             return null;
-        if (!Experiment.Serves)
-            _download.Prepare = Export;
+        _download.Prepare = async (scratch, stop) =>
+        {
+            ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
+            await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
+            return await ExportRoom.OfCluster(visit, scratch, stop);
+        };
         ClusterFeed feed = new(_board, Experiment.Name, $"{Experiment.Method.Name}, seen by {options.Name}")
         {
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
@@ -141,13 +143,6 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         {
             Own = () => host.Lane,
         };
-
-        async Task<string> Export(string scratch, CancellationToken stop)
-        {
-            ClusterClient client = new(options.Visitor($"download {Guid.NewGuid():N}"));
-            await using ClusterInspector visit = ClusterInspector.Through(client, host.Lane, options);
-            return await ExportRoom.OfCluster(visit, scratch, stop);
-        }
 
         // The process has its own metrics of time and counts. With a meter, the counts of the cluster stand beside them.
         bool IsNew(string column) => column != "time" && (_meter is not null || !Column.Of(column).IsCount);

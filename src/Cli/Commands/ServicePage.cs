@@ -28,8 +28,7 @@ internal sealed class ServicePage : IDisposable
         _health.Unavailable = () => Services.Unavailable;
         _health.Trust();
         (_telemetry, _routes) = (new(experiment.Name), new(Services));
-        ExportRoom download = new();
-        download.Serve(Services);
+        ExportRoom download = new() { Services = Services };
         _host = TemporaryPageHost.Start(options, [_routes, new PageRoom(_board), new HealthRoom(_health), _telemetry, download]);
         _board.Begin(["round", "loss", "recent_loss"]);
         _looks = new(_ => Show(), null, TimeSpan.Zero, TimeSpan.FromSeconds(1));

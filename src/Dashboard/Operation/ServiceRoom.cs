@@ -61,7 +61,8 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
         } while (!read.IsCompleted);
     }
 
-    private static int? NodeOf(HttpRequest request) =>
+    /// <summary>The node that a request names; null for none.</summary>
+    public static int? NodeOf(HttpRequest request) =>
         !request.QueryString.HasValue || request.Query["node"] is not { Count: > 0 } given ? null
         : int.TryParse(given, NumberStyles.None, CultureInfo.InvariantCulture, out int node) ? node
         : throw InputException.At("node", $"'{given}'", "the number of a node of this process");

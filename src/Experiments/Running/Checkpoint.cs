@@ -33,9 +33,11 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     /// <summary>The newest whole checkpoint of a folder.</summary>
     public static Checkpoint Load(RunFolder folder) => Read(folder, ReadFields);
 
-    /// <summary>Whether a folder has a checkpoint with the very settings of an experiment.</summary>
-    public static bool IsOf(Experiment experiment, RunFolder folder) =>
-        (File.Exists(folder[RunFolder.Checkpoint]) || File.Exists(folder[RunFolder.PreviousCheckpoint])) && Load(folder).Settings.SequenceEqual(SettingsOf(experiment));
+    /// <summary>Whether it is that of a service, which goes on under any keys that suit its model.</summary>
+    public bool IsOfService => Settings.GetValueOrDefault("problem.stream.input") == Gossip.Experiments.Settings.StreamSettings.Http;
+
+    /// <summary>Whether a folder has a checkpoint.</summary>
+    public static bool IsIn(RunFolder folder) => File.Exists(folder[RunFolder.Checkpoint]) || File.Exists(folder[RunFolder.PreviousCheckpoint]);
 
     /// <summary>Hands what the runtime said then to <paramref name="runtime"/>.</summary>
     public static void Restore(RunFolder folder, Action<BinaryReader> runtime) => Read(folder, from =>

@@ -21,7 +21,7 @@ public static class ClusterDigest
 {
     private static readonly string[] Agreed = ["seed", "plugins", "problem.", "method", "method.", "messages", "messages.", "exchange.", "privacy.", "stop.epsilon", "clients.", "start.kind", "nodes.overlap", "nodes.speed-correction", "edge-rates.objective", "edge-rates.gap", "edge-rates.total", "edge-rates.local-steps"];
     private static readonly string[] OfServers = ["stop.time", "stop.rounds", "record.average-from"];
-    private static readonly string[] Own = ["problem.data", "problem.domain.equality", "problem.stream.file", "problem.mu", "problem.l", "problem.module", "problem.device", "problem.command", "problem.devices", "problem.stream.command", "problem.stream.devices"];
+    private static readonly string[] Own = ["problem.data", "problem.domain.equality", "problem.stream.file", "problem.mu", "problem.l", "problem.module", "problem.device", "problem.command", "problem.devices", "problem.stream.command", "problem.stream.devices", "problem.stream.open-ids", "problem.stream.id-lifetime"];
 
     /// <summary>The same for virtual time, where graphs may take turns; 32 bytes.</summary>
     internal static byte[] OfVirtual(Experiment experiment, TimeVaryingGraph schedule, double mu, double l, int dimension)

@@ -61,7 +61,7 @@ public static class Runner
     {
         RunFolder folder = new(options.Folder);
         // whoever restarts a service repeats its command
-        if (experiment.Serves && !options.Resume && Checkpoint.IsOf(experiment, folder))
+        if (experiment.Serves && !options.Resume && Checkpoint.IsIn(folder) && Checkpoint.Load(folder).IsOfService)
         {
             options.Notice?.Invoke($"the service continues from its checkpoint in {options.Folder}; another --out starts anew");
             options = options with { Resume = true };
@@ -70,7 +70,7 @@ public static class Runner
         experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Services = options.Services, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
-        checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
+        if (!(experiment.Serves && checkpoint is { IsOfService: true })) checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
         bool isPrepared = experiment.Runtime.IsVirtualCluster;

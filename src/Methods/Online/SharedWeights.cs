@@ -13,10 +13,11 @@ internal sealed class SharedWeights(SparseLearner learner)
     /// <summary>w, n and S of each weight at the start, or after the last <see cref="Merge"/>.</summary>
     private readonly (double W, double N, double S)[] _merged = [.. Enumerable.Range(0, learner.Dimension).Select(k => Own(learner, k))];
 
-    private bool _hasMerged;
-
     /// <summary>The length of the shared vector.</summary>
     public int Length => 3 * learner.Dimension;
+
+    /// <summary>Whether rows have shaped the weights, here or elsewhere.</summary>
+    public bool HasRows => Array.Exists(_merged, weight => weight.N > 0);
 
     /// <summary>The vector before the first exchange.</summary>
     public double[] Start()
@@ -52,9 +53,7 @@ internal sealed class SharedWeights(SparseLearner learner)
             (double W, double N, double S) heard = Read(vector, k);
             if (own.N == 0 && heard.N == 0)
                 continue;
-            // A checkpoint and a neighbour's model may hold the same rows, so only the one with more rows counts.
-            bool keepsStart = !_hasMerged && _merged[k].N > heard.N;
-            (double W, double N, double S) joined = Join(keepsStart ? _merged[k] : heard, _merged[k], own);
+            (double W, double N, double S) joined = Join(heard, _merged[k], own);
             if (joined != heard)
             {
                 Write(change, k, joined);
@@ -66,7 +65,6 @@ internal sealed class SharedWeights(SparseLearner learner)
             learner.Place(k, joined.W);
             (learner.Coordinates[k].Rows, learner.Coordinates[k].Deviation) = (joined.N, joined.S);
         }
-        _hasMerged = true;
         return hasChanged;
     }
 

@@ -41,6 +41,9 @@ internal sealed class SparseLearner
     /// <summary>The largest distance of a target from the start's prediction, in which numeric targets are measured.</summary>
     private double _targetSize;
 
+    /// <summary>The largest slope of the loss by a score so far.</summary>
+    private double _slopeSize;
+
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
     /// <param name="labels">What its targets are.</param>
@@ -98,8 +101,7 @@ internal sealed class SparseLearner
         _loss.AddGradient(_scores, [1], y, 1, _slopes);
         for (int output = 0; output < _outputs; output++)
         {
-            // One prediction of exp(t) that is far too high must not shorten all later steps.
-            double slope = weight * (_labels == Labels.Counts ? Math.Min(_slopes[output], 1 + _targetSize) : _slopes[output]);
+            double slope = weight * Math.CopySign(Follow(ref _slopeSize, _slopes[output]), _slopes[output]);
             if (_hasBias)
                 Step((output + 1) * _slots - 1, 1, slope, unit);
             foreach (Feature feature in row)
@@ -114,6 +116,7 @@ internal sealed class SparseLearner
     public void Save(BinaryWriter to)
     {
         to.Write(_targetSize);
+        to.Write(_slopeSize);
         List<int> used = [];
         for (int k = 0; k < _coordinates.Length; k++)
             if (_coordinates[k] is not { Rows: 0, Hidden: 0, Centre: 0 })
@@ -130,7 +133,7 @@ internal sealed class SparseLearner
     /// <summary>Reads what <see cref="Save"/> of an equal learner wrote.</summary>
     public void Load(BinaryReader from)
     {
-        _targetSize = from.ReadDouble();
+        (_targetSize, _slopeSize) = (from.ReadDouble(), from.ReadDouble());
         Array.Clear(_coordinates);
         Array.Clear(_played);
         for (int left = from.ReadInt32(); left > 0; left--)
@@ -207,8 +210,6 @@ internal sealed class SparseLearner
     /// <summary>The usual size of a score. Log-odds and logarithms of counts have no unit.</summary>
     private double UnitOfScores(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y)
     {
-        if (_labels == Labels.Counts)
-            _targetSize = Math.Max(_targetSize, y[0]);
         if (_labels is not (Labels.Numbers or Labels.Vectors))
             return 1;
         for (int output = 0; output < _outputs; output++)
@@ -217,7 +218,7 @@ internal sealed class SparseLearner
             double ofStart = _hasBias ? w[^1].Centre : 0;
             foreach (Feature feature in row)
                 ofStart += w[feature.Slot].Centre * feature.Value;
-            _targetSize = Math.Max(_targetSize, Math.Abs(y[output] - ofStart));
+            Follow(ref _targetSize, y[output] - ofStart);
         }
         return _targetSize;
     }
@@ -244,6 +245,17 @@ internal sealed class SparseLearner
         w.Cover();
         w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
         _played[k] = w.Hidden - share * w.Radius * w.Hint;
+    }
+
+    /// <summary>
+    /// Lets a size follow the largest absolute value, but at most double at once. Returns the absolute value, cut to the new size. So one
+    /// absurd target neither widens all boxes nor shortens all later steps.
+    /// </summary>
+    private static double Follow(ref double size, double value)
+    {
+        double cut = Math.Min(Math.Abs(value), size > 0 ? 2 * size : LargestGradient);
+        size = Math.Max(size, cut);
+        return cut;
     }
 
     private static bool IsNegligible(double value) => Math.Abs(value) < 1 / LargestNumber;

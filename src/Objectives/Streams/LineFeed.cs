@@ -34,7 +34,9 @@ internal sealed class LineFeed(LineSource source, LineReader reader, bool skips)
             {
                 byte[] bytes = Encoding.UTF8.GetBytes(text);
                 LiveLine line = reader.Read(bytes, source.Line);
-                return line.X is not null && (line.Y is not null || TakesUnlabelled) ? line : throw reader.Malformed(bytes, source.Line);
+                if (line.X is null || (line.Y is null && !TakesUnlabelled))
+                    throw reader.Malformed(bytes, source.Line);
+                return line.Y is null ? line : line with { Y = reader.Settle(line) ?? throw reader.NoClass(line, source.Line) };
             }
             catch (InputException mistake)
             {

@@ -18,7 +18,11 @@ internal readonly record struct Feature(int Slot, double Value);
 /// <param name="Weight">The factor of its loss.</param>
 /// <param name="Id">What joins a prediction to its later label.</param>
 /// <param name="Hint">The gradient that its sender expects.</param>
-internal sealed record LiveLine(Feature[]? X, double[]? Y, double Weight, string? Id, double[]? Hint);
+internal sealed record LiveLine(Feature[]? X, double[]? Y, double Weight, string? Id, double[]? Hint)
+{
+    /// <summary>A label that is a text. <see cref="LineReader.Settle"/> finds its target.</summary>
+    public string? Label { get; init; }
+}
 
 /// <summary>Where a line stands, for messages.</summary>
 internal readonly record struct LinePlace(string Source, long Number)
@@ -64,6 +68,16 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         ?? TryRead(Encoding.UTF8.GetBytes(PythonJson.WithQuotedWords(Encoding.UTF8.GetString(line))), place, readsLabel)
         ?? throw Malformed(line, place);
 
+    /// <summary>The targets of a labelled line that is to be learned, whose label may name a class by that; null where no class has it.</summary>
+    public double[]? Settle(LiveLine line) =>
+        line.Label is not { } label ? (options.Classes?.TakesNumber() == false ? null : line.Y)
+        : options.Classes!.TargetOf(label) is { } target ? [target]
+        : null;
+
+    /// <summary>The mistake of a line that <see cref="Settle"/> has refused.</summary>
+    public InputException NoClass(LiveLine line, LinePlace place) =>
+        InputException.At($"{place}", line.Label is { } label ? $"'{Shown(label)}' in y" : "a number in y", options.Classes!.Expected);
+
     /// <summary>The mistake of a line that has another form, or lacks a part.</summary>
     public InputException Malformed(ReadOnlySpan<byte> line, LinePlace place) => InputException.At($"{place}", $"'{Shown(line)}'", Form);
 
@@ -105,9 +119,11 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         }
         // The reader throws if more than white space follows.
         json.Read();
-        // The label comes last, since it may name a class, and a bad line must not.
-        bool hasLabel = readsLabel && label.TokenType is not (JsonTokenType.None or JsonTokenType.Null);
-        return new(x, hasLabel ? Targets(ref label, place) : null, weight, id, hint);
+        if (!readsLabel || label.TokenType is JsonTokenType.None or JsonTokenType.Null)
+            return new(x, null, weight, id, hint);
+        return options.Classes is { } classes && (label.TokenType == JsonTokenType.String || classes.AreTexts)
+            ? new(x, [], weight, id, hint) { Label = Label(ref label, classes, place) }
+            : new(x, Targets(ref label, place), weight, id, hint);
     }
 
     /// <summary>The features of x; null where x has another form.</summary>
@@ -181,21 +197,20 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
 
     private double[] Targets(ref Utf8JsonReader json, LinePlace place)
     {
-        if (options.Classes is { } classes && (json.TokenType == JsonTokenType.String || classes.AreTexts))
-            return [ClassOf(ref json, classes, place)];
         double[] targets = loss.Outputs > 1 ? Numbers(ref json, loss.Outputs, "y", place) : [Number(ref json, "y"u8, place)];
         foreach (ref double given in targets.AsSpan())
             given = loss.Target(given) ?? throw InputException.At($"{place}", $"y {Key.Text(given)}", loss.Targets);
-        return options.Classes?.TakesNumber() == false ? [ClassOf(ref json, options.Classes, place)] : targets;
+        return targets;
     }
 
-    private static double ClassOf(ref Utf8JsonReader json, LiveClasses classes, LinePlace place)
+    private static string Label(ref Utf8JsonReader json, LiveClasses classes, LinePlace place)
     {
         bool isWord =
             json.TokenType is JsonTokenType.Number or JsonTokenType.True or JsonTokenType.False
             || (IsText(ref json) && !IsMissing(ref json));
-        string? label = isWord && json.ValueSpan.Length is > 0 and <= LongestId ? Encoding.UTF8.GetString(TextOf(ref json)) : null;
-        return (label is null ? null : classes.TargetOf(label)) ?? throw Wrong(ref json, "y"u8, place, classes.Expected);
+        return isWord && json.ValueSpan.Length is > 0 and <= LongestId
+            ? Encoding.UTF8.GetString(TextOf(ref json))
+            : throw Wrong(ref json, "y"u8, place, classes.Expected);
     }
 
     private double Weight(ref Utf8JsonReader json, LinePlace place) =>

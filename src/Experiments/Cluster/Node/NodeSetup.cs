@@ -279,7 +279,7 @@ public sealed class NodeSetup
             Seed = experiment.Seed,
             Digest = ClusterDigest.OfLearners(experiment, graph.Schedule, own[0].Dimension, null, 0),
         };
-        HostedNode[] nodes = [.. own.Select(shared => new HostedNode(shared.Service.Node, shared, shared.Weights.Start()))];
+        HostedNode[] nodes = [.. own.Select(shared => new HostedNode(shared.Service.Node, shared, shared.Weights.Start()) { IsResumed = shared.HasModel })];
         return new(definition, null, nodes, [.. model.Notes, .. graph.Notes]) { Model = SiteModel.Of(experiment, graph, model, own), Services = own };
     }
 

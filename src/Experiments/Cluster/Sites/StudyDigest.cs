@@ -16,6 +16,8 @@ internal static class StudyDigest
             .Split(' ')
             .Select(key => $"problem.{key}"),
         "problem.domain.equality",
+        "problem.stream.open-ids",
+        "problem.stream.id-lifetime",
         "local",
         "graph",
         "start.from",

@@ -90,7 +90,7 @@ internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNo
         });
     }
 
-    public override void Load(BinaryReader from) => _service.Load(from);
+    public override void Load(BinaryReader from) => _service.Load(from, "the checkpoint in the output folder");
 
     public override void Leave(RunFolder folder) => folder.WriteModel(_service.Model());
 

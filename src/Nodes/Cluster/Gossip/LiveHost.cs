@@ -48,7 +48,8 @@ public sealed class LiveHost : ProcessHost
             if (checkpoints[k] is not { } from)
             {
                 _nodes[k].Start(own[k].Start, 0);
-                if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
+                if (own[k].IsResumed) _nodes[k].Resume(own[k].Start, 0, 0);
+                else if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
                 continue;
             }
             own[k].Objective.Recall(from.X);

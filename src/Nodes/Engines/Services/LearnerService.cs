@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Methods.Online;
 using Gossip.Objectives.Models;
 using Gossip.Objectives.Streams;
@@ -90,6 +91,11 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
         }
         if (opened is null)
             return predictions;
+        if (opened.Count > limits.OpenIds)
+            throw new ServiceRefusal(
+                RefusalKind.TooLarge,
+                $"a request has at most {limits.OpenIds} ids, as problem.stream.open-ids says; split this one"
+            );
         lock (_gate)
         {
             Require(_ids.HasRoomFor(opened), rows.Count, _ids.Full);
@@ -99,28 +105,21 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
         return predictions;
     }
 
-    /// <summary>Queues labelled rows. Returns for each whether it was accepted: one without features needs an open id.</summary>
+    /// <summary>Queues labelled rows, and says what became of each.</summary>
     /// <exception cref="ServiceRefusal">The rows do not fit into the queue, or the service is closed.</exception>
-    public bool[] Accept(IReadOnlyList<LiveLine> rows)
+    public Acceptance[] Accept(IReadOnlyList<LiveLine> rows)
     {
-        bool[] isAccepted = new bool[rows.Count];
+        Acceptance[] outcomes = new Acceptance[rows.Count];
         lock (_gate)
         {
             bool hasRoom = _waiting.Count + rows.Count <= ServiceLimits.WaitingRows && _waitingFeatures < ServiceLimits.WaitingFeatures;
             Require(hasRoom, rows.Count, "too many rows wait to be learned; send this request again in a moment");
             for (int k = 0; k < rows.Count; k++)
-            {
-                (Feature[] X, double[] Scores)? served = rows[k].Id is { } id ? _ids.Take(id) : null;
-                if ((served?.X ?? rows[k].X) is not { } x)
-                    continue;
-                _waiting.Add(new(x, rows[k].Y!, rows[k].Weight, served?.Scores));
-                _waitingFeatures += x.Length;
-                isAccepted[k] = true;
-            }
+                outcomes[k] = Queue(rows[k]);
         }
         lock (_arrived)
             Monitor.Pulse(_arrived);
-        return isAccepted;
+        return outcomes;
     }
 
     /// <summary>Waits until rows have arrived, but no longer than the patience lasts.</summary>
@@ -185,6 +184,7 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
         // A checksummed file hashes each small write apart, which is slow.
         BufferedStream buffer = new(file.BaseStream, 1 << 16);
         BinaryWriter to = new(buffer);
+        to.Write(Kind);
         OpenIds.Entry[] open;
         lock (_gate)
             open = _ids.Copy();
@@ -200,12 +200,29 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
     }
 
     /// <summary>Reads it, before the first request.</summary>
-    public void Load(BinaryReader from)
+    /// <exception cref="InputException">The checkpoint, which is at <paramref name="place"/>, holds another kind of model.</exception>
+    public void Load(BinaryReader from, string place)
     {
+        if (from.ReadString() is var kind && kind != Kind)
+            throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; another folder starts anew");
         learner.Load(from);
         _meter.Load(from);
         lines.Classes?.Load(from, hasRounds: Figures.Rows > 0);
         _ids.Load(from, _scores.Length);
+    }
+
+    /// <summary>A row that is refused names no class, and leaves its id open.</summary>
+    private Acceptance Queue(LiveLine row)
+    {
+        if (row.X is null && _ids.IsNew(row.Id!))
+            return Acceptance.UnknownId;
+        if (Reader.Settle(row) is not { } y)
+            return Acceptance.NoClass;
+        (Feature[] X, double[] Scores)? served = row.Id is { } id ? _ids.Take(id) : null;
+        Feature[] x = served?.X ?? row.X!;
+        _waiting.Add(new(x, y, row.Weight, served?.Scores));
+        _waitingFeatures += x.Length;
+        return Acceptance.Accepted;
     }
 
     /// <summary>The loss is that of the prediction that was served, or else of the one that the row would have got.</summary>
@@ -244,6 +261,18 @@ internal sealed record ServiceLimits(int OpenIds, TimeSpan IdLifetime, TimeProvi
 
     /// <summary>The queue is also full once its rows have so many features.</summary>
     public const int WaitingFeatures = 10_000_000;
+}
+
+/// <summary>What has become of a labelled row.</summary>
+internal enum Acceptance
+{
+    Accepted,
+
+    /// <summary>It has no features, and its id is not open.</summary>
+    UnknownId,
+
+    /// <summary>Its label is that of no class.</summary>
+    NoClass,
 }
 
 /// <summary>Why a service refuses a whole request.</summary>

@@ -28,6 +28,8 @@ internal sealed class OpenIds(ServiceLimits limits)
             $"too many predictions wait for their label (the limit is {limits.OpenIds}); send labels, predict without an id, or change problem.stream.open-ids or id-lifetime"
         );
 
+    public bool IsNew(string id) => !_entries.ContainsKey(id);
+
     public bool HasRoomFor(List<(string Id, Feature[] X, double[] Scores)> more) =>
         _features < Math.Max(FeaturesPerId * limits.OpenIds, ServiceLimits.WaitingFeatures)
         && (Count + more.Count <= limits.OpenIds || Count + more.Select(each => each.Id).Distinct().Count(IsNew) <= limits.OpenIds);
@@ -92,8 +94,6 @@ internal sealed class OpenIds(ServiceLimits limits)
             Add(new Entry(id, x, scores, servedAt));
         }
     }
-
-    private bool IsNew(string id) => !_entries.ContainsKey(id);
 
     private void Add(Entry entry)
     {

@@ -73,23 +73,20 @@ internal sealed class ServedNodes
     {
         service.Reader.Notice = line => Notice(line);
         if (PathOf(service) is not { } path || !(File.Exists(path) || File.Exists(Previous(path))))
-            return new(service, isResumed: false);
-        const string Cure = "remove it, or name another folder, to start this node anew";
+            return new(service);
         string whole = ChecksummedFile.Newest(path, Previous(path))
-            ?? throw InputException.At(path, "a damaged checkpoint", $"an intact one; {Cure}");
+            ?? throw InputException.At(path, "a damaged checkpoint", "an intact one; remove it to start this node anew");
         using BinaryReader from = ChecksummedFile.Open(whole);
         if (from.ReadString() != Mark)
             throw InputException.At(whole, "a checkpoint of another version", $"a '{Mark}'");
-        if (from.ReadString() is var kind && kind != service.Kind)
-            throw InputException.At(whole, $"a model of {kind}", $"one of {service.Kind}; {Cure}");
-        service.Load(from);
+        service.Load(from, whole);
         Notice(
             string.Create(
                 CultureInfo.InvariantCulture,
                 $"node {service.Node} resumes from its checkpoint after {service.Figures.Rows} rows"
             )
         );
-        return new(service, isResumed: true);
+        return new(service);
     }
 
     /// <summary>Looks after the nodes of a cluster until <see cref="Stop"/>. Requests reach them once they have models.</summary>
@@ -131,7 +128,6 @@ internal sealed class ServedNodes
                 if (node.Merges == merges[k])
                     node.Service.LearnWaiting();
                 merges[k] = node.Merges;
-                // A start that was saved would count as a model in the next life.
                 if (_starting is null && clocks[k].IsDue)
                     clocks[k].Time(() => TrySave(node.Service));
             }
@@ -166,7 +162,6 @@ internal sealed class ServedNodes
             ChecksummedFile.Write(path, Previous(path), to =>
             {
                 to.Write(Mark);
-                to.Write(service.Kind);
                 service.Save(to);
             });
             if (_hasSavingFailed)

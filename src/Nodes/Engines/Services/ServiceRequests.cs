@@ -35,13 +35,13 @@ internal static class ServiceRequests
     public static void Learn(LearnerService service, ReadOnlySpan<byte> body, IBufferWriter<byte> answers)
     {
         (List<LiveLine> rows, List<Outcome> outcomes) = Read(service, body, isLabelled: true);
-        bool[] isAccepted = service.Accept(rows);
+        Acceptance[] acceptances = service.Accept(rows);
         int next = 0;
         foreach (Outcome outcome in outcomes)
         {
             string? error = outcome.Error;
-            if (error is null && !isAccepted[next++])
-                error = UnknownId(service, rows[next - 1], outcome.Place).Message;
+            if (error is null)
+                error = MistakeOf(service, acceptances[next], rows[next++], outcome.Place)?.Message;
             if (error is null)
                 answers.Write("{\"accepted\":true}\n"u8);
             else
@@ -71,8 +71,8 @@ internal static class ServiceRequests
     public static void Learn(LearnerService service, ReadOnlySpan<byte> line)
     {
         LiveLine row = Row(service, line, new(Request, 1), isLabelled: true);
-        if (!service.Accept([row])[0])
-            throw UnknownId(service, row, new(Request, 1));
+        if (MistakeOf(service, service.Accept([row])[0], row, new(Request, 1)) is { } mistake)
+            throw mistake;
     }
 
     /// <summary>The rows of the good lines, and what became of every line.</summary>
@@ -110,12 +110,17 @@ internal static class ServiceRequests
             var row => row,
         };
 
-    private static InputException UnknownId(LearnerService service, LiveLine row, LinePlace place) =>
-        InputException.At(
-            $"{place}",
-            $"the id '{row.Id}', which is not open at node {service.Node}",
-            "that of a prediction without a label so far; send the label to the node that predicted, or send x with it"
-        );
+    private static InputException? MistakeOf(LearnerService service, Acceptance acceptance, LiveLine row, LinePlace place) =>
+        acceptance switch
+        {
+            Acceptance.Accepted => null,
+            Acceptance.NoClass => service.Reader.NoClass(row, place),
+            _ => InputException.At(
+                $"{place}",
+                $"the id '{row.Id}', which is not open at node {service.Node}",
+                "that of a prediction without a label so far; send the label to the node that predicted, or send x with it"
+            ),
+        };
 
     private static bool IsBlank(ReadOnlySpan<byte> line) => !line.ContainsAnyExcept(" \t\r"u8);
 

@@ -7,21 +7,27 @@ namespace Gossip.Nodes.Engines.Services;
 /// A service in the place of a node's objective. Where the node's gradient actor asks for a gradient, the service learns the rows that wait,
 /// takes in what the exchanges have brought, and answers with the change of its <see cref="SharedWeights"/>.
 /// </summary>
-/// <param name="service">The service, with its checkpoint loaded.</param>
-/// <param name="isResumed">Whether it had one.</param>
-internal sealed class SharedService(LearnerService service, bool isResumed) : IObjective
+internal sealed class SharedService : IObjective
 {
+    private readonly bool _isResumed;
     private long _merges;
 
-    public LearnerService Service => service;
+    /// <summary>Shares a service whose checkpoint, if it has one, is loaded.</summary>
+    public SharedService(LearnerService service)
+    {
+        (Service, Weights) = (service, service.Share());
+        _isResumed = Weights.HasRows;
+    }
 
-    public SharedWeights Weights { get; } = service.Share();
+    public LearnerService Service { get; }
+
+    public SharedWeights Weights { get; }
 
     /// <summary>How often the gradient actor has called.</summary>
     public long Merges => Interlocked.Read(ref _merges);
 
     /// <summary>Whether its model is its own from before, or has the word of its neighbours.</summary>
-    public bool HasModel => isResumed || Merges > 0;
+    public bool HasModel => _isResumed || Merges > 0;
 
     public int Dimension => Weights.Length;
 
@@ -33,8 +39,8 @@ internal sealed class SharedService(LearnerService service, bool isResumed) : IO
 
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
-        service.LearnWaiting();
-        service.Merge(Weights, x, gradient);
+        Service.LearnWaiting();
+        Service.Merge(Weights, x, gradient);
         Interlocked.Increment(ref _merges);
     }
 }
