@@ -3,7 +3,7 @@ using Gossip.Dashboard.Operation;
 using Gossip.Dashboard.Serving;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Engines.Services;
+using Gossip.Nodes.Cluster.Process;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;

@@ -68,8 +68,21 @@ public sealed class Live_rows_in_any_units
     public void Keep_a_weight_that_also_suits_much_larger_values()
     {
         SparseLearner learner = Trained(slope: 2, rows: 2000);
-        learner.Learn([new(0, 1000)], [2000], 1);
+        for (int t = 0; t < 3; t++)
+            learner.Learn([new(0, 1000)], [2000], 1);
+        (learner.Outliers, learner.Coordinates[0].Size).ShouldBe((2, 1000));
         learner.Point[0].ShouldBeGreaterThan(0.9);
+    }
+
+    [Fact]
+    public void Leave_out_one_absurd_feature()
+    {
+        SparseLearner learner = Trained(slope: 2, rows: 2000);
+        double[] before = [.. learner.Point];
+        learner.Learn([new(0, 99_999)], [1], 1);
+        learner.Point.ToArray().ShouldBe(before);
+        Train(learner, slope: 3, rows: 500);
+        learner.Point[0].ShouldBe(3, 0.01);
     }
 
     [Fact]

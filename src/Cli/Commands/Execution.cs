@@ -36,7 +36,7 @@ internal static class Execution
     /// <summary>What a rate of convergence measures.</summary>
     public const string RateUnit = "(fall of ln error per unit of time)";
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, Nodes.Engines.Services.ServedNodes? services = null)
+    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, Nodes.Cluster.Process.ServedNodes? services = null)
     {
         using Signals signals = new();
         using ProgressView view = new();

@@ -104,7 +104,7 @@ internal static class InviteCommand
         string programs = InvitationFiles.Programs(invitation.Experiment).Any() ? " --allow-programs" : "";
         string certificate = invitation.Authority is null ? "" : " --certificate FILE";
         string join =
-            $"gossip join {Path.GetFileName(path)} --data TABLE {(listed is null ? "--name SITE" : "--key KEY")}{programs}{certificate}";
+            $"gossip join {Path.GetFileName(path)} {(experiment.Serves ? "--http HOST:PORT" : "--data TABLE")} {(listed is null ? "--name SITE" : "--key KEY")}{programs}{certificate}";
         IEnumerable<string> atSeeds = invitation.Seeds.Select(seed => $"At {seed.Host}:\n  {join} --port {seed.Port}");
         return $"""
             {path}: an invitation to {experiment.Name} for {SiteCount.Of(experiment)} sites{names}{carried}

@@ -2,6 +2,7 @@ using System.Diagnostics.Metrics;
 using System.Globalization;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments.Report;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Vitals;
 
@@ -21,6 +22,7 @@ internal static class ServiceFigureViews
         Gauge("waiting_rows", "Labelled rows that wait to be learned", of => of.WaitingRows);
         Counter("rows", "Rows learned from the node's own stream", of => of.Rows);
         Counter("expired_ids", "Predictions that were forgotten without a label", of => of.ExpiredIds);
+        Counter("outliers", "Rows that were not learned, because a feature was far larger than ever", of => of.Outliers);
         Counter("refused_lines", "Lines of the requests that were answered with 429", of => of.RefusedLines);
         return meter;
 

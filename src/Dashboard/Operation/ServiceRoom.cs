@@ -4,6 +4,7 @@ using System.Globalization;
 using System.IO.Pipelines;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Services;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;

@@ -81,7 +81,7 @@ public sealed record StreamSettings(
         if (Batch is []) yield return new("batch", "whole numbers ≥ 1");
         if (OfLines is not null && Features < 1) yield return new("features", "the number of features in x, or their names");
         if (Names?.GroupBy(name => name).FirstOrDefault(same => same.Count() > 1) is { Key: var twice }) yield return new("features", $"each name once: '{twice}' is there twice");
-        if (IsLive && Classes is null && ClassLabels is null && OfRows is { Labels: Labels.Classes }) yield return new("classes", "the number of classes of a live line's y");
+        if (IsLive && Classes is null && ClassLabels is null && OfRows is { Labels: Labels.Classes }) yield return new("classes", "the number of classes of a live line's y, or their names in problem.stream.labels");
         if (ClassLabels is { } labels && LabelsExpected(labels) is { } expected) yield return new("labels", expected);
         if (!IsSynthetic && Program is null && OfRows is null) yield return new("loss", $"one of {string.Join(", ", Catalogue.Section(typeof(StreamSettings)).Keys.First(key => key.Type == typeof(RowsLoss)).Options!)}");
         if (Synthetic == SyntheticLoss.Regression && Drift != DriftModel.Iid) yield return new("kind", "iid: regression has no drift");

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Nodes.Engines.Services;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Objectives;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Streams;

@@ -12,7 +12,5 @@ public static class HiddenIterate
     public static LinearMethod Of(OnlineMethod method) => Moved(method) with { GradientMatrix = new double[,] { { 0 } } };
 
     /// <summary>The same where a round says how far it moves the row, which exchanges may have changed meanwhile.</summary>
-    public static LinearMethod Moved(OnlineMethod method) => Moved(method.Name);
-
-    internal static LinearMethod Moved(string name) => GossipSgd.Create(-1) with { Name = name, Rows = ["hidden"] };
+    public static LinearMethod Moved(OnlineMethod method) => GossipSgd.Create(-1) with { Name = method.Name, Rows = ["hidden"] };
 }

@@ -18,7 +18,10 @@ internal sealed class LiveRowLearner(SparseLearner learner, LiveStream stream) :
         ReadOnlySpan<double> values = stream.Row(0);
         for (int k = 0; k < values.Length; k++)
             _row[k] = new(k, values[k]);
+        long outliers = learner.Outliers;
         learner.Learn(_row, stream.Target(0), stream.Weight);
+        if (outliers == 0 && learner.Outliers > 0)
+            stream.Notice(SparseLearner.OutlierNote);
         Rounds++;
     }
 

@@ -1,3 +1,5 @@
+using Gossip.Methods.Linear;
+
 namespace Gossip.Methods.Online;
 
 /// <summary>
@@ -7,6 +9,9 @@ namespace Gossip.Methods.Online;
 /// </summary>
 internal sealed class SharedWeights(SparseLearner learner)
 {
+    /// <summary>The name of the shared vector in reports.</summary>
+    public const string Row = "sums";
+
     /// <summary>A smaller relative change of a count is the rounding of means.</summary>
     private const double Noticeable = 1e-6;
 
@@ -15,6 +20,9 @@ internal sealed class SharedWeights(SparseLearner learner)
 
     /// <summary>The length of the shared vector.</summary>
     public int Length => 3 * learner.Dimension;
+
+    /// <summary>The exchanges of such vectors. What counts as a gradient is added as it is.</summary>
+    public static LinearMethod Method(string name) => GossipSgd.Create(-1) with { Name = name, Rows = [Row] };
 
     /// <summary>Whether rows have shaped the weights, here or elsewhere.</summary>
     public bool HasRows => Array.Exists(_merged, weight => weight.N > 0);

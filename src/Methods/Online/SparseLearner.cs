@@ -13,6 +13,10 @@ namespace Gossip.Methods.Online;
 /// </summary>
 internal sealed class SparseLearner
 {
+    /// <summary>What a user is told of the first outlier.</summary>
+    public const string OutlierNote =
+        "a row was not learned, because a feature was over ten times as large as ever before; such rows count once they keep coming";
+
     /// <summary>The limit of the size of features, targets and weights of rows. It keeps squared gradients finite.</summary>
     public const double LargestNumber = 1e30;
 
@@ -24,6 +28,12 @@ internal sealed class SparseLearner
 
     /// <summary>The first radii around a given start are this share of the usual ones, since the start is taken to be good.</summary>
     private const double NearStart = 1.0 / 16;
+
+    /// <summary>After so many rows, a value of this many times the size is a surprise. Two are left out, and each fades within 100 rows.</summary>
+    private const double RowsOfKnownFeature = 30,
+        FarBeyond = 10,
+        MostSurprises = 2,
+        SurpriseFade = 0.01;
 
     private readonly RowLoss _loss;
     private readonly Labels _labels;
@@ -73,6 +83,9 @@ internal sealed class SparseLearner
     /// <summary>The weights that predict, output after output, padded.</summary>
     public ReadOnlySpan<double> Point => _played;
 
+    /// <summary>The rows that were left out as mistakes, since this learner was made.</summary>
+    public long Outliers { get; private set; }
+
     /// <summary>All that it knows of each weight.</summary>
     public Span<Coordinate> Coordinates => _coordinates;
 
@@ -89,10 +102,10 @@ internal sealed class SparseLearner
         }
     }
 
-    /// <summary>Plays a round on a row with its targets, whose loss has a weight.</summary>
+    /// <summary>Plays a round on a row with its targets, whose loss has a weight. A row that looks like a mistake teaches nothing.</summary>
     public void Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
     {
-        if (weight == 0)
+        if (weight == 0 || IsOutlier(row))
             return;
         Score(row, _scores);
         FollowSizes(row, y);
@@ -162,6 +175,25 @@ internal sealed class SparseLearner
                 Deviation = deviations[k],
                 Largest = largest[k],
             };
+    }
+
+    /// <summary>
+    /// Whether a known feature is suddenly far beyond its size. Learning from one mistyped value would shorten its steps for good. If such
+    /// values keep coming, they are the feature's new size.
+    /// </summary>
+    private bool IsOutlier(ReadOnlySpan<Feature> row)
+    {
+        bool isOutlier = false;
+        foreach (Feature feature in row)
+        {
+            ref Coordinate w = ref _coordinates[feature.Slot];
+            if (Math.Abs(feature.Value) > FarBeyond * w.Size && w.Rows >= RowsOfKnownFeature && w.MayShrink)
+                isOutlier |= ++w.Surprises <= MostSurprises;
+            else if (w.Surprises > 0)
+                w.Surprises = Math.Max(0, w.Surprises - SurpriseFade);
+        }
+        Outliers += isOutlier ? 1 : 0;
+        return isOutlier;
     }
 
     /// <summary>
@@ -289,6 +321,9 @@ internal sealed class SparseLearner
 
         /// <summary>The rows that had the feature. On a graph, it is the mean over the nodes.</summary>
         public double Rows;
+
+        /// <summary>The recent values that were far beyond the size.</summary>
+        public double Surprises;
 
         /// <summary>Whether the weight rests on the own rows, so that <see cref="Size"/> tells on which values it was learned.</summary>
         public readonly bool MayShrink => Size > 0 && 2 * OwnDeviation >= Deviation;

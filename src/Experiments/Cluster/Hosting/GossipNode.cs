@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Vitals;

@@ -8,7 +8,6 @@ using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Server;
 using Gossip.Nodes.Cluster.Wire;
-using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Virtual;
@@ -286,6 +285,8 @@ internal sealed class ProcessStages(
         if (host is ProcessHost live)
         {
             setup.ForgetStarts();
+            if (_experiment.Serves)
+                services.Attach(live);
             health.Watch(live);
             RequestChannel.Open(live, request => ModelExport.Answer(setup.Model!, request));
             transfer?.Open(live);

@@ -17,6 +17,7 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
@@ -274,7 +275,7 @@ public sealed class NodeSetup
             IsAccelerated = false,
             IsExclusive = true,
             NewcomersAdopt = true,
-            Method = (_, _) => HiddenIterate.Moved(experiment.Method.Name),
+            Method = (_, _) => SharedWeights.Method(experiment.Method.Name),
             Dimension = own[0].Dimension,
             Seed = experiment.Seed,
             Digest = ClusterDigest.OfLearners(experiment, graph.Schedule, own[0].Dimension, null, 0),

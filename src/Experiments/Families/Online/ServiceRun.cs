@@ -3,6 +3,7 @@ using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Services;
 using Gossip.Objectives.Streams;
 

@@ -47,6 +47,9 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
         if (isWritten) _versions[node] = version;
     }
 
+    /// <summary>Notes that one on the disk is still current.</summary>
+    public void Confirm(int key) => _writtenAt[key] = wall.GetTimestamp();
+
     /// <summary>Writes one; false where that failed.</summary>
     public bool Write(int key, Action<string> write)
     {

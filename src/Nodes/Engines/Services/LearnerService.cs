@@ -61,6 +61,7 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
                     OpenIds = _ids.Count,
                     ExpiredIds = _ids.Expired,
                     RefusedLines = _refused,
+                    Outliers = learner.Outliers,
                 };
         }
     }
@@ -233,7 +234,10 @@ internal sealed class LearnerService(int node, SparseLearner learner, RowLoss lo
         double[] scores = row.Served ?? _scores;
         double paid = row.Weight == 0 ? 0 : row.Weight * loss.Value(scores, [1], row.Y);
         _meter.Add(paid, isRight: ModelScore.ClassOf(scores) == Math.Max(0, row.Y[0]));
+        long outliers = learner.Outliers;
         learner.Learn(row.X, row.Y, row.Weight);
+        if (outliers == 0 && learner.Outliers > 0)
+            Reader.Notice(SparseLearner.OutlierNote);
         return paid;
     }
 

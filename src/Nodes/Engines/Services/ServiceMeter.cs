@@ -16,6 +16,9 @@ internal sealed record ServiceFigures(long Rows, double SummedLoss, double Recen
 
     public long ExpiredIds { get; init; }
 
+    /// <summary>The rows that were not learned, because a feature was absurdly large.</summary>
+    public long Outliers { get; init; }
+
     /// <summary>The lines of the requests that found no room.</summary>
     public long RefusedLines { get; init; }
 }

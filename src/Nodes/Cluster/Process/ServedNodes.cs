@@ -1,8 +1,10 @@
 using System.Diagnostics;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Nodes.Engines.Services;
+using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Engines.Services;
+namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>
 /// The services of a process, where its requests find them. On a cluster, a thread looks after them: it saves them, and it learns the rows
@@ -14,8 +16,9 @@ internal sealed class ServedNodes
 
     private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>A node without a model waits so long for a neighbour's. Then it serves its start.</summary>
-    private static readonly TimeSpan s_modelPatience = TimeSpan.FromSeconds(15);
+    /// <summary>A node without a model waits so long for a neighbour's, or longer once it has found other members. Then it serves its start.</summary>
+    private static readonly TimeSpan s_patienceAlone = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan s_patienceInCompany = TimeSpan.FromSeconds(60);
 
     /// <summary>A process that leaves gossips so long after its last label.</summary>
     private static readonly TimeSpan s_lastGossip = TimeSpan.FromSeconds(1);
@@ -23,9 +26,10 @@ internal sealed class ServedNodes
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile IReadOnlyList<LearnerService> _services = [];
     private volatile string? _starting = "the service is starting";
-    private (string Folder, double Seconds)? _checkpoints;
+    private volatile ProcessHost? _host;
+    private CheckpointWriter? _checkpoints;
+    private double _saveSeconds = double.PositiveInfinity;
     private (Task Tending, CancellationTokenSource Stop)? _running;
-    private bool _hasSavingFailed;
 
     /// <summary>Told what an operator should know.</summary>
     public Action<string> Notice { get; set; } = _ => { };
@@ -65,7 +69,11 @@ internal sealed class ServedNodes
     }
 
     /// <summary>Has checkpoints kept in a folder, one every so many seconds.</summary>
-    public void Keep(string folder, double seconds) => _checkpoints = (folder, seconds);
+    public void Keep(string folder, double seconds) =>
+        (_checkpoints, _saveSeconds) = (new(folder, line => Notice(line), TimeProvider.System), seconds);
+
+    /// <summary>Takes the host of the nodes, which then reports the age and the troubles of their checkpoints.</summary>
+    public void Attach(ProcessHost host) => (_host, host.Checkpoints) = (host, _checkpoints);
 
     /// <summary>Makes a service ready to gossip, from its checkpoint if it has one.</summary>
     /// <exception cref="InputException">The checkpoint is damaged, or of another kind of model.</exception>
@@ -118,29 +126,39 @@ internal sealed class ServedNodes
     {
         long began = Stopwatch.GetTimestamp();
         long[] merges = new long[nodes.Count];
-        SaveClock[] clocks = [.. nodes.Select(node => new SaveClock(node.Service, _checkpoints?.Seconds ?? double.PositiveInfinity))];
+        SaveClock[] clocks = [.. nodes.Select(node => new SaveClock(node.Service, _saveSeconds))];
         do
         {
-            if (_starting is not null && (nodes.All(node => node.HasModel) || Stopwatch.GetElapsedTime(began) > s_modelPatience))
-                Open(_services);
+            if (_starting is not null)
+                OpenInTime(nodes, Stopwatch.GetElapsedTime(began));
             foreach ((int k, SharedService node) in nodes.Index())
             {
                 if (node.Merges == merges[k])
                     node.Service.LearnWaiting();
                 merges[k] = node.Merges;
-                if (_starting is null && clocks[k].IsDue)
+                if (clocks[k].IsDue)
                     clocks[k].Time(() => TrySave(node.Service));
+                else if (clocks[k].IsCurrent)
+                    _checkpoints?.Confirm(node.Service.Node);
             }
         } while (!stop.WaitHandle.WaitOne(s_beat));
         Finish(nodes);
+    }
+
+    private void OpenInTime(IReadOnlyList<SharedService> nodes, TimeSpan waited)
+    {
+        bool haveModels = nodes.All(node => node.HasModel);
+        if (!haveModels && waited < (_host?.HasCompany == true ? s_patienceInCompany : s_patienceAlone))
+            return;
+        if (!haveModels)
+            Notice("warning: no neighbour has given a model yet; this process serves its start until one does");
+        Open(_services);
     }
 
     private void Finish(IReadOnlyList<SharedService> nodes)
     {
         foreach (SharedService node in nodes)
             node.Service.Close();
-        if (_starting is not null)
-            return;
         bool[] areSaved = [.. nodes.Select(node => TrySave(node.Service))];
         if (nodes.Any(node => node.Merges > 0))
             Thread.Sleep(s_lastGossip);
@@ -150,37 +168,24 @@ internal sealed class ServedNodes
             );
     }
 
-    /// <summary>A disk that is full or gone does not end the service. That is told once, and the next checkpoint is tried again.</summary>
     private bool TrySave(LearnerService service)
     {
         service.LearnWaiting();
-        if (PathOf(service) is not { } path)
-            return true;
-        try
+        return _checkpoints?.Write(service.Node, Write) ?? true;
+
+        void Write(string folder)
         {
-            Directory.CreateDirectory(_checkpoints!.Value.Folder);
-            ChecksummedFile.Write(path, Previous(path), to =>
+            Directory.CreateDirectory(folder);
+            ChecksummedFile.Write(PathOf(service)!, Previous(PathOf(service)!), to =>
             {
                 to.Write(Mark);
                 service.Save(to);
             });
-            if (_hasSavingFailed)
-                Notice("checkpoints are written again");
-            _hasSavingFailed = false;
         }
-        catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
-        {
-            if (!_hasSavingFailed)
-                Notice($"checkpoints cannot be written to {path} ({cause.Message.TrimEnd('.')}); the service continues and retries");
-            _hasSavingFailed = true;
-        }
-        return !_hasSavingFailed;
     }
 
     private string? PathOf(LearnerService service) =>
-        _checkpoints is { Folder: var folder }
-            ? Path.Combine(folder, string.Create(CultureInfo.InvariantCulture, $"node-{service.Node}.checkpoint.service"))
-            : null;
+        _checkpoints is null ? null : NodeCheckpoint.PathOf(_checkpoints.Folder, service.Node) + ".service";
 
     private static string Previous(string path) => path + ".previous";
 }
@@ -192,7 +197,10 @@ internal sealed class SaveClock(LearnerService service, double seconds)
     private long _savedAt;
     private double _pause;
 
-    public bool IsDue => service.Version != _savedVersion && Stopwatch.GetElapsedTime(_savedAt).TotalSeconds >= _pause;
+    /// <summary>Whether the last checkpoint holds all that the service has.</summary>
+    public bool IsCurrent => service.Version == _savedVersion;
+
+    public bool IsDue => !IsCurrent && Stopwatch.GetElapsedTime(_savedAt).TotalSeconds >= _pause;
 
     /// <summary>Calls a function that saves, and returns whether it could.</summary>
     public void Time(Func<bool> save)
