@@ -57,9 +57,9 @@ internal sealed class ProgressView : IDisposable
         return $"{p.Words.Clock} {time}{measured}{cluster}, {Display.Count((long)p.EventsPerSecond)} {p.Words.Events}/s{members}{(p.Remaining is { } seconds ? $", {Duration(seconds)} left" : "")}";
     }
 
-    /// <summary>A cluster's unit of time in words. The margin is that unit divided by the shortest safe one.</summary>
+    /// <summary>A cluster's unit of time in words. The margin is that unit divided by the recommended one.</summary>
     public static string Unit(double seconds, double margin) =>
-        $"{NumberFormat.Number(seconds * 1e3)} ms{(double.IsFinite(margin) ? $" ({NumberFormat.Number(margin)} times the shortest safe unit)" : "")}";
+        $"{NumberFormat.Number(seconds * 1e3)} ms{(double.IsFinite(margin) ? $" ({NumberFormat.Number(margin)} times the recommended unit)" : "")}";
 
     /// <summary>How far a sweep is, in words.</summary>
     public static string Words(SweepProgress p) =>

@@ -111,7 +111,7 @@ internal static class Execution
         else if (summary.RoundsPerSecond is not null) PrintOnline(summary);
         else if (summary.Rounds is { } rounds) PrintFederated(summary, rounds);
         else PrintGossip(summary, experiment.Problem.Regulariser is null ? "" : " with the penalty");
-        if (summary.RateGain is { } gain) Console.Out.WriteLine($"  optimal rates   uniform ones need {Display.Number(gain)} times their exchanges, by the SDP's plan");
+        if (summary.RateGain is { } gain) Console.Out.WriteLine($"  optimal rates   equal rates would need {Display.Number(gain)} times as many exchanges, by the SDP's estimate");
         foreach (string name in (summary.Measures ?? []).Keys.Except(["epsilon", RunFolder.Lacks])) Console.Out.WriteLine($"  {Column.Of(name).Title,-15} {NumberFormat.Number(summary.MeasureOf(name) ?? double.NaN)}");
         Print(summary.Privacy?.Entries());
         if (summary.Fit is not null || experiment.Problem.Network is not null || experiment.Exchange.Secure == true || experiment.Exchange.Bits is not null) Console.Out.WriteLine($"  bytes           {Display.Count(summary.BytesSent)} sent in all");

@@ -97,7 +97,7 @@ internal sealed record GraphFacts
         .Line("resistances", $"{Number(MinResistance)} to {Number(MaxResistance)}")
         .Line("T = √(χ₁χ₂)", $"{Number(T)} at unit total rate, {Number(TUniform)} with equal rates")
         .Line("smallest rate", $"{Number(SmallestTotalRate)} exchanges per unit of time, in these proportions; lower rates are not proven")
-        .Line("busiest node", $"B = {Number(BusiestNode)} at the smallest rate, {Busiest}")
+        .Line("busiest node", $"load B = {Number(BusiestNode)} (time on exchanges over time on gradients) at the smallest rate, {Busiest}")
         .ToString() + (Rounds is null ? "" : $"\n{Rounds}");
 
     private static string Number(double value) => FactTable.Number(value);

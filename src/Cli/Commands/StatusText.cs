@@ -23,7 +23,7 @@ internal static class StatusText
         if (status is { BusiestNode: { } load, BusiestNodeId: { } node, GradientSeconds: { } gradient }) Line(text, $"busiest node: {new BusiestNode(node, load)}; a gradient takes {NumberFormat.Number(gradient * 1e3)} ms");
         if (status.Server is { } server) Line(text, $"server at {server.Process}, term {server.Term}: {server.Rounds} rounds, {server.Updates} updates{(server.Absent.Length > 0 ? $", without clients {server.Absent}" : "")}");
         if (status.Epsilon is { } ε) Line(text, $"privacy: epsilon {NumberFormat.Number(ε)} is spent at the worst node");
-        Table(text, ["process", "nodes", "unit of time", "over shortest safe", "checkpoint", "state"], status.Processes.Select(p =>
+        Table(text, ["process", "nodes", "unit of time", "over recommended", "checkpoint", "state"], status.Processes.Select(p =>
             (string[])[p.Name, p.Nodes, Milliseconds(p.UnitSeconds), double.IsNaN(p.Margin) ? "-" : NumberFormat.Number(p.Margin), double.IsNaN(p.CheckpointAgeSeconds) ? "none" : $"{p.CheckpointAgeSeconds:0} s old", p.State]));
         Table(text, ["node", "process", "gradients", "exchanges", "resends", "gradient", "busy"], status.NodeList.OrderByDescending(n => n.Resends).ThenBy(n => n.Node).Take(MostRows).OrderBy(n => n.Node).Select(n =>
             (string[])[$"{n.Node}", n.Process, $"{n.Gradients}", $"{n.Exchanges}", $"{n.Resends}", Milliseconds(n.GradientSeconds), n.Busy is { } busy ? SlowdownAnalysis.Share(busy) : "-"]), status.NodeList.Length);

@@ -153,7 +153,7 @@ public sealed class FolderFeed : IAsyncDisposable
         Last("exchanges", "exchanges");
         if (summary is not null) tiles.Add(new("computing time, s", Display.Number(summary.Seconds)));
         if (_cluster.Text("nodes") is { } nodes) tiles.Add(new("nodes", nodes, $"in {_cluster.Text("processes")} processes"));
-        if (_cluster.Last("unit") is { } unit) tiles.Add(new("unit of time", $"{Display.Number(unit * 1e3)} ms", $"{Display.Number(_cluster.Last("stability_margin") ?? double.NaN)} times the shortest safe unit"));
+        if (_cluster.Last("unit") is { } unit) tiles.Add(new("unit of time", $"{Display.Number(unit * 1e3)} ms", $"{Display.Number(_cluster.Last("stability_margin") ?? double.NaN)} times the recommended unit"));
         return tiles;
     }
 
@@ -161,6 +161,6 @@ public sealed class FolderFeed : IAsyncDisposable
     {
         if (_cluster.Text("membership") is not { } epoch || _cluster.Text("nodes") is not { } nodes || (epoch == _epoch && nodes == _nodes)) return;
         (_epoch, _nodes) = (epoch, nodes);
-        _board.Note("", $"membership {epoch}: {nodes} nodes in {_cluster.Text("processes")} processes, at time {Display.Number(_cluster.Last("time") ?? double.NaN)}");
+        _board.Note("", $"membership: {nodes} nodes in {_cluster.Text("processes")} processes, at time {Display.Number(_cluster.Last("time") ?? double.NaN)}");
     }
 }

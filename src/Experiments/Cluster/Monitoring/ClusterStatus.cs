@@ -188,7 +188,7 @@ public sealed record ClusterStatus
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
         if (Unseen is { Length: > 0 } unseen) yield return $"the state of nodes {unseen} is unknown";
         if (Members > 0 && !moves && !IsOfPeers) yield return "no progress: time has stopped";
-        if (Margin < SafeMargin) yield return $"outside the safe region: a margin of {NumberFormat.Number(Margin)}";
+        if (Margin < SafeMargin) yield return $"outside the safe region: the unit of time is {NumberFormat.Number(Margin)} times the recommended one";
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";
     }

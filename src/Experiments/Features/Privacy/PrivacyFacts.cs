@@ -34,7 +34,7 @@ public sealed record PrivacyFacts(string Protects, NodePrivacy Worst, double Ren
     public IEnumerable<ReportEntry> Entries()
     {
         yield return new("privacy", $"epsilon {NumberFormat.Number(Epsilon)}, delta {Delta:0.##e-0}, for {Protects}", $"worst at node {Worst.Name}; Rényi bound {NumberFormat.Number(RenyiBound)}");
-        if (!double.IsNaN(Worst.Noise)) yield return new("noise", $"{NumberFormat.Number(Worst.Noise)} times the clip of {Key.Text(Clip)}", $"on {Worst.Releases:0.##} sums of that node, each over {Worst.SamplingRate:0.##%} of the {Protects}");
+        if (!double.IsNaN(Worst.Noise)) yield return new("noise", $"{NumberFormat.Number(Worst.Noise)} times the clip of {Key.Text(Clip)}", $"on {Worst.Releases:0.##} sums of that node, each with {Worst.SamplingRate:0.##%} of the {Protects}");
         if (Price is not null) yield return new("price", Price, "beside one run without privacy, so a small difference may be chance");
         if (Audit is not null) yield return new("audit", Audit.Verdict(), Audit.Evidence());
     }

@@ -88,6 +88,6 @@ public sealed class Health : IDisposable
         if (Pulse is not { } pulse || pulse.Last is not { } report || pulse.Host.Divergence is not null) yield break;
         if (report.Trouble.Length > 0) yield return report.Trouble;
         if (pulse.Host.IsHeld) yield return "its clocks are paused on request";
-        if (report.Margin < 0.5) yield return $"it is outside the safe region: a margin of {report.Margin:G2}";
+        if (report.Margin < 0.5) yield return $"it is outside the safe region: the unit of time is {report.Margin:G2} times the recommended one";
     }
 }

@@ -37,7 +37,7 @@ public sealed class Instruments : IDisposable
         _meter.CreateObservableGauge("gossip.ready", () => _health.Ready().IsOk ? 1 : 0, null, "1 if the process takes part in the run, else 0");
         Gauge("gossip.time", null, "The method's time: 1 is one expected gradient per node", r => r.Time);
         Gauge("gossip.unit", "s", "Seconds per unit of time", r => r.Unit);
-        Gauge("gossip.stability_margin", null, "The unit divided by the shortest safe unit; below 0.5 the run is outside its safe region", r => r.Margin);
+        Gauge("gossip.stability_margin", null, "The unit divided by the recommended unit; below 0.5 the run is outside its safe region", r => r.Margin);
         Gauge("gossip.paused", null, "1 if the process's clocks are paused, else 0", r => r.Paused.Length > 0 ? 1 : 0);
         Gauge("gossip.held", null, "1 if the process is paused on request or has spent its privacy budget, else 0", r => r.IsHeld ? 1 : 0);
         Gauge("gossip.membership", null, "The current membership as a number below 2^32, equal at all processes that agree; with a server, its term", r => r.Epoch % (1UL << 32));
