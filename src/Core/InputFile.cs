@@ -10,6 +10,25 @@ public static class InputFile
 {
     private const int LongestLine = 500_000_000, LongestLiveLine = 16_000_000;
 
+    /// <summary>What to do about a file or a folder that this user may not read. The kubelet sets the variable in every pod.</summary>
+    internal static string CureOfAccess => Environment.GetEnvironmentVariable("KUBERNETES_SERVICE_HOST") is null
+        ? "give this user the right to read it"
+        : "give the pods its group in podSecurityContext.supplementalGroups, or its owner in podSecurityContext.runAsUser";
+
+    /// <summary>Whether a path lies in a folder that this user may not enter. It then seems not to exist.</summary>
+    internal static bool IsBarred(string path)
+    {
+        try
+        {
+            _ = File.GetAttributes(path);
+            return false;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            return error is UnauthorizedAccessException;
+        }
+    }
+
     /// <summary>Opens a file of any size, from which bytes are read one after another.</summary>
     /// <param name="path">The file.</param>
     /// <param name="expected">What it should be, for messages.</param>
@@ -70,7 +89,11 @@ public static class InputFile
         {
             throw InputException.At(path, "a file that another program keeps to itself", $"{expected}; close it there");
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (UnauthorizedAccessException)
+        {
+            throw InputException.At(path, "a file that cannot be read", $"{expected}; {CureOfAccess}");
+        }
+        catch (IOException)
         {
             throw InputException.At(path, File.Exists(path) ? "a file that cannot be read" : "no such file", expected + UserPath.Hint(path));
         }

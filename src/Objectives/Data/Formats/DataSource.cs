@@ -17,6 +17,21 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     public static DataSource Find(string path)
     {
         path = UserPath.Combine("", path);
+        try
+        {
+            return InputFile.IsBarred(path) ? throw Unreadable(path) : Search(path);
+        }
+        catch (UnauthorizedAccessException)
+        {
+            throw Unreadable(path);
+        }
+    }
+
+    /// <summary>The refusal of data in a folder that this user may not read.</summary>
+    internal static InputException Unreadable(string path) => InputException.At(path, "a folder that cannot be read", $"data; {InputFile.CureOfAccess}");
+
+    private static DataSource Search(string path)
+    {
         string folder = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".", name = Path.GetFileName(path);
         if (File.Exists(path)) return new DataSource([path], false, folder);
         if (Directory.Exists(path)) return Shards(path, Path.TrimEndingDirectorySeparator(path), In(path, "*"));

@@ -22,12 +22,12 @@ internal static class SiteFiles
             : [.. all.Where(file => IsJsonData(file) || Path.GetExtension(pattern) is ".txt" or ".dat" or ".data")];
     }
 
-    /// <summary>The subfolders of a folder, in natural order.</summary>
+    /// <summary>The subfolders of a folder, in natural order. The root of a volume has <c>lost+found</c>, which only root may read.</summary>
     public static string[] Subfolders(string folder, string pattern = "*") =>
         [
             .. Directory
                 .GetDirectories(folder, pattern)
-                .Where(each => Path.GetFileName(each)[0] is not ('.' or '_'))
+                .Where(each => Path.GetFileName(each) is not (['.' or '_', ..] or "lost+found"))
                 .Order(NaturalOrder.Comparer),
         ];
 
