@@ -12,6 +12,9 @@ internal sealed class MutualTls
 {
     public const string OneEndOnly = "TLS at one end only";
 
+    private const string CertificateAtOneEnd =
+        "only one end has a certificate; give one to all processes or to none, and start them together";
+
 #pragma warning disable CA5398 // A platform's default may allow versions before 1.2.
     private const SslProtocols Versions = SslProtocols.Tls13 | SslProtocols.Tls12;
 #pragma warning restore CA5398
@@ -121,10 +124,14 @@ internal sealed class MutualTls
     {
         if (shown is null)
             return "no certificate was shown";
+        bool carriesOnlyKey = shown is { Subject: SiteKey.Subject, Issuer: SiteKey.Subject };
         if (_keys is not null)
-            return _keys.Any(key => key.AsSpan().SequenceEqual(shown.GetPublicKey())) ? null : "the cluster secret differs";
+            return _keys.Any(key => key.AsSpan().SequenceEqual(shown.GetPublicKey())) ? null
+                : carriesOnlyKey ? "the cluster secret differs"
+                : CertificateAtOneEnd;
         using X509Certificate2 whole = new(shown);
-        return _own.Fault(whole, chain, dials ? "serverAuth" : "clientAuth");
+        string? fault = _own.Fault(whole, chain, dials ? "serverAuth" : "clientAuth");
+        return fault is not null && carriesOnlyKey && _own.Listed is null ? CertificateAtOneEnd : fault;
     }
 }
 

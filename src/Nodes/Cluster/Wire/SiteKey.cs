@@ -40,10 +40,13 @@ internal static class SiteKey
         }
     }
 
+    /// <summary>The subject and the issuer of <see cref="CertificateOf"/>.</summary>
+    public const string Subject = "CN=gossip";
+
     /// <summary>A self-signed certificate that only carries a key through TLS.</summary>
     public static X509Certificate2 CertificateOf(ECDsa key)
     {
-        CertificateRequest request = new("CN=gossip", key, HashAlgorithmName.SHA256);
+        CertificateRequest request = new(Subject, key, HashAlgorithmName.SHA256);
         return ClusterCertificate.ForTls(request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddYears(10)));
     }
 
