@@ -39,7 +39,7 @@ internal static class ExportCommand
         return OutsideOptions.Visit(parsed, experiment, async (visit, stop) =>
         {
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
-            ClusterStatus status = await visit.Look(Apart, stop).ConfigureAwait(false);
+            ClusterStatus status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
             if (!status.Processes.IsEmpty)
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
@@ -47,7 +47,7 @@ internal static class ExportCommand
                 RunFiles.RefuseToReplace(folder, [RunFolder.State, RunFolder.Metrics, RunFolder.Summary, RunFolder.Model, RunFolder.Parameters, RunFolder.Coefficients, RunFolder.Links]);
                 try
                 {
-                    using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, stop).ConfigureAwait(false);
+                    using (FolderLock.Take(folder.Path, stop: stop)) status = await ClusterExport.Write(visit, status, meter, folder, mustBeWhole: isArchive, stop).ConfigureAwait(false);
                     if (isArchive) await ResultFiles.Archive(folder.Path, Console.OpenStandardOutput(), stop).ConfigureAwait(false);
                 }
                 finally

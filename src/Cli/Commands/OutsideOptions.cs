@@ -17,7 +17,7 @@ internal static class OutsideOptions
     public static readonly Argument<string?> File = new("FILE") { Description = "An invitation, for its seeds and whom it admits; or the experiment file, to measure the error where the data of all nodes are here.", Arity = ArgumentArity.ZeroOrOne };
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object on standard output, everything else on standard error." };
     private static readonly NodeOption Seeds = new("seeds", "HOST:PORT,...", "Processes of the cluster to contact, as in their own --seeds; one that answers is enough.");
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan UsualPatience = TimeSpan.FromSeconds(10);
 
     /// <summary>Whom to ask, and what lets a command in.</summary>
     public static IEnumerable<Option> Access => ((NodeOption[])[Seeds, NodeOptions.Secret, NodeOptions.SecretFile, NodeOptions.Certificate, NodeOptions.CertificateKey, NodeOptions.CertificatePassword, NodeOptions.Authority]).Select(option => option.Option);
@@ -51,14 +51,16 @@ internal static class OutsideOptions
     public static OutsideMeter? Meter(Experiment? experiment, ClusterInspector visit) => experiment is null ? null
         : ProgressView.Watch(experiment.Name, "reading", (told, stop) => OutsideMeter.Where(experiment, visit.Digest, new() { Told = told, Stop = stop }));
 
+    private static TimeSpan Patience(IReadOnlyList<PeerAddress> seeds) => seeds.Any(DnsCache.MayHold) ? DnsCache.Lifetime : UsualPatience;
+
     /// <summary>A search that took twice its time has run on an overloaded machine, and says nothing about the cluster: it is repeated.</summary>
     private static async Task<ClusterInspector?> Come(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, CancellationToken stop)
     {
         for (int searches = 1; ; searches++)
         {
             long began = Stopwatch.GetTimestamp();
-            ClusterInspector? visit = await ClusterInspector.Begin(who, seeds, security, Patience, stop).ConfigureAwait(false);
-            if (visit is not null || searches == MostSearches || Stopwatch.GetElapsedTime(began) < 2 * Patience) return visit;
+            ClusterInspector? visit = await ClusterInspector.Begin(who, seeds, security, Patience(seeds), stop).ConfigureAwait(false);
+            if (visit is not null || searches == MostSearches || Stopwatch.GetElapsedTime(began) < 2 * Patience(seeds)) return visit;
         }
     }
 
@@ -74,7 +76,7 @@ internal static class OutsideOptions
         ClusterSecurity security = invitation is not null ? InvitedSecurity.Of(invitation, given) : experiment is null ? ClusterSecurity.Of(given) : ClusterSecurity.Of(experiment, given);
         using Signals signals = new();
         Task<ClusterInspector?> coming = Come($"gossip {parsed.CommandResult.Command.Name} {Environment.ProcessId}", seeds, security, signals.Token).WaitAsync(signals.Token);
-        await Waits.Explain(coming, () => Console.Error.WriteLine($"contacting {string.Join(", ", seeds)} for up to {Patience.TotalSeconds:0} s")).ConfigureAwait(false);
+        await Waits.Explain(coming, () => Console.Error.WriteLine($"contacting {string.Join(", ", seeds)} for up to {Patience(seeds).TotalSeconds:0} s")).ConfigureAwait(false);
         ClusterInspector? visit = await coming.ConfigureAwait(false);
         if (visit is null)
         {

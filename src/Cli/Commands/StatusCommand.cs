@@ -24,7 +24,7 @@ internal static class StatusCommand
         return OutsideOptions.Visit(parsed, experiment, async (visit, stop) =>
         {
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
-            ClusterStatus status = await visit.Look(Apart, stop).ConfigureAwait(false);
+            ClusterStatus status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
             if (meter?.Measure(await visit.Ask(allRows: false, stop).ConfigureAwait(false)) is { } point) status = status with { Error = point["relative_squared_distance"] };
             Console.Out.WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : StatusText.Of(status));
             return status.Healthy ? ExitCode.Done : ExitCode.Failed;

@@ -8,15 +8,24 @@ namespace Gossip.Experiments.Outside;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class ClusterExport
 {
+    private const string CureOfGaps = "try again, or take the other nodes' model with 'gossip export --out DIR'";
+
     /// <summary>
     /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, the measured links to measured-links.csv, and where the cluster stands to summary.json.
     /// Without a meter, a process of the cluster names the model's numbers, and the measurement is the members' own.
     /// </summary>
-    public static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, CancellationToken stop = default)
+    public static Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, CancellationToken stop = default) =>
+        Write(visit, status, meter, folder, mustBeWhole: false, stop);
+
+    /// <summary>The same. Whoever unpacks an archive sees no exit code, so its model <paramref name="mustBeWhole"/>.</summary>
+    /// <exception cref="Core.RunFailedException">The model must be whole, and nodes are missing.</exception>
+    internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {
+        if (mustBeWhole && status.Silent is [var lane, ..]) throw new Core.RunFailedException($"the process at {lane} does not answer; {CureOfGaps}");
         IReadOnlyList<ProcessReport> rows = [.. (await visit.Ask(allRows: true, stop).ConfigureAwait(false)).Where(r => r.Epoch != 0)];
         folder.Write(RunFolder.State, text => WriteState(text, rows));
         IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
+        if (mustBeWhole) RequireAllNodes(status, estimates);
         // nodes have spent more since the status was taken
         status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
         if ((meter is null ? Cluster.Sites.SiteRecord.RowOf(Cluster.Sites.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
@@ -37,6 +46,15 @@ public static class ClusterExport
         if (links.Length > 0) folder.Write(RunFolder.Links, text => WriteLinks(text, links));
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;
+    }
+
+    /// <summary>The model of a server is whole without some clients, and so is a mean without the nodes that were excluded.</summary>
+    private static void RequireAllNodes(ClusterStatus status, IReadOnlyList<ProcessReport> reports)
+    {
+        int[] present = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)];
+        int[] missing = [.. Enumerable.Range(0, status.Nodes).Except(status.Excluded).Except(present)];
+        if (present.Length > 0 && missing.Length > 0 && Holder(reports) is null)
+            throw new Core.RunFailedException($"the model would lack nodes {Processes.NodeList.Text(missing)}; {CureOfGaps}");
     }
 
     private static async Task Fetch(ClusterInspector visit, ProcessReport process, double[] model, double? epsilon, RunFolder folder, CancellationToken stop)

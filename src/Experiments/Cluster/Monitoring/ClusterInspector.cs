@@ -71,6 +71,20 @@ public sealed class ClusterInspector : IAsyncDisposable
         return ClusterStatus.Of(first, second, rates, _lanes);
     }
 
+    /// <summary>Looks as <see cref="Look"/> does, and again while a silent process may only be hidden by a stale DNS cache.</summary>
+    internal async Task<ClusterStatus> LookPastCache(TimeSpan apart, CancellationToken stop)
+    {
+        long began = Stopwatch.GetTimestamp();
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            bool isLast = Stopwatch.GetElapsedTime(began) > DnsCache.Lifetime;
+            ClusterStatus status = await Look(apart, stop).ConfigureAwait(false);
+            string[] named = [.. _lanes.Where(DnsCache.MayHold).Select(lane => $"{lane}").Intersect(status.Silent)];
+            if (isLast || named.Length == 0) return status;
+            if (isFirst) Waits?.Invoke($"no answer from {string.Join(", ", named)}; trying for {DnsCache.Lifetime.TotalSeconds:0} s, since the DNS may still give an old address");
+        }
+    }
+
     /// <summary>How long exchanges take between all pairs of nodes, and the links in force.</summary>
     /// <exception cref="InputException">The run has no edges, nodes are missing, or too little is measured yet.</exception>
     public async Task<MeasuredLinks> MeasureLinks(CancellationToken stop = default)
@@ -124,4 +138,14 @@ public sealed class ClusterInspector : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _client.DisposeAsync();
+}
+
+/// <summary>The DNS of a cluster, which gives the old address of a pod for a while after its restart.</summary>
+internal static class DnsCache
+{
+    /// <summary>Longer than the 30 s for which the DNS of Kubernetes keeps an answer.</summary>
+    public static TimeSpan Lifetime { get; } = TimeSpan.FromSeconds(35);
+
+    /// <summary>Whether an address has a name that the DNS resolves.</summary>
+    public static bool MayHold(PeerAddress address) => address.Host != "localhost" && !System.Net.IPAddress.TryParse(address.Host, out _);
 }
