@@ -1,31 +1,54 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
 
 namespace Gossip.Cli;
 
 /// <summary>
 /// The memory limit of a container, which <c>GOSSIP_MEMORY_LIMIT</c> gives in bytes. The kernel kills without a word, so the process says
-/// beforehand what it needs.
+/// beforehand what it needs. The garbage collector knows nothing of native memory, so its heap is held to what that memory leaves.
 /// </summary>
 internal sealed class MemoryLimit : IDisposable
 {
     private const string Variable = "GOSSIP_MEMORY_LIMIT";
     private const string Status = "/proc/self/status";
-    private const double WarningShare = 0.85;
 
-    /// <summary>A node's vectors beside its rows and its links: a message, a point and a gradient.</summary>
-    private const int WorkVectors = 3;
+    /// <summary>The shares of the limit that a process aims at, that it warns at, and that it refuses to need.</summary>
+    private const double UsualShare = 0.8,
+        WarningShare = 0.85,
+        MostShare = 0.95;
+
+    /// <summary>The native memory of the runtime with its compiled code, and the heap of the actors and the page.</summary>
+    private const long RuntimeNative = 56L << 20,
+        RuntimeHeap = 40L << 20;
+
+    /// <summary>Changing the heap's limit stops all threads, so room for native buffers is made in steps of so many bytes.</summary>
+    private const long Step = 8L << 20;
 
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>The largest limit that a count has called for.</summary>
+    private static long s_advised;
+
     private readonly long _limit;
     private readonly Timer _timer;
+    private readonly Lock _gate = new();
     private bool _hasWarned;
+
+    /// <summary>What the heap and the native memory may take together.</summary>
+    private long _budget;
+
+    /// <summary>The part of the budget that is set aside for native buffers.</summary>
+    private long _buffers;
+
+    /// <summary>The native memory beside the buffers. Libraries such as libtorch hold more than the runtime does.</summary>
+    private long _libraries = RuntimeNative;
 
     private MemoryLimit(long limit, Action<string> tell)
     {
-        _limit = limit;
+        (_limit, _budget) = (limit, (long)(UsualShare * limit));
+        AlignedBuffer.Resizing = SetAside;
+        Capacity.Allow(limit);
         _timer = new(_ => Look(tell), null, s_look, s_look);
     }
 
@@ -40,25 +63,76 @@ internal sealed class MemoryLimit : IDisposable
     /// <summary>Warns once when the process comes near the limit; null without a limit.</summary>
     public static MemoryLimit? Watch(Action<string> tell) => Given is { } limit && File.Exists(Status) ? new(limit, tell) : null;
 
-    /// <summary>Refuses nodes whose vectors cannot fit, before they are allocated.</summary>
-    public void Require(NodeSetup setup)
+    /// <summary>Refuses what cannot fit, before it is allocated.</summary>
+    public void Require(MemoryNeed need)
     {
-        if (setup.Live is not { } run)
-            return;
-        long numbers = setup.Own.Sum(node =>
-            node.Start.Length + ((long)run.Graph.NeighboursOf(node.Node).Length + WorkVectors) * run.Dimension
-        );
-        long least = Used() + sizeof(double) * numbers;
-        if (least > _limit)
-            throw new InputException(
-                $"memory: found a limit of {Text(_limit)}, but this process needs more than {Text(least)}; {Cure(least)}"
-            );
+        lock (_gate)
+        {
+            long committed = Collect();
+            _libraries = Math.Max(RuntimeNative, Used() - committed - AlignedBuffer.Held);
+            long held = need.HasTables ? 0 : GC.GetTotalMemory(forceFullCollection: false) + AlignedBuffer.Held;
+            long least = _libraries + RuntimeHeap + held + need.Bytes;
+            s_advised = Math.Max(s_advised, (long)((least + need.Possible) / UsualShare));
+            if (least > MostShare * _limit)
+                throw new InputException(
+                    $"memory: found a limit of {Text(_limit)}, but this process needs more than {Text(least)}; {Cure(_limit)}"
+                );
+            _budget = Math.Clamp(least + need.Possible, _budget, (long)(MostShare * _limit));
+            LimitHeap(_buffers);
+        }
     }
 
-    public void Dispose() => _timer.Dispose();
+    public void Dispose()
+    {
+        AlignedBuffer.Resizing = null;
+        _timer.Dispose();
+    }
 
-    /// <summary>Checkpoints, messages and measurements hold copies, which double the need.</summary>
-    private static string Cure(long least) => $"raise the memory limit to about {Text(2 * least)}, or use more processes";
+    /// <summary>Gives the memory of dead objects back to the system, and returns what the heap still takes.</summary>
+    private static long Collect()
+    {
+        GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
+        return GC.GetGCMemoryInfo().TotalCommittedBytes;
+    }
+
+    /// <summary>Lets the heap's limit follow the native buffers, so that an allocation fails before the kernel kills the process.</summary>
+    private void SetAside(long buffers)
+    {
+        lock (_gate)
+        {
+            bool hasGrown = buffers > _buffers;
+            if (hasGrown || buffers < _buffers - 4 * Step)
+                LimitHeap(buffers + Step);
+        }
+    }
+
+    /// <exception cref="InsufficientMemoryException">The living objects leave no room for the buffers.</exception>
+    private void LimitHeap(long buffers)
+    {
+        long room = _budget - _libraries - buffers;
+        if (!TryLimitHeap(room) && !(Collect() < room && TryLimitHeap(room)) && buffers > _buffers)
+            throw new InsufficientMemoryException(Exhausted);
+        _buffers = buffers;
+    }
+
+    /// <summary>False where the heap takes more than the limit now.</summary>
+    private static bool TryLimitHeap(long bytes)
+    {
+        AppContext.SetData("GCHeapHardLimit", (ulong)Math.Max(bytes, Step));
+        try
+        {
+            GC.RefreshMemoryLimit();
+            return true;
+        }
+        catch (InvalidOperationException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Where no count explains why a limit is too low, the advice is to double it.</summary>
+    private static string Cure(long limit) =>
+        $"raise the memory limit to about {Text(s_advised > limit ? s_advised : 2 * limit)}, or use more processes";
 
     private static string Text(long bytes) => $"{(bytes + (1 << 20) - 1) >> 20}Mi";
 
@@ -72,6 +146,6 @@ internal sealed class MemoryLimit : IDisposable
     private void Look(Action<string> tell)
     {
         if (Used() is var used && used > WarningShare * _limit && !Interlocked.Exchange(ref _hasWarned, true))
-            tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(used)}");
+            tell($"warning: this process uses {Text(used)} of its limit of {Text(_limit)}, and may be killed; {Cure(_limit)}");
     }
 }

@@ -7,6 +7,7 @@ public sealed unsafe class AlignedBuffer : IDisposable
 {
     private const int HugePages = 14; // MADV_HUGEPAGE
     private const nuint LargePage = 2 << 20;
+    private static long s_held;
     private double* _pointer;
 
     /// <summary>Reserves <paramref name="length"/> doubles, all zero.</summary>
@@ -16,11 +17,19 @@ public sealed unsafe class AlignedBuffer : IDisposable
         Length = length;
         nuint bytes = checked((nuint)Math.Max(length, 1) * sizeof(double));
         bool large = bytes >= 4 * LargePage;
+        Resizing?.Invoke(Held + (long)bytes);
         _pointer = (double*)NativeMemory.AlignedAlloc(bytes, large ? LargePage : 64);
+        Interlocked.Add(ref s_held, (long)bytes);
         PreferLargePages(_pointer, bytes);
         NativeMemory.Clear(_pointer, bytes);
         GC.AddMemoryPressure((long)bytes);
     }
+
+    /// <summary>The bytes of all buffers of the process.</summary>
+    internal static long Held => Interlocked.Read(ref s_held);
+
+    /// <summary>Hears what <see cref="Held"/> is about to grow to, or has shrunk to. It refuses growth by an <see cref="OutOfMemoryException"/>.</summary>
+    internal static Action<long>? Resizing { get; set; }
 
     /// <summary>Number of doubles.</summary>
     public long Length { get; }
@@ -60,6 +69,8 @@ public sealed unsafe class AlignedBuffer : IDisposable
         if (_pointer == null) return;
         NativeMemory.AlignedFree(_pointer);
         _pointer = null;
-        GC.RemoveMemoryPressure(Math.Max(Length, 1) * sizeof(double));
+        long bytes = Math.Max(Length, 1) * sizeof(double), held = Interlocked.Add(ref s_held, -bytes);
+        GC.RemoveMemoryPressure(bytes);
+        Resizing?.Invoke(held);
     }
 }

@@ -6,10 +6,13 @@ namespace Gossip.Core;
 public static class Capacity
 {
     /// <summary>The most bytes.</summary>
-    public static long Bytes { get; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
+    public static long Bytes { get; private set; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 4;
 
     /// <summary>The most numbers of 64 bits, which are also no more than an array holds.</summary>
-    public static long Numbers { get; } = Math.Min(Bytes / sizeof(double), Array.MaxLength);
+    public static long Numbers => Math.Min(Bytes / sizeof(double), Array.MaxLength);
+
+    /// <summary>Lets a file take so many bytes, in a process that counts its copies against a limit by itself.</summary>
+    internal static void Allow(long bytes) => Bytes = bytes;
 
     /// <summary>Refuses what would be too large, before there is any room for it.</summary>
     /// <exception cref="InputException">it would</exception>

@@ -10,4 +10,7 @@ public sealed record ReadOptions(Action<string>? Told = null, CancellationToken 
 
     /// <summary>Keeps parsed tables for later readings; null parses them each time.</summary>
     internal ReadCache? Cache { get; init; }
+
+    /// <summary>Sees the files of tables before they are read, and throws if they cannot fit into the memory.</summary>
+    internal Action<IReadOnlyList<string>>? Admit { get; init; }
 }

@@ -97,8 +97,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         stored[1..].SelectMany(site => site.Columns.Values.Concat(site.Described?.Values ?? [])).ShouldAllBe(sums => sums.Mean == 0);
     }
 
-    private static SiteRows Describe(ProblemOptions options) =>
-        SiteRows.Of(options, SiteProblem.Read(options, options.Data, null), 0, null);
+    private static SiteRows Describe(ProblemOptions options) => SiteRows.Of(options, options.Data, 0, null);
 
     private ProblemOptions Options(IEnumerable<string> lines, ColumnOptions table)
     {

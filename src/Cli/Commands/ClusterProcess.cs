@@ -48,6 +48,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
 
     public override ExchangeTraces? Traces => _telemetry?.Traces;
 
+    public override Action<MemoryNeed>? Admit => _memory is null ? null : _memory.Require;
+
     private Experiment Experiment => node.Plan.Experiment;
 
     /// <summary>Threads of the pool spin before they sleep, which is most of what a waiting process computes. To be called before the first starts.</summary>
@@ -78,8 +80,6 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     public override void Progress(string line) => _progress?.Invoke(line);
 
     public override void Confirm() => GuardOptions.Confirm(Tell);
-
-    public override void Admit(NodeSetup setup) => _memory?.Require(setup);
 
     /// <summary>Tells programs, in JSON.</summary>
     public override void Announce(ClusterHost host)

@@ -51,6 +51,7 @@ internal static class NodeCommand
             Name = NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             Layout = layout,
+            NeedsAll = Experiments.Cluster.Node.ProcessSettings.IsOn("needs-all"),
             Seeds = NodeOptions.Seeds.Of(parsed),
             Replicas = NodeOptions.ReplicasOf(parsed, layout),
             Folder = folder,

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 
 namespace Gossip.Experiments.Running;
 
@@ -22,6 +23,17 @@ internal static class InputHashes
 
     /// <summary>The SHA-256 of one file; null for a pipe, a folder or no file.</summary>
     public static string? OfFile(string path) => IsRegular(path) ? Convert.ToHexStringLower(Hash(path)) : null;
+
+    /// <summary>The SHA-256 of a table, with its parts or its file of labels; null where one of them is a pipe or cannot be read.</summary>
+    public static string? OfTable(string path)
+    {
+        string[] labels = LabelFileLocator.Of(path) is { } beside ? [beside] : [];
+        string[] files = Directory.Exists(path) ? SiteFiles.Below(path) : [path, .. labels];
+        byte[][] hashes = [.. files.Select(file => IsRegular(file) ? Hash(file) : [])];
+        return hashes.Any(hash => hash.Length == 0)
+            ? null
+            : Convert.ToHexStringLower(SHA256.HashData([.. hashes.SelectMany(hash => hash)]));
+    }
 
     private static IEnumerable<string> FilesOf(Experiment experiment, string key, string value)
     {

@@ -14,6 +14,9 @@ internal interface ISites
     /// <summary>Whether the process came by an invitation: then its one data file is its own, and is not split.</summary>
     bool IsInvited { get; }
 
+    /// <summary>Whether the process is one of several replicas, which leave the files of other nodes to their hosts.</summary>
+    bool IsReplica => false;
+
     /// <summary>The name of an invited site; else null.</summary>
     string? OwnName => null;
 

@@ -203,7 +203,8 @@ public sealed record ProblemOptions
         {
             DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : ownFiles ?? source.Of(own);
             if ((Known(mine, own, n, source.Files.Count < n, reading) ?? this).Alone(mine, own, needsConstants, reading) is { } local) return local;
-            if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && !HasStepSize, reading);
+            // beside all files, the digest of the checkpoints has μ and L even where the method has its step size
+            if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && (!HasStepSize || source.Files.Count == n), reading);
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }

@@ -11,7 +11,7 @@ internal static class SiteProblem
     /// <summary>The topic of the set-up in which sites tell what standardises the features of a formula.</summary>
     public const string TermsTopic = "means and squares of terms";
 
-    /// <summary>The files of the own nodes, where those of other nodes are not here; else null.</summary>
+    /// <summary>The files of the own nodes, where those of other nodes are not here, or are left to other replicas; else null.</summary>
     public static DataSource? OwnFiles(ProblemOptions options)
     {
         if (options is not { Sites: { } sites, Loss: not "quadratic" })
@@ -19,6 +19,8 @@ internal static class SiteProblem
         DataSource source = options.Find();
         if (sites.IsInvited)
             return source with { PerNode = true };
+        if (source.PerNode && source.Files.Count == options.Nodes && sites.IsReplica && CanBeReadApart(options, source))
+            return source with { Files = [.. sites.Own.Select(node => source.Files[node])] };
         if (!source.PerNode || !(source.Files.Count < options.Nodes))
             return null;
         bool areNumbered = source.Sites.Any(name => name.Any(char.IsAsciiDigit));
@@ -42,6 +44,7 @@ internal static class SiteProblem
     {
         ISites sites = options.Sites!;
         Dictionary<int, string> files = sites.Own.Zip(mine.Files).ToDictionary();
+        reading?.Admit?.Invoke(mine.Files);
         IReadOnlyList<NodeShare<SiteColumns>> shares = sites.Gather(
             SiteColumns.Topic,
             node => SiteColumns.Of(Read(options, files[node], reading), options.Table),
@@ -51,7 +54,7 @@ internal static class SiteProblem
         options = options with { Table = SiteColumns.Agreed([.. shares.Select(share => share.Value)], options.Table) };
         Dictionary<int, SiteRows> own = (options.IsPrivate ? [] : files).ToDictionary(
             file => file.Key,
-            file => SiteRows.Of(options, Read(options, file.Value, reading), file.Key, reading)
+            file => SiteRows.Of(options, file.Value, file.Key, reading)
         );
         string outcome = columns.Targets is [var target] ? target : "of the labels";
         IReadOnlyList<NodeShare<SiteRows>> told = options.IsPrivate ? [] : GatherRows(SiteRows.Topic, options, own, files, Misfits);
@@ -145,6 +148,13 @@ internal static class SiteProblem
                 $"numbers for categories and labels: {Why}, not even their names"
             );
     }
+
+    /// <summary>Whether processes that each read their own files build the same problem as one process that reads all files.</summary>
+    private static bool CanBeReadApart(ProblemOptions options, DataSource all) =>
+        options is { Loss: not null, Test: null, ClientColumn: null, IsPrivate: false, Sites.IsMasked: false }
+        && options.Table.Missing != MissingValues.Median
+        && all.Files.All(File.Exists)
+        && !File.Exists(Path.Combine(all.Folder, ProblemFacts.FileName));
 
     /// <summary>Behind masks, a site can only hold its own means against the totals.</summary>
     private static List<string> Differences(NodeShare<FirstTable>[] told, IReadOnlyList<int> own, FirstTable mine) =>

@@ -38,15 +38,15 @@ internal sealed record SiteRows(
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
 
     /// <summary>Describes a site's training rows. A column with more texts than <c>problem.categories</c> admits is refused.</summary>
-    public static SiteRows Of(ProblemOptions options, RawData file, int node, ReadOptions? reading)
+    public static SiteRows Of(ProblemOptions options, string file, int node, ReadOptions? reading)
     {
-        TableSet read = RowSums.ReadPart(options, file.Source, reading);
+        TableSet read = RowSums.ReadPart(options, file, reading);
         RowSums sums = RowSums.Of(options, read, node);
         foreach ((string column, ColumnSums each) in sums.Columns)
             if (each.Texts is { Count: var texts } && AreNames(texts, sums.Rows, options.Table.TextLimit))
                 throw InputException
                     .At(
-                        file.Source,
+                        file,
                         $"{texts} different texts in column {column}",
                         $"a few categories, since these leave the site; problem.drop: {column} removes the column"
                     )

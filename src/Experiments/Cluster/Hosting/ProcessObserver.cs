@@ -1,5 +1,6 @@
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Processes;
+using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 
@@ -41,8 +42,8 @@ internal class ProcessObserver(Action<string>? tell = null)
     /// <summary>Asks whether to go on after the warnings of a site's guards, and throws if not.</summary>
     public virtual void Confirm() { }
 
-    /// <summary>Sees the nodes before they get a host, and throws if they must not.</summary>
-    public virtual void Admit(NodeSetup setup) { }
+    /// <summary>Hears what the process is about to allocate, and throws if that cannot fit; null without a limit of memory.</summary>
+    public virtual Action<MemoryNeed>? Admit => null;
 
     /// <summary>A process that was given its nodes listens.</summary>
     public virtual void Announce(ClusterHost host) => Tell($"{host.Name} listens at {host.Address}");

@@ -138,6 +138,9 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
             Invitation = plan.Invitation,
             Data = plan.Data,
             Given = given is null ? null : all => given(all, said),
+            Layout = options.Layout,
+            // A replica that came after the set-up could never take part in a run without an end.
+            NeedsAll = _asked.NeedsAll || (options.Layout is not null && _asked.IsEndless),
             Enter = lobby.Enter,
             Measured = observer.Measured,
             Members = observer.Members,
@@ -150,7 +153,9 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
     private NodeSetup Build(NodeAssignment? layout, Site? site, Action<string> progress, CancellationToken building)
     {
         NodeSetup.Refuse(_experiment, files.Ledger);
+        site?.RequireSameFiles();
         bool isInvited = site?.Others is { IsInvited: true };
+        MemoryNeeds needs = new(_experiment, layout, isInvited);
         SetupOptions setup = new()
         {
             Folder = _asked.Plans,
@@ -162,6 +167,8 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
             Secret = plan.Security.Secret,
             Sites = site?.Others,
             Parsed = isInvited ? new() : null,
+            AdmitFiles = observer.Admit is { } admit ? tables => admit(needs.BeforeReading(tables)) : null,
+            AdmitNodes = observer.Admit,
             Stop = building,
         };
         bool isChecked = false;
@@ -237,7 +244,6 @@ internal sealed class ProcessStages(ProcessPlan plan, ProcessFiles files, Proces
     /// <summary>Fetches the checkpoints that other processes have of these nodes.</summary>
     private async Task<CheckpointTransfer?> Fetch(HostOptions options, NodeSetup setup)
     {
-        observer.Admit(setup);
         ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
         CheckpointTransfer? transfer = CheckpointTransfer.Of(options, digest, setup.OwnNodes, DimensionOf(setup));
         if (transfer is not null)

@@ -138,7 +138,7 @@ public sealed class NodeSetup
             Methods.Fits.FitOptions when experiment.EachModel.Count > 0 => new(new ModelsSetup(experiment, options, all => ownOf(all, null))),
             Methods.Fits.FitOptions => new(FitSetup.Of(experiment, options, all => ownOf(all, null))),
             Methods.Peers.PeerMethod => new(PeerSetup.Of(experiment, options, all => ownOf(all, null))),
-            _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null))),
+            _ => OnGraph(experiment, GraphParts.Of(experiment, options, all => ownOf(all, null)), options),
         };
     }
 
@@ -155,11 +155,12 @@ public sealed class NodeSetup
     private static Experiment OnCluster(Experiment experiment) => experiment.Runtime.IsVirtualCluster ? experiment
         : experiment with { Runtime = experiment.Runtime with { Kind = RuntimeSettings.Cluster, Time = RuntimeSettings.Real } };
 
-    private static NodeSetup OnGraph(Experiment experiment, GraphParts parts)
+    private static NodeSetup OnGraph(Experiment experiment, GraphParts parts, SetupOptions options)
     {
         if (experiment.Method is RoundOptions) return InRounds(experiment, parts);
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         LinearMethod method = parts.Method();
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(experiment, schedule.Graphs[0].Graph, parts.Own, method.Rows.Length, problem.Dimension));
         using NodeStates start = NodeStates.Start(method, parts.Objectives, parts.Points, experiment.Start.Kind == StartSettings.Gradient);
         string[] notes = [.. parts.Notes([], [], [])];
         if (experiment.Runtime.IsVirtualCluster)
@@ -211,6 +212,7 @@ public sealed class NodeSetup
     {
         FederatedSetup setup = FederatedSetup.Of(experiment, options, Own);
         IReadOnlyList<int> own = Own(setup.Federation.Clients);
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfClients(experiment, own.Count, setup.Dimension));
         return new(setup.Live(), own, setup.Warnings) { Model = SiteModel.Of(setup, own) };
 
         IReadOnlyList<int> Own(int all) => ownOf(all, $"there are {all} clients");
@@ -238,6 +240,7 @@ public sealed class NodeSetup
             return new(null, all, share.Nodes, setup.Warnings);
         }
         RatedGraph rated = graph.Schedule.Graphs[0];
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfNodes(experiment, rated.Graph, [.. share.Nodes.Select(node => node.Node)], share.Method.Rows.Length, share.Dimension));
         LiveRun definition = new()
         {
             Graph = rated.Graph,

@@ -31,6 +31,8 @@ internal sealed class SetupExchange(
 
     public bool IsMasked { get; init; }
 
+    public bool IsReplica { get; init; }
+
     /// <summary>The node of each site; null before the roll call, and where processes were given their nodes.</summary>
     public IReadOnlyDictionary<string, int>? Seats { get; private set; }
 

@@ -59,6 +59,8 @@ internal sealed class Site : ISite, IDisposable
             Others = new(request, PlanOf(nodes), request.Given is { } given ? () => given(nodes) : null, Decided, Ask)
             {
                 IsMasked = experiment.Exchange.Secure == true,
+                // Replicas of earlier releases read all files, so their results come without a set-up.
+                IsReplica = request.Layout is { Replicas: > 1 } && (Decided(Decision.Result) is null || HasToldRows),
             };
     }
 
@@ -103,6 +105,14 @@ internal sealed class Site : ISite, IDisposable
 
     public string? SettingsHash => _work?.SettingsHash;
 
+    /// <summary>Holds the files that a process with given nodes is about to read against those of its checkpoints.</summary>
+    /// <exception cref="InputException">They differ.</exception>
+    public void RequireSameFiles()
+    {
+        if (Request is { Invitation: null, WithParent: false, Out: not null, Checkpoints: { } checkpoints })
+            checkpoints.RequireSameFiles(() => ProcessData.Files(Experiment, Others), hasStudy: _earlier is not null);
+    }
+
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
     public Task Withdraw(string trouble)
     {
@@ -118,6 +128,8 @@ internal sealed class Site : ISite, IDisposable
     /// </summary>
     public void Begin(NodeSetup setup)
     {
+        if (WasOver && Request.Invitation is null && (setup.Live?.Digest) is { } digest)
+            Request.Checkpoints!.RequireSameConstants(setup.OwnNodes, digest.Span);
         SiteWork work = _work = new(this, SetupOf(setup), host: null);
         if (!WasOver)
         {
@@ -157,7 +169,7 @@ internal sealed class Site : ISite, IDisposable
         Request.Members(quorum.Present);
         if (_isLeaving)
             return;
-        string standing = State.Standing = SiteWords.Waiting(quorum);
+        string standing = State.Standing = SiteWords.Waiting(quorum, Absent(quorum));
         if (_work is { IsHosted: true } hosted)
         {
             if (!ends)
@@ -169,11 +181,14 @@ internal sealed class Site : ISite, IDisposable
             Request.Progress("looking for the other sites");
             return;
         }
-        Request.Progress(standing + SiteWords.Patience(quorum, patience));
+        string line = Request.NeedsAll ? standing : standing + SiteWords.Patience(quorum, patience);
+        Request.Progress(line);
         if (standing != _standing)
-            Request.Notice(standing + SiteWords.Patience(quorum, patience));
+            Request.Notice(line);
         _standing = standing;
     }
+
+    public string Absent(Quorum quorum) => SiteWords.Absent(quorum, Request.Name, Request.Layout);
 
     public void Tell(string line)
     {
@@ -248,7 +263,10 @@ internal sealed class Site : ISite, IDisposable
         StudyPlan usual = new(nodes, SiteCount.GraphOf(Experiment))
         {
             WantsResult = Request.Ends,
-            TrainsWithoutAbsent = Experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
+            NeedsAll = Request.NeedsAll,
+            TrainsWithoutAbsent =
+                !Request.NeedsAll
+                && Experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },
         };
         if (Request.WithParent)
             usual = usual with { WaitToStart = ShortWait, WaitForReturn = ShortWait };

@@ -21,6 +21,12 @@ internal sealed record SiteRequest(string Name, Action<string> Notice, Action<st
     /// <summary>The nodes that the process was given, out of so many; null for a site that the roster seats.</summary>
     public Func<int, IReadOnlyList<int>>? Given { get; init; }
 
+    /// <summary>The process's place among equal ones; null for other processes.</summary>
+    public Nodes.Live.NodeAssignment? Layout { get; init; }
+
+    /// <inheritdoc cref="Nodes.Cluster.Studies.StudyPlan.NeedsAll"/>
+    public bool NeedsAll { get; init; }
+
     /// <summary>Makes the site a member with some of so many nodes, before these are built.</summary>
     public required Func<Site, IReadOnlyList<int>, int, Nodes.Live.ClusterHost> Enter { get; init; }
 

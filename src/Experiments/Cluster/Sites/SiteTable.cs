@@ -64,6 +64,8 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
     {
         if (OptionsOf(experiment) is not { } options)
             return guards is { MinCount: null, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
+        if (data is not null && InputFile.IsBarred(data))
+            throw DataSource.Unreadable(data);
         if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
             throw InputException.At(data!, Directory.Exists(data) ? "a folder" : "no such file", "this site's table, as one file");
         ModelFormula? formula = options.Table.Formula is { } given
@@ -93,7 +95,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         if (options.IsPrivate)
             return new(columns, null);
 
-        SiteRows rows = SiteRows.Of(options, file, nodes[0], reading);
+        SiteRows rows = SiteRows.Of(options, data, nodes[0], reading);
         return new(columns, rows)
         {
             Refusal = FitParts.CheckWidth(experiment, columns, rows),
@@ -309,7 +311,8 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
     private static string WeightOf(ColumnSums sums, double weight) =>
         sums.Weight is null ? "" : string.Create(CultureInfo.InvariantCulture, $" of weight {weight:G6}");
 
-    private static ProblemOptions? OptionsOf(Experiment experiment) =>
+    /// <summary>How the experiment reads its tables; null where a program has the data.</summary>
+    public static ProblemOptions? OptionsOf(Experiment experiment) =>
         experiment.Problem switch
         {
             { Stream.File: not null } => NodeTables.Options(experiment, SiteCount.GraphOf(experiment)!),

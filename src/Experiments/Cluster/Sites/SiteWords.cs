@@ -10,13 +10,23 @@ internal static class SiteWords
     public const string Starting = "paused: the sites are setting up";
 
     /// <summary>Who is there, and who is missing.</summary>
-    public static string Waiting(Quorum quorum)
+    public static string Waiting(Quorum quorum, string missing)
     {
         if (quorum.IsComplete)
             return $"all {quorum.All} sites are here";
-        string missing = quorum.Missing is [_, ..] names ? Core.WordList.Of(names, 8) : $"{quorum.All - quorum.Count} more";
         string present = quorum.Present is [_, ..] here ? $": {Core.WordList.Of(here, 8)}" : "";
         return $"waiting for {missing}; {quorum.Count} of {quorum.All} sites are here{present}";
+    }
+
+    /// <summary>Who is missing. Replicas whose names end in their numbers, as those of pods do, are named beside their nodes.</summary>
+    public static string Absent(Quorum quorum, string ownName, Nodes.Live.NodeAssignment? layout)
+    {
+        string nodes = quorum.Missing is [_, ..] names ? Core.WordList.Of(names, 8) : $"{quorum.All - quorum.Count} more";
+        if (layout is null || !ownName.EndsWith($"-{layout.Replica}", StringComparison.Ordinal))
+            return nodes;
+        string stem = ownName[..ownName.LastIndexOf('-')];
+        string[] replicas = [.. Enumerable.Range(0, layout.Replicas).Select(replica => $"{stem}-{replica}").Except(quorum.Names)];
+        return replicas.Length == 0 ? nodes : $"{Core.WordList.Of(replicas, 8)}, with {nodes}";
     }
 
     /// <summary>When the present sites would go on alone, to follow <see cref="Waiting"/>; empty where they would not.</summary>

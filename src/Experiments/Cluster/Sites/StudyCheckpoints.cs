@@ -1,21 +1,28 @@
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
-/// The checkpoints of one site in one study, on one table. The first study uses the given folder. A study that finds the files of another
+/// The checkpoints of one site in one study, with the hashes of the data that they belong to. The first study uses the given folder. A study that finds the files of another
 /// one there takes a subfolder with the id of its invitation.
 /// </summary>
 internal sealed class StudyCheckpoints
 {
-    private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}\s*\z");
+    private const string SameData =
+        "the same data; a run on new data needs new folders for --out and --checkpoint, or on Kubernetes a new claim for its checkpoints";
+
+    private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}(\s*\z| (node|table|test)\b)");
 
     private readonly string _site;
     private readonly string? _data;
     private readonly Lazy<string?> _dataHash;
     private bool _isUnused;
+
+    /// <summary>The hashes of the files of a process that was given its nodes, by the roles of <see cref="ProcessData"/>.</summary>
+    private Dictionary<string, string> _fileHashes = [];
 
     /// <param name="root">The folder that the user has named.</param>
     /// <param name="site">The site's name.</param>
@@ -41,12 +48,8 @@ internal sealed class StudyCheckpoints
     /// <exception cref="InputException">The site has trained on another table in this study, or a user's file is in the way.</exception>
     public void RequireSameData()
     {
-        if ((_data ?? _dataHash.Value) is not null && !s_hash.Admits(HashFile))
-            throw InputException.At(
-                HashFile,
-                "a file that no run has written",
-                "another folder for checkpoints, or another name for that file"
-            );
+        if ((_data ?? _dataHash.Value) is not null)
+            RequireOwnHashFile();
         if (_dataHash.Value is { } now && !_isUnused && StoredHash is { } then && then != now)
             throw _data is null
                 ? InputException.At(Folder, "the checkpoints of other rows or objectives", "the same ones, or new folders at all members")
@@ -57,12 +60,57 @@ internal sealed class StudyCheckpoints
                 );
     }
 
+    /// <summary>
+    /// The same for a process that was given its nodes. After scaling, it has files that another process has hashed, so the hashes of
+    /// all processes in the folder count.
+    /// </summary>
+    /// <param name="files">The files that the process reads, by their roles.</param>
+    /// <param name="hasStudy">Whether the folder has this process's state of this study.</param>
+    /// <exception cref="InputException">A file has changed, or a user's file is in the way.</exception>
+    public void RequireSameFiles(Func<IReadOnlyDictionary<string, string>> files, bool hasStudy)
+    {
+        if (_dataHash.Value is not null)
+            return;
+        RequireOwnHashFile();
+        IEnumerable<string> hashFiles = hasStudy || NodeCheckpoints.AreIn(Folder) ? Directory.GetFiles(Folder, "*.sha256") : [];
+        Dictionary<string, string> stored = hashFiles
+            .OrderBy(file => file != HashFile)
+            .SelectMany(HashesIn)
+            .DistinctBy(each => each.Role)
+            .ToDictionary();
+        _fileHashes = [];
+        foreach ((string role, string file) in files())
+        {
+            if (InputHashes.OfTable(file) is not { } hash)
+                continue;
+            if (stored.GetValueOrDefault(role, hash) != hash)
+                throw InputException.At(file, $"other data than those of the checkpoints in {Folder}", SameData);
+            _fileHashes[role] = hash;
+        }
+    }
+
+    /// <summary>Earlier releases stored no hashes with a result. The digests of their nodes' checkpoints have μ and L, which follow the data.</summary>
+    /// <exception cref="InputException">A checkpoint has another digest.</exception>
+    public void RequireSameConstants(IEnumerable<int> nodes, ReadOnlySpan<byte> digest)
+    {
+        foreach (int node in File.Exists(HashFile) ? [] : nodes)
+        {
+            if (ChecksummedFile.Newest(NodeCheckpoint.PathOf(Folder, node)) is not { } path)
+                continue;
+            using BinaryReader checkpoint = ChecksummedFile.Open(path);
+            if (NodeCheckpoint.StampOf(checkpoint, digest) == default)
+                throw InputException.At(Folder, "the result of other data", SameData);
+        }
+    }
+
     /// <summary>The training begins, so the checkpoints now depend on the table.</summary>
     public void BindToData()
     {
         _isUnused = false;
         if (_dataHash.Value is { } hash && hash != StoredHash)
             AtomicFile.Write(HashFile, hash + "\n");
+        if (_fileHashes.Count > 0)
+            AtomicFile.Write(HashFile, string.Concat(_fileHashes.Select(each => $"{each.Value} {each.Key}\n")));
     }
 
     /// <summary>Removes what a site has stored that was refused before it ever trained.</summary>
@@ -74,6 +122,24 @@ internal sealed class StudyCheckpoints
         StudyStateFile.Remove(Folder, _site);
         if (!isShared || !Directory.EnumerateFiles(Folder, "*.study").Any())
             NodeCheckpoints.Remove(Folder);
+    }
+
+    private static IEnumerable<(string Role, string Hash)> HashesIn(string file) =>
+        DiskFile
+            .ReadText(file)
+            .Split('\n')
+            .Select(line => line.Split(' ', 2))
+            .Where(words => words.Length == 2)
+            .Select(words => (words[1], words[0]));
+
+    private void RequireOwnHashFile()
+    {
+        if (!s_hash.Admits(HashFile))
+            throw InputException.At(
+                HashFile,
+                "a file that no run has written",
+                "another folder for checkpoints, or another name for that file"
+            );
     }
 
     private string FolderOf(string root, string invitation)

@@ -93,6 +93,8 @@ internal sealed class ModelsSetup : Setup
 
         public string? OwnName => sites.OwnName;
 
+        public bool IsReplica => sites.IsReplica;
+
         public bool IsInvited => sites.IsInvited;
 
         public bool IsMasked => sites.IsMasked;

@@ -26,6 +26,9 @@ internal interface ISite
     /// <summary>Tells a person something about another member.</summary>
     void Tell(string line);
 
+    /// <summary>Who is missing, in words.</summary>
+    string Absent(Quorum quorum) => string.Join(", ", quorum.Missing);
+
     /// <summary>Trains and measures with the members of a round, until all find that the run has ended; returns its result.</summary>
     /// <param name="round">The members' sums.</param>
     /// <param name="quorum">Who is there.</param>

@@ -95,7 +95,7 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
     private async Task<bool> Advance(SumRound round, Quorum quorum, SiteStatus[] all)
     {
         bool ends = all.Any(member => member.WantsResult);
-        bool mayDecide = quorum.IsComplete || (quorum.IsMajority && all.Any(member => member.IsImpatient));
+        bool mayDecide = quorum.IsComplete || (!plan.NeedsAll && quorum.IsMajority && all.Any(member => member.IsImpatient));
         site.Stand(quorum, PatienceLeft, ends);
         if (HearTrouble(round, all))
             return false;
@@ -106,6 +106,11 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
         bool mayBeLate = plan.WantsResult && HasBegun && quorum.IsMinority;
         if (mayBeLate && _patience.Waited(site.Now) > Doubt)
             site.Tell(MayHaveFinished);
+        if (plan is { WantsResult: true, NeedsAll: true } && !quorum.IsComplete && PatienceLeft <= 0)
+            throw new RunFailedException(
+                $"still waiting for {site.Absent(quorum)} after {_patience.Waited(site.Now):0} s, and this run needs all processes; "
+                    + "start the same command again when they can run"
+            );
         if (plan.WantsResult && !quorum.IsMajority && _patience.Waited(site.Now) > Math.Max(plan.WaitToStart, plan.WaitForReturn))
             throw new RunFailedException(
                 $"only {quorum.Count} of {quorum.All} sites are present after {_patience.Waited(site.Now):0} s, and a run needs more than half; "

@@ -19,6 +19,9 @@ internal sealed record StudyPlan(int Nodes, Graph? Graph)
     /// <summary>Whether a majority that has begun to train goes on at once without members that have gone.</summary>
     public bool TrainsWithoutAbsent { get; init; }
 
+    /// <summary>Whether the members never go on without some. Where a majority would, a member that wants a result fails.</summary>
+    public bool NeedsAll { get; init; }
+
     /// <summary>The names of the graph's nodes; empty where they have none.</summary>
     public IReadOnlyList<string> NodeNames => Graph?.Names ?? [];
 }

@@ -58,7 +58,7 @@ public static class DataFile
         {
             throw InputException.At(path, "a broken file", "readable data");
         }
-        catch (Exception error) when (error is OverflowException or OutOfMemoryException)
+        catch (Exception error) when (error is OverflowException || error is OutOfMemoryException && reading?.Admit is null)
         {
             throw InputException.At(path, "more numbers than fit in memory", "a smaller file");
         }

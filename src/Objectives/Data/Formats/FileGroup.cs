@@ -11,6 +11,7 @@ internal static class FileGroup
     public static RawData[] Read(IReadOnlyList<string> paths, ColumnOptions options, ReadOptions? reading, List<string> notes)
     {
         RefuseUnusedKeys(paths, options);
+        reading?.Admit?.Invoke(paths);
         RawData[] files = [.. paths.Select(path => Parse(path, options, reading))];
         int? firstIndex = files.Min(file => file.FirstIndex);
         bool hasComma = options.Decimal == DecimalMark.Auto && files.Any(file => file.HasComma);

@@ -42,6 +42,22 @@ internal static class ParquetFile
         }
     }
 
+    /// <summary>The rows and columns that the footer of a file states.</summary>
+    public static (long Rows, int Columns) Shape(string path)
+    {
+        using (Stream file = DataFile.OpenSeekable(path, null)) ParquetFooter.Check(file, path);
+        try
+        {
+            using ParquetFileReader footer = new(Path.GetFullPath(path));
+            return (Rows(footer, path), footer.FileMetaData.NumColumns);
+        }
+        catch (ParquetException)
+        {
+            // reading the file says what is wrong with it, or unpacks it first
+            return (0, 0);
+        }
+    }
+
     private static RawData Read(string path, Opener open, ColumnOptions options, ReadOptions? reading)
     {
         using FileReader reader = open(null, null);

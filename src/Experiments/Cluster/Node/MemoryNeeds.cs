@@ -1,0 +1,97 @@
+using Gossip.Core;
+using Gossip.Experiments.Running;
+using Gossip.Nodes.Live;
+using Gossip.Objectives.Data.Formats;
+using Gossip.Topology;
+
+namespace Gossip.Experiments.Cluster.Node;
+
+/// <summary>Counts what a process will hold at its peak: its tables, and the vectors of the model, each with all its copies.</summary>
+/// <param name="experiment">The experiment.</param>
+/// <param name="layout">The process's place among replicas; null for other processes.</param>
+/// <param name="isInvited">Whether the process is a site, which keeps its parsed table while it sets up.</param>
+internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout, bool isInvited)
+{
+    /// <summary>What a row has beside its cells: its line, its target, and its place among the rows of a node.</summary>
+    private const int RowBytes = 48;
+
+    /// <summary>Up to this width, most linear losses hold their rows a second time, by features.</summary>
+    private const int NarrowWidth = 64;
+
+    /// <summary>The rows of DADAO, which has the most.</summary>
+    private const int MostRows = 6;
+
+    /// <summary>A node's message, point and gradient, and the copies of its estimate for a checkpoint and for a measurement.</summary>
+    private const int WorkVectors = 5;
+
+    /// <summary>The vectors of a measurement, and the buffers in which messages of other processes arrive.</summary>
+    private const int CommonVectors = 16;
+
+    /// <summary>What the text of <c>model.json</c> takes while it is made, with a name for each coefficient.</summary>
+    private const int TextVectors = 56;
+
+    /// <summary>The rows of a client's local round with Adam, and its update at both ends.</summary>
+    private const int ClientVectors = 10;
+
+    /// <summary>A server's state has three vectors. Its leader holds the state, two versions on their way, a replica and a checkpoint.</summary>
+    private const int ServerVectors = 5 * 3;
+
+    private readonly Dictionary<string, TableSize> _tables = [];
+
+    /// <summary>The need of some nodes on a graph, whose method has so many rows of so many numbers.</summary>
+    public static MemoryNeed OfNodes(Experiment experiment, Graph graph, IReadOnlyList<int> own, int rows, long dimension)
+    {
+        long links = own.Sum(node => (long)graph.NeighboursOf(node).Length);
+        // A link has its own vector, and a message in a pooled array of up to twice that size. A coded one also has a reference and a code.
+        long ofLinks = links * (experiment.Exchange.Coder is null ? 3 : 5);
+        // All rows are copied at the start, and for an export.
+        long ofOutput = Math.Max(own.Count * rows, TextOf(experiment));
+        return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofOutput, dimension);
+    }
+
+    /// <summary>The need of so many clients. Any process may become their server.</summary>
+    public static MemoryNeed OfClients(Experiment experiment, int clients, long dimension) =>
+        OfVectors((long)clients * (ClientVectors + WorkVectors) + ServerVectors + TextOf(experiment), dimension);
+
+    /// <summary>The need of these files and all earlier ones. The columns stand in for the model, whose size is not known yet.</summary>
+    public MemoryNeed BeforeReading(IReadOnlyList<string> files)
+    {
+        foreach (string file in files.Except(_tables.Keys).ToList())
+            _tables[file] = TableSize.Of(file);
+        IEnumerable<TableSize> tables = _tables.Values;
+        // While a file is read, its cells move from blocks into one array.
+        long copies = Math.Max(tables.Sum(OfObjective), tables.Max(table => table.Bytes));
+        long bytes = tables.Sum(OfTable) * (isInvited ? 2 : 1) + copies;
+        // Indicators of categories may double a table. A formula makes a matrix beside it.
+        long ofIndicators = tables.Where(table => table.MayBeCopied).Sum(table => OfTable(table) + OfObjective(table));
+        long ofFormula = experiment.Problem.Formula is null ? 0 : tables.Sum(OfTable);
+        return new(bytes, ofIndicators + ofFormula + OfColumns(tables.Max(table => table.Width)).Bytes) { HasTables = true };
+    }
+
+    private static MemoryNeed OfVectors(long vectors, long dimension) => new((vectors + CommonVectors) * dimension * sizeof(double));
+
+    /// <summary>Networks and programs write their parameters as they are.</summary>
+    private static long TextOf(Experiment experiment) => experiment.Problem is { Network: null, Program: null } ? TextVectors : 0;
+
+    private static long OfTable(TableSize table) => table.Bytes + table.Rows * RowBytes;
+
+    /// <summary>An objective copies dense rows into native memory, padded to whole registers. A fit computes on the table itself.</summary>
+    private long OfObjective(TableSize table)
+    {
+        if (table.IsSparse || experiment.Profile.IsFit)
+            return 0;
+        bool isHeldTwice = table.Width <= NarrowWidth && experiment.Problem.Loss != "least-squares";
+        long numbers = Padding.Of((int)table.Width) + 1 + (isHeldTwice ? table.Width : 0);
+        return table.Rows == 0 ? 2 * table.Bytes : table.Rows * numbers * sizeof(double);
+    }
+
+    private MemoryNeed OfColumns(long columns)
+    {
+        int all = SiteCount.Of(experiment) ?? 1;
+        IReadOnlyList<int> own = isInvited ? [0] : layout?.Share(all) ?? [.. Enumerable.Range(0, all)];
+        long dimension = columns * (experiment.Problem.Classes ?? 1);
+        return SiteCount.GraphOf(experiment) is { } graph
+            ? OfNodes(experiment, graph, own, MostRows, dimension)
+            : OfClients(experiment, own.Count, dimension);
+    }
+}
