@@ -74,4 +74,5 @@ COPY --from=pytorch /usr/lib/x86_64-linux-gnu/libz.so.1 /usr/lib/x86_64-linux-gn
 ENV GOSSIP_LIBTORCH=/opt/pytorch/torch \
     LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/nvidia/lib
 
-FROM torch-${TORCH} AS final
+# buildah looks for the stages that it needs before it knows the default of TORCH.
+FROM torch-${TORCH:-none} AS final

@@ -27,7 +27,7 @@ public sealed class The_chart
         { "a long name", ["a-release-that-somebody-gave-a-name-of-50-characters"], [] },
         { "a name that begins with a digit", ["2024-run"], [] },
         { "a name with a dot", ["run.1"], [] },
-        { "values that an earlier chart left", ["--set", "mode=null,suspend=null,job=null,site=null,command=null,initContainers=null,image.version=null,auth.secondSecret=null,data.claimPerPod=null"], [] },
+        { "values that an earlier chart left", ["--set", "mode=null,suspend=null,job=null,site=null,command=null,podSecurityContext=null,initContainers=null,image.version=null,auth.secondSecret=null,data.claimPerPod=null"], [] },
         { "a claim for each pod", ["--set", "data.claimPerPod=true"], [] },
         { "one pod", ["--set", "replicas=1"], [] },
         { "a pod for each node", ["--set", "replicas=8"], [] },
@@ -90,6 +90,28 @@ public sealed class The_chart
         plain.Set.Spec.VolumeClaimTemplates.ShouldHaveSingleItem().Spec.Resources.Requests["storage"].ToString().ShouldBe("1Gi");
         plain.Objects.ShouldNotContain(o => o is CustomResource);
     }
+
+    [Theory]
+    [InlineData("data.volume.persistentVolumeClaim.claimName=patients", "claimName: patients\\s+readOnly: true")]
+    [InlineData("mode=job,data.volume.csi.driver=disk", "driver: disk\\s+readOnly: true")]
+    [InlineData("mode=job,data.claimPerPod=true", "claimName: data-gossip-3, readOnly: true")]
+    [InlineData("data.claimPerPod=true", @"\A(?![\s\S]*fsGroup:)")]
+    public void Lets_no_kubelet_change_the_files_of_the_data(string values, string pattern) => Chart.Render("--set", values).Said.ShouldMatch(pattern);
+
+    [Fact]
+    public void Runs_as_the_user_and_with_the_groups_of_the_values()
+    {
+        V1PodSecurityContext context = Chart.Manifests("--set", "podSecurityContext.runAsUser=2000,podSecurityContext.supplementalGroups={3000}").Pod.SecurityContext;
+        (context.RunAsUser, context.RunAsGroup, context.RunAsNonRoot).ShouldBe((2000L, 1654L, true));
+        context.SupplementalGroups.ShouldHaveSingleItem().ShouldBe(3000);
+    }
+
+    [Theory]
+    [InlineData("200Mi", "200Mi")]
+    [InlineData("0.2G", "200M")]
+    [InlineData("0.5Gi", "256Mi")]
+    public void Requests_no_more_memory_than_its_limit(string limit, string request) =>
+        Chart.Manifests("--set", $"resources.limits.memory={limit}").Container.Resources.Requests["memory"].ToDecimal().ShouldBe(new ResourceQuantity(request).ToDecimal());
 
     [Fact]
     public void Changes_nothing_but_the_number_and_names_of_pods_when_it_scales()

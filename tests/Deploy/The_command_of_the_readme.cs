@@ -13,5 +13,7 @@ public sealed class The_command_of_the_readme
         code.ShouldBe(0, said);
         said.ShouldContain("kind: Job");
         said.ShouldContain("completions: 4");
+        // All four share one machine, which may have only two processors.
+        said.ShouldContain("cpu: 100m");
     }
 }

@@ -9,7 +9,7 @@ suspend: false
 job:
   # Seconds after which the job fails; 0: never. They count anew after a suspension.
   deadline: 0
-  # How often pods may crash before the job fails. Evictions do not count, and bad input fails it at once.
+  # How often pods may crash, be killed or be deleted before the job fails. Evictions do not count, and bad input fails it at once.
   retries: 6
 
 # Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes.
@@ -46,6 +46,10 @@ data:
   mountPath: /data
   # A folder of the volume.
   subPath: ""
+
+# Changes to the pods' security context, whose user, group and fsGroup are 1654. To read another user's data, name their group in
+# supplementalGroups, or their owner in runAsUser. A StatefulSet with data.claimPerPod has no fsGroup, which would change these data.
+podSecurityContext: {}
 
 # One site of an invitation, whose other members are elsewhere: one pod that runs `gossip join`. It needs mode=job.
 site:
@@ -86,7 +90,8 @@ gpu:
   device: "cuda:0"
 
 resources:
-  requests: { cpu: 500m, memory: 256Mi }
+  # A request for memory above the limit is lowered to the limit.
+  requests: { cpu: 100m, memory: 256Mi }
   # auto: 1Gi; 4Gi with a command; 8Gi with a GPU.
   limits: { memory: auto }
 

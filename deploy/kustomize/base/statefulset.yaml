@@ -77,13 +77,13 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 3
           startupProbe:
-            httpGet: { path: /health/startup, port: http }
+            httpGet: { path: /health/live, port: http }
             failureThreshold: 120
             periodSeconds: 5
             timeoutSeconds: 3
           resources:
             requests:
-              cpu: 500m
+              cpu: 100m
               memory: 256Mi
             limits:
               memory: 1Gi

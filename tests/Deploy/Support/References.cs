@@ -67,7 +67,7 @@ internal sealed partial class References(Manifests all, params string[] elsewher
         }
         foreach (V1NetworkPolicyPort port in all.All<V1NetworkPolicy>().SelectMany(p => p.Spec.Ingress.SelectMany(i => i.Ports).Concat(p.Spec.Egress.SelectMany(e => e.Ports ?? []))))
             if (!int.TryParse(port.Port.Value, out _)) _ports.ShouldContain(port.Port.Value);
-        foreach ((V1Probe probe, string path) in new[] { (all.Container.StartupProbe, "/health/startup"), (all.Container.LivenessProbe, "/health/live"), (all.Container.ReadinessProbe, "/health/ready") })
+        foreach ((V1Probe probe, string path) in new[] { (all.Container.StartupProbe, "/health/live"), (all.Container.LivenessProbe, "/health/live"), (all.Container.ReadinessProbe, "/health/ready") })
         {
             probe.HttpGet.Path.ShouldBe(path);
             probe.HttpGet.Port.Value.ShouldBe("http");

@@ -1,17 +1,23 @@
 {{/* What all pods of a release have in common: their rights, their machines, and what lets them into the run. */}}
 
+{{/*
+The kubelet gives all files of a writable volume to the fsGroup. Kubernetes makes every claim that a StatefulSet names for each pod
+writable, so pods with such claims of data get no fsGroup.
+*/}}
+{{- define "gossip.securityContext" -}}
+{{- $context := dict "runAsNonRoot" true "runAsUser" 1654 "runAsGroup" 1654 "seccompProfile" (dict "type" "RuntimeDefault") -}}
+{{- $_ := set $context "fsGroupChangePolicy" "OnRootMismatch" -}}
+{{- if or (include "gossip.isJob" .) (not .Values.data.claimPerPod) }}{{ $_ := set $context "fsGroup" 1654 }}{{ end -}}
+{{- range $key, $value := .Values.podSecurityContext }}{{ $_ := set $context $key $value }}{{ end -}}
+{{- toYaml $context -}}
+{{- end -}}
+
 {{- define "gossip.podBasics" -}}
 serviceAccountName: {{ include "gossip.serviceAccount" . }}
 automountServiceAccountToken: false
 enableServiceLinks: false
 terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
-securityContext:
-  runAsNonRoot: true
-  runAsUser: 1654
-  runAsGroup: 1654
-  fsGroup: 1654
-  fsGroupChangePolicy: OnRootMismatch
-  seccompProfile: { type: RuntimeDefault }
+securityContext: {{- include "gossip.securityContext" . | nindent 2 }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:
   {{- range . }}
@@ -88,15 +94,17 @@ securityContext:
 {{- end -}}
 
 {{- define "gossip.accessVolumes" -}}
+{{- /* Without an fsGroup, the files of a Secret belong to root alone. */ -}}
+{{- $mode := ternary "0440" "0444" (hasKey (include "gossip.securityContext" . | fromYaml) "fsGroup") -}}
 - name: auth
-  secret: { secretName: {{ include "gossip.secret" . }}, defaultMode: 0440 }
+  secret: { secretName: {{ include "gossip.secret" . }}, defaultMode: {{ $mode }} }
 {{- if .Values.tls.enabled }}
 - name: tls
-  secret: { secretName: {{ include "gossip.tlsSecret" . }}, defaultMode: 0440 }
+  secret: { secretName: {{ include "gossip.tlsSecret" . }}, defaultMode: {{ $mode }} }
 {{- end }}
 {{- with include "gossip.invitation" . }}
 - name: invitation
-  secret: { secretName: {{ . }}, defaultMode: 0440 }
+  secret: { secretName: {{ . }}, defaultMode: {{ $mode }} }
 {{- end }}
 - name: tmp
   emptyDir: {}

@@ -71,6 +71,13 @@
 {{- fail (printf "checkpoints: Kubernetes cannot change the claims of a StatefulSet; first 'kubectl delete statefulset %s --cascade=orphan', which keeps pods and claims" $name) -}}
 {{- end -}}
 {{- end -}}
+{{- if and ($set.spec).replicas (not .Values.suspend) -}}
+{{- $hasTls := false -}}
+{{- range $set.spec.template.spec.volumes }}{{ $hasTls = or $hasTls (eq .name "tls") }}{{ end -}}
+{{- if ne $hasTls .Values.tls.enabled -}}
+{{- fail "tls.enabled: a change that the running pods would refuse; first upgrade with suspend=true, wait until the pods are gone, and then make this change with suspend=false" -}}
+{{- end -}}
+{{- end -}}
 {{- $stored := (lookup "v1" "Secret" .Release.Namespace (include "gossip.secret" .)).data | default dict -}}
 {{- $known := list (get $stored "cluster-secret") (get $stored "second-secret") -}}
 {{- if and $stored .Values.auth.clusterSecret (not .Values.suspend) (not (has (b64enc .Values.auth.clusterSecret) $known)) -}}

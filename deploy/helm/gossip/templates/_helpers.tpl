@@ -139,3 +139,17 @@ matchLabels: {{- include "gossip.selector" . | nindent 2 }}
 {{- else }}1Gi
 {{- end -}}
 {{- end -}}
+
+{{/* The bytes of a quantity such as 1.5Gi. */}}
+{{- define "gossip.bytes" -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 -}}
+{{- $units = merge $units (dict "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624) -}}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) | int64 -}}
+{{- end -}}
+
+{{/* A request for memory, or the limit where that is lower: Kubernetes refuses a request above the limit. Takes root and request. */}}
+{{- define "gossip.withinLimit" -}}
+{{- $request := include "gossip.text" .request -}}
+{{- $limit := include "gossip.memory" .root | default $request -}}
+{{- ternary $limit $request (lt (include "gossip.bytes" $limit | int64) (include "gossip.bytes" $request | int64)) -}}
+{{- end -}}

@@ -72,7 +72,8 @@ spec:
       {{- if not .Values.command }}
       {{- range $probe, $settings := .Values.probes }}
       {{ $probe }}Probe:
-        httpGet: { path: /health/{{ get (dict "startup" "startup" "liveness" "live" "readiness" "ready") $probe }}, port: http }
+        {{- /* A process is alive as soon as it serves HTTP, however long it then reads its data. */}}
+        httpGet: { path: /health/{{ ternary "ready" "live" (eq $probe "readiness") }}, port: http }
         {{- toYaml $settings | nindent 8 }}
       {{- end }}
       {{- end }}
@@ -108,7 +109,8 @@ args: {{ concat $args (.Values.extraArgs | default list) | toJson }}
 {{ include "gossip.containerBasics" . }}
 env: {{- include "gossip.env" $pod | nindent 2 }}
 resources:
-  {{- with .Values.resources.requests }}
+  {{- with deepCopy (.Values.resources.requests | default dict) }}
+  {{- if .memory }}{{ $_ := set . "memory" (include "gossip.withinLimit" (dict "root" $pod.root "request" .memory)) }}{{ end }}
   requests: {{- toYaml . | nindent 4 }}
   {{- end }}
   {{- $limits := deepCopy (.Values.resources.limits | default dict) }}
@@ -165,6 +167,9 @@ volumeMounts:
 - { name: GOSSIP_REPLICAS, value: "{{ include "gossip.pods" . }}" }
 {{- if and .Values.command (not $isSite) }}
 - { name: GOSSIP_PEERS, value: "{{ include "gossip.pods" . }}" }
+{{- else if and (include "gossip.isJob" .) (not $isSite) }}
+# a Job completes only with all its pods
+- { name: GOSSIP_NEEDS_ALL, value: "true" }
 {{- end }}
 {{- if (.Values.site).outboundOnly }}
 - { name: GOSSIP_OUTBOUND_ONLY, value: "true" }
@@ -203,13 +208,15 @@ volumeMounts:
 - name: experiment
   configMap: { name: {{ include "gossip.configMap" . }} }
 {{- end }}
-{{- with .Values.data.volume }}
+{{- range $kind, $source := .Values.data.volume }}
+{{- /* A read-only mount is not enough: the kubelet gives all files of a writable source to the fsGroup. These kinds have no such field. */}}
+{{- $isOfCluster := has $kind (list "configMap" "secret" "projected" "downwardAPI" "emptyDir" "ephemeral" "gitRepo" "hostPath" "image") }}
 - name: data
-  {{- toYaml . | nindent 2 }}
+  {{ $kind }}: {{- toYaml (ternary $source (set (deepCopy $source) "readOnly" true) $isOfCluster) | nindent 4 }}
 {{- end }}
 {{- with $pod.index }}
 - name: data
-  persistentVolumeClaim: { claimName: data-{{ include "gossip.name" $pod.root }}-{{ . }} }
+  persistentVolumeClaim: { claimName: data-{{ include "gossip.name" $pod.root }}-{{ . }}, readOnly: true }
 {{- end }}
 {{- if $pod.claim }}
 - name: checkpoints

@@ -53,9 +53,7 @@ spec:
       # bad input: another try would end alike
       - action: FailJob
         onExitCodes: { operator: In, values: [2] }
-      # stopped by a signal before the end
-      - action: Ignore
-        onExitCodes: { operator: In, values: [130, 143] }
+      # Every other end counts, also one by a signal: a probe that fails sends the same signal as a deletion, and may fail each time.
   template: {{- $template | nindent 4 }}
 {{- end }}
 {{- end }}

@@ -50,7 +50,7 @@ spec:
             httpGet: { path: /health/ready, port: http }
             {{- toYaml .Values.probes.readiness | nindent 12 }}
           resources:
-            requests: { cpu: 10m, memory: 64Mi }
+            requests: { cpu: 10m, memory: {{ include "gossip.withinLimit" (dict "root" . "request" "64Mi") | quote }} }
             {{- with include "gossip.memory" . }}
             limits: { memory: {{ quote . }} }
             {{- end }}
@@ -64,6 +64,6 @@ spec:
         {{- if .Values.data.claimPerPod }}
         # not mounted: it keeps this pod, and so pod 0, on a machine that can reach the data of pod 0
         - name: data
-          persistentVolumeClaim: { claimName: data-{{ $name }}-0 }
+          persistentVolumeClaim: { claimName: data-{{ $name }}-0, readOnly: true }
         {{- end }}
 {{- end }}
