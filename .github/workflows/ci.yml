@@ -24,6 +24,16 @@ jobs:
         with:
           init-shell: none
       - run: sudo env "PATH=$PATH" "DOTNET_ROOT=$DOTNET_ROOT" CI=true .ci/run
+  # The runner has cgroups of version 2, where the tests' own kubelet does not run. It has Docker, kind, kubectl and Helm.
+  kubernetes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v5
+        with:
+          global-json-file: global.json
+      - run: tests/Deploy/kind.sh
   # As a user would: the launcher of a clone, then the wheel with the quickstart, three sites with keys and a joined loop.
   systems:
     strategy:

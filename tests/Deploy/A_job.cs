@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json.Nodes;
 
 namespace Gossip.Deploy.Tests;
@@ -5,24 +6,59 @@ namespace Gossip.Deploy.Tests;
 /// <summary>DADAO as a Job of real processes. The exact optimum is found without the program.</summary>
 public sealed class A_job(TestCluster cluster)
 {
+    /// <summary>Prints how far model.json is from the optimum of the tables in a folder.</summary>
+    private const string DistanceByNumPy = """
+        import glob, json, sys, numpy
+        tables = [numpy.loadtxt(file, delimiter=",", skiprows=1) for file in glob.glob(f"{sys.argv[1]}/*.csv")]
+        hessian = sum(2 * rows[:, :-1].T @ rows[:, :-1] / len(rows) + 4 * numpy.eye(3) for rows in tables)
+        optimum = numpy.linalg.solve(hessian, sum(2 * rows[:, :-1].T @ rows[:, -1] / len(rows) for rows in tables))
+        found = json.load(open("model/model.json"))["outputs"][0]["coefficients"]
+        print(numpy.abs(numpy.array([found[name] for name in "abc"]) - optimum).max())
+        """;
+
     [FullFact]
-    public void Survives_a_kill_and_scaling_completes_and_hands_over_the_optimum()
+    public void Trains_on_another_users_files_survives_a_deleted_pod_and_gives_the_coefficients_of_NumPy()
     {
-        using Operator user = new(cluster, "story");
+        using Operator user = new(cluster.Real, "usual");
+        string python = Python.With("numpy");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
-        // The run needs at least 20 s, and stands still while a pod is missing: it cannot end before it is scaled.
-        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 0.05));
+        string rights = user.Rights("patients");
+        // The run needs at least 15 s, and stands still while a pod is missing.
+        user.Files.Write("my.yaml", Experiment("{ time: 300 }", unit: 0.05));
         user.Follow("Your experiment and data");
         user.Until(() => user.Logs("study-gossip-1").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
 
-        user.Run("kubectl delete pod -l batch.kubernetes.io/job-completion-index=1 --grace-period=0 --force --wait=false");
-        // An export fails until the others have given the killed pod up.
-        user.Follow("Fetch the model", tries: 10);
-        user.Unpack().AsObject().ShouldContainKey("processes");
+        user.Run("kubectl delete pod -l batch.kubernetes.io/job-completion-index=1 --wait=false");
+        user.End("study-gossip").ShouldBe("Complete");
+        user.Logs("study-gossip-1")[^1].ShouldContain("node 3 resumes from its checkpoint");
+        user.Logs("study-gossip-0")[0].ShouldContain("waiting for study-gossip-1");
+
+        user.Follow("Fetch the model");
+        user.Unpack();
+        user.Files.Write("distance.py", DistanceByNumPy);
+        double.Parse(user.Run($"{python} distance.py shards"), CultureInfo.InvariantCulture).ShouldBeLessThan(1e-6);
+        user.Rights("patients").ShouldBe(rights);
+    }
+
+    [LongFact]
+    public void Survives_a_kill_a_suspension_and_scaling_completes_and_hands_over_the_optimum()
+    {
+        using Operator user = new(cluster.Real, "story");
+        user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
+        // The run needs at least 40 s, and stands still while a pod is missing: it cannot end before it is scaled.
+        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 0.1));
+        user.Follow("Your experiment and data");
+        user.Until(() => user.Logs("study-gossip-1").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
+
+        user.Follow("Fetch the model");
+        user.Unpack()["processes"]!.AsArray().Count.ShouldBe(3);
         File.Exists(user.Files["model/model.json"]).ShouldBeTrue();
+
+        user.Run("kubectl delete pod -l batch.kubernetes.io/job-completion-index=1 --grace-period=0 --force --wait=false");
         user.Until(() => user.Logs("study-gossip-1") is [_, var second] && second.Contains("8 of 8 nodes"));
         user.Logs("study-gossip-1")[1].ShouldContain("node 3 resumes from its checkpoint");
 
+        user.Follow("Suspend a run");
         user.Follow("Scale a job");
         string scaled = user.Logs("study-gossip-0")[^1] + user.Logs("study-gossip-1")[^1];
         foreach (int node in Enumerable.Range(0, Lab.Nodes))
@@ -40,11 +76,11 @@ public sealed class A_job(TestCluster cluster)
         user.Unpack().ToJsonString().ShouldBe(summary.ToJsonString());
     }
 
-    /// <summary>The problem of <see cref="Lab"/> with its data at /data.</summary>
+    /// <summary>The problem of <see cref="Lab"/> with its data at /data. Its L is not given, so the pods must set up together.</summary>
     internal static string Experiment(string stop, double unit) =>
         FormattableString.Invariant(
             $$"""
-            problem: { loss: least-squares, data: /data, l2: 4, mu: 4, l: 10 }
+            problem: { loss: least-squares, data: /data, l2: 4 }
             graph: exponential:8
             method: dadao
             stop: {{stop}}

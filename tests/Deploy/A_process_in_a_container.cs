@@ -12,6 +12,9 @@ public sealed class A_process_in_a_container : IDisposable
     private const string Old = "the-secret-until-today",
         New = "the-secret-from-tomorrow";
 
+    private const string ShortRun = "graph: exponential:8\nmethod: dadao\nstop: { time: 5 }\n";
+    private const string Standardised = $"problem: {{ loss: least-squares, data: shards, l2: 4, standardise: true }}\n{ShortRun}";
+
     private readonly Lab _lab = new();
 
     public void Dispose() => _lab.Dispose();
@@ -29,6 +32,89 @@ public sealed class A_process_in_a_container : IDisposable
         node.Code().ShouldBe(2, node.Said);
         node.Error.Last()
             .ShouldMatch(@"^error: memory: found a limit of 256Mi, but this process needs more than \d+Mi; raise the memory limit");
+    }
+
+    [FullFact]
+    public void Refuses_other_data_beside_a_stored_result_and_writes_that_result_again_for_the_same()
+    {
+        _lab.Write("job.yaml", $"problem: {{ loss: least-squares, data: shards, l2: 4, mu: 4, l: 10 }}\n{ShortRun}");
+        string[] job = ["node", "job.yaml", "--nodes", "0-7", "--checkpoint", "kept", "--out", "out"];
+        ShouldEndWith(0, _lab.Start(job));
+        (string model, string table) = (File.ReadAllText(_lab["out/model.json"]), File.ReadAllText(_lab["shards/node-05.csv"]));
+
+        _lab.Write("shards/node-05.csv", table + "1,0,0,7\n");
+        ShouldEndWith(2, _lab.Start(job)).ShouldMatch("node-05.csv: found other data than those of the checkpoints in .*kept, expected");
+
+        _lab.Write("shards/node-05.csv", table);
+        File.Delete(_lab["out/model.json"]);
+        ShouldEndWith(0, _lab.Start(job));
+        File.ReadAllText(_lab["out/model.json"]).ShouldBe(model);
+    }
+
+    [FullFact]
+    public void Refuses_other_data_beside_a_result_that_was_stored_without_hashes()
+    {
+        _lab.Write("job.yaml", Standardised);
+        string[] job = ["node", "job.yaml", "--nodes", "0-7", "--name", "old", "--checkpoint", "kept", "--out", "out"];
+        ShouldEndWith(0, _lab.Start(job));
+        File.Delete(_lab["kept/old.sha256"]);
+        ShouldEndWith(0, _lab.Start(job));
+
+        File.Delete(_lab["kept/old.sha256"]);
+        File.AppendAllText(_lab["shards/node-05.csv"], "1,0,0,7\n");
+        ShouldEndWith(2, _lab.Start(job)).ShouldContain("kept: found the result of other data");
+    }
+
+    [FullFact]
+    public void Reads_only_its_own_files_and_ends_with_the_name_of_the_missing_replica()
+    {
+        _lab.Write("job.yaml", Standardised);
+        _lab.Write("shards/node-07.csv", "not,a\ntable\n");
+        string[] job = ["node", "job.yaml", "--replicas", "3", "--set", "cluster.wait-to-start=10"];
+        Dictionary<string, string> variables = Variables(("GOSSIP_NEEDS_ALL", "true"));
+        // With 6 of the 8 nodes, these two would otherwise go on alone. Only the second is impatient.
+        Running first = _lab.Start(variables, [.. job[..^2], "--replica", "job-0", "--out", "out-0"]);
+        string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
+        Running second = _lab.Start(variables, [.. job, "--replica", "job-1", "--out", "out-1", "--seeds", seed]);
+
+        ShouldEndWith(1, second).ShouldMatch("^error: still waiting for .*job-2, with .*node 6, node 7 after");
+        first.Tells("^waiting for .*job-2, with .*node 6, node 7;");
+        first.Said.ShouldNotContain("go on alone");
+    }
+
+    [FullFact]
+    public void Writes_no_archive_of_a_model_that_lacks_nodes()
+    {
+        Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");
+        string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
+        Running second = _lab.Start("node", "lab.yaml", "--nodes", "6-7", "--seeds", seed);
+        first.Tells("8 of 8 nodes");
+        second.Signal(Running.Terminate);
+        first.Tells("6 of 8 nodes");
+        second.Code().ShouldBe(0);
+
+        Running export = _lab.Start("export", "--seeds", seed, "--out", "-");
+        ShouldEndWith(1, export).ShouldEndWith("try again, or take the other nodes' model with 'gossip export --out DIR'");
+        export.Out.ShouldBeEmpty();
+    }
+
+    [FullFact]
+    public void Says_that_only_one_end_has_a_certificate()
+    {
+        const string Issue = """
+            key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
+            openssl req -x509 $key -keyout ca.key -subj /CN=authority -out ca.crt
+            openssl req $key -keyout tls.key -subj /CN=pods | openssl x509 -req -CA ca.crt -CAkey ca.key -out tls.crt
+            """;
+        Assert.SkipWhen(Tool.Find("openssl") is null, "no openssl here");
+        Tool.Run("bash", ["-ec", $"cd '{_lab.Folder}'\n{Issue}"]).Code.ShouldBe(0);
+        Running plain = _lab.Start(Secrets(Old, Old), "node", "lab.yaml", "--nodes", "0-3");
+        string seed = JsonNode.Parse(plain.Prints("address"))!["address"]!.GetValue<string>();
+        string[] certificate = ["--certificate", "tls.crt", "--certificate-key", "tls.key", "--authority", "ca.crt"];
+        Running certified = _lab.Start(Secrets(Old, Old), ["node", "lab.yaml", "--nodes", "4-7", "--seeds", seed, .. certificate]);
+
+        plain.Tells("only one end has a certificate");
+        certified.Tells("only one end has a certificate");
     }
 
     [FullFact]
@@ -81,6 +167,13 @@ public sealed class A_process_in_a_container : IDisposable
         Running export = _lab.Start("export", "--results", "out", "--out", "copy");
         export.Code().ShouldBe(1, export.Said);
         export.Said.ShouldContain("has ended without a model");
+    }
+
+    /// <summary>Waits for an exit code, and returns the last line of the errors.</summary>
+    private static string ShouldEndWith(int code, Running process)
+    {
+        process.Code().ShouldBe(code, process.Said);
+        return process.Error.Last();
     }
 
     private static Dictionary<string, string> Secrets(string first, string second) =>

@@ -6,10 +6,12 @@ namespace Gossip.Deploy.Tests;
 /// <summary>The StatefulSet with real processes, under the real controller.</summary>
 public sealed class A_run_that_goes_on(TestCluster cluster)
 {
-    [FullFact]
+    private const string Rollout = "kubectl rollout status statefulset/live-gossip";
+
+    [LongFact]
     public void Keeps_every_node_through_scaling_down_and_a_new_secret()
     {
-        using Operator user = new(cluster, "live");
+        using Operator user = new(cluster.Real, "live");
         // At its own pace, the example would take all processors.
         const string Example = "deploy/helm/gossip/files/experiment.yaml";
         user.Files.Write(Example, File.ReadAllText(user.Files[Example]).Replace("min-time-scale: 0.005", "min-time-scale: 0.5"));
@@ -32,12 +34,54 @@ public sealed class A_run_that_goes_on(TestCluster cluster)
         before = Saved(user, pods: 2);
         user.Run(Readme.Commands["Scale a StatefulSet"].Replace("replicas=2", "replicas=1"));
         ShouldHaveResumed(user, before, pods: 1);
+
+        user.Follow("Upgrade and roll back");
+        user.Run(Rollout);
+        user.Follow("Remove a release");
+    }
+
+    [LongFact]
+    public void Scales_on_a_shared_claim_exports_all_nodes_right_after_a_restart_and_takes_TLS_while_suspended()
+    {
+        using Operator user = new(cluster.Real, "shared");
+        user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
+        user.Files.Write("my.yaml", A_job.Experiment("{ time: 1 }", unit: 0.1));
+        user.Run(
+            $"""
+            helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=1 \
+              --set-file experiment=my.yaml --set data.volume.persistentVolumeClaim.claimName=patients
+            {Rollout}
+            """
+        );
+        user.Follow("Scale a StatefulSet");
+        ShouldExportAllNodes();
+
+        // The export has put the old address into the DNS cache.
+        user.Run($"kubectl delete pod live-gossip-1; kubectl wait --for=create pod/live-gossip-1; {Rollout}");
+        ShouldExportAllNodes();
+
+        user.Run(
+            """
+            key='-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes'
+            openssl req -x509 $key -keyout ca.key -subj /CN=authority -out ca.crt
+            openssl req $key -keyout tls.key -subj /CN=pods | openssl x509 -req -CA ca.crt -CAkey ca.key -out tls.crt
+            kubectl create secret generic pods --from-file=tls.crt --from-file=tls.key --from-file=ca.crt
+            """
+        );
+        user.Follow("Turn TLS on or off");
+        ShouldExportAllNodes();
+
+        void ShouldExportAllNodes()
+        {
+            user.Run("kubectl exec live-gossip-0 -- gossip export --out - > model.tar");
+            user.Unpack()["members"]!.GetValue<int>().ShouldBe(Lab.Nodes);
+        }
     }
 
     [LongFact]
     public void Gets_no_new_privacy_budget_by_scaling()
     {
-        using Operator user = new(cluster, "private");
+        using Operator user = new(cluster.Real, "private");
         user.Files.Write(
             "my.yaml",
             """

@@ -14,10 +14,11 @@ public sealed class A_script(TestCluster cluster)
         print(((hidden @ weights["2.weight"].T + weights["2.bias"]).argmax(1) == rows[:, -1]).float().mean().item())
         """;
 
-    [FullFact]
+    [LongFact]
     public void Survives_a_kill_and_scaling_completes_and_hands_over_its_model()
     {
-        using Operator user = new(cluster, "script");
+        Assert.SkipUnless(Directory.Exists(Repository.PathOf("tests/EndToEnd/obj/python")), "no Python for the image; .ci/run installs it");
+        using Operator user = new(cluster.Real, "script");
         string python = Python.With("torch");
         // Three pods take slow steps and never end, so the job completes only after it is scaled.
         string script = File.ReadAllText(user.Files["deploy/example/train.py"]);

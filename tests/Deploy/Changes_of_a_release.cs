@@ -9,7 +9,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     [FullFact]
     public void Leave_old_pods_their_experiment_and_are_refused_where_they_would_break_the_run()
     {
-        using Operator user = new(cluster, "idle-changes");
+        using Operator user = new(cluster.Idle, "changes");
         user.Run($"helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=2; {Rollout}");
         const string FileOfFirst = """
             name=$(kubectl get pod live-gossip-0 -o jsonpath='{.spec.volumes[*].configMap.name}')
@@ -33,6 +33,10 @@ public sealed class Changes_of_a_release(TestCluster cluster)
         user.Try($"{Upgrade} --set checkpoints.size=2Gi").Said.ShouldContain("'kubectl delete statefulset live-gossip --cascade=orphan'");
         user.Run($"kubectl delete statefulset live-gossip --cascade=orphan; {Upgrade} --set checkpoints.size=2Gi; {Rollout}");
 
+        user.Try($"{Upgrade} --set tls.enabled=true,tls.existingSecret=pods").Said.ShouldContain("first upgrade with suspend=true");
+        user.Run($"{Upgrade} --set suspend=true; {Upgrade} --set tls.enabled=true,tls.existingSecret=pods,suspend=false; {Rollout}");
+        user.Try($"{Upgrade} --set tls.enabled=false,tls.existingSecret=").Said.ShouldContain("first upgrade with suspend=true");
+
         user.Follow("Remove a release");
         user.Run("kubectl get pvc,configmap,statefulset -l app.kubernetes.io/instance=live -o name").ShouldBeEmpty();
     }
@@ -40,7 +44,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     [FullFact]
     public void Suspend_a_job_and_end_it_at_its_deadline()
     {
-        using Operator user = new(cluster, "idle-job");
+        using Operator user = new(cluster.Idle, "job");
         user.Run("helm install study deploy/helm/gossip --set mode=job,image.repository=registry.example/gossip");
         user.Run("kubectl wait job/study-gossip --for=jsonpath='{.status.ready}'=4 --timeout=1h");
         user.Try("helm upgrade study deploy/helm/gossip --reuse-values --set replicas=2").Said.ShouldContain("first 'kubectl delete job");
@@ -56,7 +60,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     [FullFact]
     public void Give_each_pod_a_GPU()
     {
-        using Operator user = new(cluster, "idle-gpus");
+        using Operator user = new(cluster.Idle, "gpus");
         user.Files.Write("network.yaml", "problem: { loss: torch }\ngraph: ring:4\n");
         user.Follow("GPUs");
         // A machine has two GPUs, so four pods need several.
@@ -69,7 +73,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     [FullFact]
     public void Replace_the_pod_of_a_dead_machine_after_the_cure()
     {
-        using Operator user = new(cluster, "idle-dead");
+        using Operator user = new(cluster.Idle, "dead");
         user.Files.Write(
             "values.yaml",
             """
@@ -85,7 +89,7 @@ public sealed class Changes_of_a_release(TestCluster cluster)
             $"helm install live deploy/helm/gossip --set image.repository=registry.example/gossip,replicas=1 -f values.yaml; {Rollout}"
         );
         user.Run(Machine).ShouldBe("machine-3");
-        File.WriteAllText($"{cluster.State}/dead-machine-3", "");
+        File.WriteAllText($"{cluster.Idle.State}/dead-machine-3", "");
         user.Run(
             """kubectl patch node machine-3 --subresource=status -p '{"status":{"conditions":[{"type":"Ready","status":"Unknown"}]}}'"""
         );
@@ -93,13 +97,5 @@ public sealed class Changes_of_a_release(TestCluster cluster)
         user.Follow("A dead machine");
         user.Run($"until [[ $({Machine}) == machine-[012] ]]; do sleep 2; done");
         user.Run(Rollout);
-    }
-
-    [FullFact]
-    public void Work_without_Helm()
-    {
-        using Operator user = new(cluster, "idle-kustomize");
-        user.Follow("Without Helm");
-        user.Run("kubectl get statefulset gossip -o jsonpath='{.status.readyReplicas}'").ShouldBe("4");
     }
 }

@@ -5,20 +5,20 @@ namespace Gossip.Deploy.Tests;
 /// <summary>What a new user meets, and data that stay apart, with real processes.</summary>
 public sealed class First_steps(TestCluster cluster)
 {
-    [FullFact]
+    [LongFact]
     public void Lead_from_nothing_to_a_scored_model()
     {
-        using Operator user = new(cluster, "first");
+        using Operator user = new(cluster.Real, "first");
         string said = user.Follow("From nothing to a model");
         said.ShouldMatch(@"accuracy\s+0\.9");
         File.ReadAllText(user.Files["model/summary.json"]).ShouldContain("reached an error of at most");
         File.Exists(user.Files["model/report.html"]).ShouldBeTrue();
     }
 
-    [FullFact]
+    [LongFact]
     public void Run_an_init_container_and_fail_at_once_with_bad_input()
     {
-        using Operator user = new(cluster, "mistake");
+        using Operator user = new(cluster.Real, "mistake");
         user.Files.Write("my.yaml", "problem: { loss: logistic, data: /scratch/missing.csv }\ngraph: ring:4\nmethod: dadao\n");
         user.Files.Write(
             "values.yaml",
@@ -39,24 +39,26 @@ public sealed class First_steps(TestCluster cluster)
         user.Run("kubectl logs job/gossip -c fetch").ShouldStartWith("key-");
     }
 
-    [FullFact]
+    [LongFact]
     public void Give_each_pod_its_own_claim()
     {
-        using Operator user = new(cluster, "clinics");
+        using Operator user = new(cluster.Real, "clinics");
         string[] files = [.. Directory.GetFiles(user.Files["shards"]).Order()];
-        user.Claim("data-clinics-gossip-0", files[..4], "ReadWriteOnce");
-        user.Claim("data-clinics-gossip-1", files[4..], "ReadWriteOnce");
+        user.Claim("data-clinics-gossip-0", files[..4]);
+        user.Claim("data-clinics-gossip-1", files[4..]);
         user.Files.Write("my.yaml", A_job.Experiment("{ error: 1.0e-12, time: 5000 }", unit: 0.01));
+        string rights = user.Rights("data-clinics-gossip-0");
         user.Follow("A claim for each pod");
+        user.Rights("data-clinics-gossip-0").ShouldBe(rights);
         user.Run("kubectl exec deploy/clinics-gossip-results -- gossip export --out - > model.tar");
         user.Unpack();
         A_job.ShouldBeOptimum(user);
     }
 
-    [FullFact]
+    [LongFact]
     public async Task Join_a_site_to_members_outside_the_cluster()
     {
-        using Operator user = new(cluster, "site");
+        using Operator user = new(cluster.Real, "site");
         user.Claim("patients", [Repository.PathOf("examples/sites/tables/bern.csv")]);
         user.Run("./gossip invite examples/sites/run.yaml --seeds 192.0.2.10:4053 --out study.gossip");
         // 10.77.0.1 is the cluster's host, outside all pods. The seed's address exists once the Service does.
@@ -78,10 +80,10 @@ public sealed class First_steps(TestCluster cluster)
         user.Logs("bern-gossip-0")[^1].ShouldContain("Residual deviance: 146.13");
     }
 
-    [FullFact]
+    [LongFact]
     public async Task Join_a_site_that_only_dials_out()
     {
-        using Operator user = new(cluster, "dialling");
+        using Operator user = new(cluster.Real, "dialling");
         user.Claim("patients", [Repository.PathOf("examples/sites/tables/bern.csv")]);
         user.Run("./gossip invite examples/sites/run.yaml --seeds 10.77.0.1:4071 --out study.gossip");
         Task<string> outside = Task.Run(() =>
@@ -108,6 +110,14 @@ public sealed class First_steps(TestCluster cluster)
         File.ReadAllText(user.Files["model/model.json"]).ShouldBe(File.ReadAllText(user.Files["oslo/model.json"]));
         user.Run("kubectl get services").ShouldNotContain("bern-gossip-site");
         user.Run("kubectl get networkpolicies -o jsonpath='{.items[*].spec.ingress}'").ShouldNotContain("ipBlock");
+    }
+
+    [LongFact]
+    public void Work_without_Helm()
+    {
+        using Operator user = new(cluster.Real, "kustomize");
+        user.Follow("Without Helm");
+        user.Run("kubectl get statefulset gossip -o jsonpath='{.status.readyReplicas}'").ShouldBe("4");
     }
 
     [Fact]

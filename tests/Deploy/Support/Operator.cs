@@ -8,12 +8,14 @@ internal sealed class Operator : IDisposable
 {
     private const double UsualSeconds = 90;
 
-    private readonly TestCluster _cluster;
+    /// <summary>The first build of the image compiles the program, beside all other tests.</summary>
+    private const double BuildSeconds = 360;
+
+    private readonly ClusterProcess _cluster;
     private readonly string[] _entrance;
     private readonly string _namespace;
 
-    /// <summary>Pods of a namespace that begins with <c>idle-</c> start no process.</summary>
-    public Operator(TestCluster cluster, string space)
+    public Operator(ClusterProcess cluster, string space)
     {
         (_cluster, _entrance, _namespace) = (cluster, cluster.Entrance(), space);
         Files = new();
@@ -25,10 +27,13 @@ internal sealed class Operator : IDisposable
             $"""
             chmod 600 kubeconfig
             cp -r "{Repository.PathOf("deploy")}" .
-            ln -s "{Repository.PathOf("examples")}" "{AppContext.BaseDirectory}gossip" .
+            mkdir examples
+            cp -r "{Repository.PathOf("examples")}"/{"{data,sites}"} examples
+            ln -s "{AppContext.BaseDirectory}gossip" .
             docker build -f deploy/Dockerfile -t registry.example/gossip:0.3.0 .
             docker push registry.example/gossip:0.3.0
-            """
+            """,
+            BuildSeconds
         );
         Apply("Namespace", $"name: {space}, labels: {{ pod-security.kubernetes.io/enforce: restricted }}", "");
     }
@@ -37,19 +42,16 @@ internal sealed class Operator : IDisposable
     public Lab Files { get; }
 
     /// <summary>Runs the commands under a heading of deploy/README.md, word for word.</summary>
-    public string Follow(string heading, int tries = 1) =>
-        tries == 1 ? Run(Readme.Commands[heading])
-        : Try(Readme.Commands[heading]) is (0, var said) ? said
-        : Follow(heading, tries - 1);
+    public string Follow(string heading) => Run(Readme.Commands[heading]);
 
     /// <summary>Runs commands that must all succeed, and returns what they print.</summary>
-    public string Run(string commands)
+    public string Run(string commands, double seconds = UsualSeconds)
     {
-        (int code, string said) = Try(commands);
+        (int code, string said) = Try(commands, seconds);
         return code == 0 ? said.Trim() : throw new ShouldAssertException($"code {code} of\n{commands}\n{said}\n{Story()}");
     }
 
-    public (int Code, string Said) Try(string commands)
+    public (int Code, string Said) Try(string commands, double seconds = UsualSeconds)
     {
         ProcessStartInfo start = new("nsenter", [.. _entrance, "bash", "-euo", "pipefail", "-c", $"exec 2>&1\n{commands}"])
         {
@@ -64,7 +66,7 @@ internal sealed class Operator : IDisposable
         using Process process = Process.Start(start)!;
         process.StandardInput.Close();
         Task<string> said = process.StandardOutput.ReadToEndAsync();
-        if (!process.WaitForExit(Effort.Patience(UsualSeconds)))
+        if (!process.WaitForExit(Effort.Patience(seconds)))
             process.Kill(entireProcessTree: true);
         process.WaitForExit();
         // A command that has failed may have left a child with the pipe.
@@ -83,24 +85,31 @@ internal sealed class Operator : IDisposable
             Story
         );
 
-    /// <summary>Makes a claim with copies of some files.</summary>
-    public void Claim(string name, IEnumerable<string> files, string access = "ReadOnlyMany")
+    /// <summary>Makes a claim with copies of some files, which belong to another user and which all may read.</summary>
+    public void Claim(string name, IEnumerable<string> files, string access = "ReadWriteOnce")
     {
         Apply(
             "PersistentVolumeClaim",
             $"name: {name}",
             $"spec: {{ accessModes: [{access}], resources: {{ requests: {{ storage: 1Gi }} }} }}"
         );
-        Directory.CreateDirectory(Volume(name));
+        Until(() => Directory.Exists($"{Volume(name)}/lost+found"));
         foreach (string file in files)
-            File.Copy(file, Path.Combine(Volume(name), Path.GetFileName(file)));
+            Run($"install --owner 2000 --group 3000 --mode 644 '{file}' {Volume(name)}");
     }
+
+    /// <summary>The owners, groups and modes of all files on a claim.</summary>
+    public string Rights(string claim) => Run($"find {Volume(claim)} -printf '%P %U:%G %m\\n' | sort");
+
+    /// <summary>Waits until a Job has ended, and returns how: Complete or Failed.</summary>
+    public string End(string job) =>
+        Run($"until kubectl get job {job} -o jsonpath='{{.status.conditions[*].type}}' | grep -owE 'Complete|Failed'; do sleep 2; done");
 
     /// <summary>The folder behind a claim.</summary>
     public string Volume(string claim) => $"{_cluster.State}/volumes/{_namespace}/{claim}";
 
-    /// <summary>The logs of all pods that ever had a name with this beginning, the oldest first.</summary>
-    public string[] Logs(string pods) => [.. LogFiles(pods).Select(log => File.ReadAllText(log.FullName))];
+    /// <summary>The logs of all containers that ever ran in pods whose names have this beginning, the oldest first.</summary>
+    public string[] Logs(string pods) => [.. LogFiles(pods).Select(log => string.Join('\n', Lines(log)))];
 
     /// <summary>Unpacks <c>model.tar</c> into the folder <c>model</c>, and returns its summary.</summary>
     public JsonNode Unpack()
@@ -119,17 +128,15 @@ internal sealed class Operator : IDisposable
     private void Apply(string kind, string metadata, string rest) =>
         Run($"kubectl create -f - <<'END'\napiVersion: v1\nkind: {kind}\nmetadata: {{ {metadata} }}\n{rest}\nEND");
 
-    private IEnumerable<FileInfo> LogFiles(string pods)
-    {
-        DirectoryInfo all = Directory.CreateDirectory($"{_cluster.State}/pods/{_namespace}");
-        IEnumerable<DirectoryInfo> homes = all.GetDirectories($"{pods}*").OrderBy(home => File.GetLastWriteTimeUtc($"{home}/hosts"));
-        return homes.SelectMany(home => home.GetFiles("*.log"));
-    }
+    private IEnumerable<string> LogFiles(string pods) =>
+        Directory.GetFiles(Directory.CreateDirectory($"{_cluster.State}/logs/{_namespace}").FullName, $"*_{pods}*").Order();
+
+    /// <summary>The lines of a log, without the time, the stream and the flag that the runtime puts before each.</summary>
+    private static IEnumerable<string> Lines(string log) => File.ReadLines(log).Select(line => line.Split(' ', 4)[^1]);
 
     private string Story()
     {
-        IEnumerable<string> logs = LogFiles("")
-            .Select(log => $"--- {log.Directory!.Name}\n{string.Join('\n', File.ReadLines(log.FullName).TakeLast(15))}");
+        IEnumerable<string> logs = LogFiles("").Select(log => $"--- {Path.GetFileName(log)}\n{string.Join('\n', Lines(log).TakeLast(15))}");
         return string.Join('\n', logs.Prepend(Try("kubectl get pods,jobs -o wide; kubectl get events --field-selector type=Warning").Said));
     }
 }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Runtime.InteropServices;
 using Gossip.Deploy.Tests;
 
 [assembly: AssemblyFixture(typeof(TestCluster))]
@@ -8,85 +7,80 @@ using Gossip.Deploy.Tests;
 
 namespace Gossip.Deploy.Tests;
 
-/// <summary>The Kubernetes cluster of <c>cluster/main.py</c>, in namespaces of its own. The first test that needs it starts it.</summary>
+/// <summary>The two Kubernetes clusters of <c>cluster/main.py</c>. The first test that needs one starts it.</summary>
 public sealed class TestCluster : IDisposable
 {
-    private static readonly string[] s_programs =
-    [
-        "etcd",
-        "kube-apiserver",
-        "kube-controller-manager",
-        "kube-scheduler",
-        "kubectl",
-        "helm",
-        "ip",
-        "unshare",
-        "nsenter",
-        "openssl",
-        "curl",
-        "python3",
-    ];
+    /// <summary>One machine with a real kubelet.</summary>
+    internal ClusterProcess Real { get; } =
+        new("kubelet", "kubelet kube-proxy coredns containerd ctr runc buildah catatonit busybox iptables conntrack curl");
 
-    private static readonly string[] s_namespaces = ["--net", "--mount-proc", "--pid", "--fork", "--kill-child"];
-
-    private readonly Lazy<Process> _process;
-
-    public TestCluster() => _process = new(Start);
-
-    /// <summary>The folder of the cluster's keys, logs, volumes and pods.</summary>
-    internal string State { get; } = Path.Combine(Path.GetTempPath(), $"gossip-kubernetes-{Guid.NewGuid():N}");
-
-    /// <summary>The search path of commands, with the stand-in of <c>docker</c> first.</summary>
-    internal string SearchPath =>
-        string.Join(':', $"{State}/bin", Path.GetDirectoryName(Tool.Find("kube-apiserver")), Environment.GetEnvironmentVariable("PATH"));
-
-    /// <summary>The arguments of <c>nsenter</c> for the cluster's network. Skips the test where there can be no cluster.</summary>
-    internal string[] Entrance()
-    {
-        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess, "a cluster needs root on Linux");
-        foreach (string program in s_programs)
-            Assert.SkipWhen(Tool.Find(program) is null, $"no {program} here; .ci/run installs it");
-        Assert.SkipWhen(Tool.Run("unshare", [.. s_namespaces, "true"]).Code != 0, "this machine allows no namespaces");
-        return ["--net", $"--target={_process.Value.Id}"];
-    }
+    /// <summary>Four machines whose pods start no process.</summary>
+    internal ClusterProcess Idle { get; } = new("idle", "");
 
     public void Dispose()
     {
-        if (!_process.IsValueCreated)
+        using (Idle)
+            Real.Dispose();
+    }
+}
+
+/// <summary>A cluster in namespaces of its own.</summary>
+internal sealed class ClusterProcess(string kind, string programs) : IDisposable
+{
+    private const string UsualPrograms =
+        "etcd kube-apiserver kube-controller-manager kube-scheduler kubectl helm ip unshare nsenter openssl python3";
+
+    private readonly Lock _gate = new();
+    private Process? _process;
+    private string? _answer;
+
+    /// <summary>The folder of the cluster's keys, logs and volumes. Its name is short, since it holds a socket.</summary>
+    public string State { get; } = Path.Combine(Path.GetTempPath(), $"gossip-kubernetes-{Guid.NewGuid().ToString()[..8]}");
+
+    /// <summary>The search path of commands, with the cluster's <c>docker</c> first.</summary>
+    public string SearchPath =>
+        string.Join(':', $"{State}/bin", Path.GetDirectoryName(Tool.Find("kube-apiserver")), Environment.GetEnvironmentVariable("PATH"));
+
+    /// <summary>The arguments of <c>nsenter</c> for the cluster's network. Skips the test where there can be no cluster.</summary>
+    public string[] Entrance()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess, "a cluster needs root on Linux");
+        string refusal = kind == "kubelet" ? "this machine allows no kubelet" : "this machine allows no namespaces";
+        Assert.SkipWhen(kind == "kubelet" && !Directory.Exists("/sys/fs/cgroup/memory"), $"{refusal}: no cgroups of version 1");
+        foreach (string program in $"{UsualPrograms} {programs}".Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            Assert.SkipWhen(Tool.Find(program) is null, $"no {program} here; .ci/run installs it");
+        string[] answer = Answer().Split(' ', 2);
+        Assert.SkipWhen(answer[0] == "refused", $"{refusal}: {answer[^1]}");
+        answer[0].ShouldBe("ready");
+        return ["--net", $"--target={answer[1]}"];
+    }
+
+    /// <summary>Ends the cluster, which must leave nothing behind.</summary>
+    public void Dispose()
+    {
+        using Process? process = _process;
+        if (process is null)
             return;
-        using Process process = _process.Value;
         process.StandardInput.Close();
         process.WaitForExit();
-        Directory.Delete(State, recursive: true);
+        process.ExitCode.ShouldBe(0);
+        Directory.Exists(State).ShouldBeFalse();
     }
 
-    /// <summary>The folder of a Python that has PyTorch; empty where there is none.</summary>
-    private static string PythonWithTorch()
+    private string Answer()
     {
-        const string Question = "import importlib.util, sys; print(sys.prefix if importlib.util.find_spec('torch') else '')";
-        string[] candidates = ["/usr/bin/python3", Tool.Find("python3")!, Repository.PathOf("tests/EndToEnd/obj/python/bin/python3")];
-        IEnumerable<string> folders = candidates.Where(File.Exists).Select(python => Tool.Run(python, ["-c", Question]).Said.Trim());
-        return folders.FirstOrDefault(Directory.Exists) ?? "";
-    }
-
-    private Process Start()
-    {
-        Directory.CreateDirectory(State);
-        string dotnet = Path.GetFullPath(Path.Combine(RuntimeEnvironment.GetRuntimeDirectory(), "../../.."));
-        string[] main =
-        [
-            "python3",
-            "-B",
-            Repository.PathOf("tests/Deploy/cluster/main.py"),
-            State,
-            AppContext.BaseDirectory,
-            dotnet,
-            PythonWithTorch(),
-        ];
-        ProcessStartInfo start = new("unshare", [.. s_namespaces, .. main]) { RedirectStandardInput = true, RedirectStandardOutput = true };
-        start.Environment["PATH"] = SearchPath;
-        Process process = Process.Start(start)!;
-        process.StandardOutput.ReadLineAsync().WaitAsync(Effort.Patience(60)).GetAwaiter().GetResult().ShouldBe("ready");
-        return process;
+        using Lock.Scope turn = _gate.EnterScope();
+        if (_process is null)
+        {
+            ProcessStartInfo start = new("python3", ["-B", Repository.PathOf("tests/Deploy/cluster/main.py"), State, kind])
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            };
+            start.Environment["PATH"] = SearchPath;
+            _process = Process.Start(start)!;
+            _answer = _process.StandardOutput.ReadLineAsync().WaitAsync(Effort.Patience(120)).GetAwaiter().GetResult();
+        }
+        return _answer ?? "no answer";
     }
 }

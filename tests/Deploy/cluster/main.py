@@ -1,35 +1,88 @@
-"""A Kubernetes cluster for tests: a real control plane, and a stand-in for the kubelets.
+"""A Kubernetes cluster for tests, in namespaces of its own. It needs root.
 
-    unshare --net --mount-proc --pid --fork python3 main.py STATE PROGRAM DOTNET [PYTHON]
+    python3 main.py STATE kubelet|idle
 
-STATE is an empty folder. Images consist of the folders PROGRAM (gossip), DOTNET and PYTHON (with PyTorch).
-It prints "ready", and ends when its input closes. As process 1 of its namespace, it takes all other processes with it.
-It leaves out NetworkPolicy, cluster addresses of Services, CPU limits and OOM kills.
+`kubelet` has one real machine. `idle` has four machines whose pods start no process, for what only the control plane does.
+STATE is a new folder. The program prints "ready" and the process whose network the cluster has, or "refused" and what this computer
+does not allow. When its input closes, it removes the cluster with its cgroups and its folder. The network has no route out.
 """
 
+import contextlib
 import os
+import shutil
+import signal
+import subprocess
 import sys
 from pathlib import Path
 
+import cgroups
 import control_plane
+import idle
 import images
-import machines
-import network
-import pods
-import streams
+import node
+import storage
+
+NAMESPACES = ["--cgroup", "--mount-proc", "--net", "--pid", "--uts", "--ipc", "--fork", "--kill-child"]
 
 
-def main() -> None:
-    state = Path(sys.argv[1])
-    images.prepare(state, *sys.argv[2:])
-    network.create()
+def supervise(state: Path, is_real: bool) -> None:
+    """Starts this program again in new namespaces. When their first process ends, all processes, mounts and links go with it."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
+    with contextlib.ExitStack() as cleanup:
+        state.mkdir()
+        cleanup.callback(shutil.rmtree, state)
+        try:
+            subprocess.run(["unshare", *NAMESPACES, "true"], check=True, capture_output=True)
+            groups = cleanup.enter_context(cgroups.create(state)) if is_real else []
+        except (OSError, subprocess.CalledProcessError) as error:
+            refuse(error)
+            return
+        init = ["catatonit", "--"] if is_real else []
+        command = ["unshare", *NAMESPACES, *init, sys.executable, "-B", *sys.argv, "inside"]
+        cluster = subprocess.Popen(
+            command,
+            stdin=subprocess.PIPE,
+            stdout=subprocess.PIPE,
+            text=True,
+            start_new_session=True,
+            preexec_fn=lambda: cgroups.join(groups),
+        )
+        cleanup.enter_context(cluster)
+        answer = cluster.stdout.readline().strip()
+        if answer == "ready" and is_real:
+            images.restore_packages(state)
+        print(f"ready {cluster.pid}" if answer == "ready" else answer, flush=True)
+        sys.stdin.read()
+
+
+def serve(state: Path, is_real: bool) -> None:
+    try:
+        control_plane.create_network()
+        if is_real:
+            node.isolate(state)
+    except (OSError, subprocess.CalledProcessError) as error:
+        refuse(error)
+        return
     api = control_plane.start(state)
-    machines.register(api, state)
-    network.serve(api)
-    streams.serve(pods.Kubelet(api, state), state)
+    storage.provision(api, state)
+    if is_real:
+        try:
+            node.start(api, state)
+        except (OSError, subprocess.CalledProcessError) as error:
+            refuse(error)
+            return
+    else:
+        idle.start(api, state)
     print("ready", flush=True)
     sys.stdin.read()
+
+
+def refuse(error: Exception) -> None:
+    details = getattr(error, "stderr", None) or b""
+    print("refused", error, *details.decode().split(), flush=True)
+
+
+if sys.argv[-1] == "inside":
+    serve(Path(sys.argv[1]), sys.argv[2] == "kubelet")
     os._exit(0)
-
-
-main()
+supervise(Path(sys.argv[1]), sys.argv[2] == "kubelet")
