@@ -1,6 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Running;
+using Gossip.Experiments.Inputs;
 
 namespace Gossip.Cli;
 

@@ -83,6 +83,28 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
+    public void Names_the_cure_for_data_that_it_may_not_read_and_ignores_lost_and_found()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess, "dropping root's rights needs root on Linux");
+        string[] withoutRights = ["setpriv", "--bounding-set=-dac_override,-dac_read_search", "--inh-caps=-all"];
+        Assert.SkipWhen(Tool.Run("env", [.. withoutRights, "true"]).Code != 0, "this machine lets no process drop its rights");
+        _lab.Write("job.yaml", Standardised.Replace("shards", "volume", StringComparison.Ordinal));
+        foreach (int node in Enumerable.Range(0, Lab.Nodes))
+            _lab.Write($"volume/site-{node}/rows.csv", File.ReadAllText(_lab[$"shards/node-{node:00}.csv"]));
+        Directory.CreateDirectory(_lab["volume/lost+found"], UnixFileMode.None);
+
+        foreach ((string closed, string kind) in new[] { ("volume", "folder"), ("volume/site-3/rows.csv", "file") })
+        {
+            UnixFileMode mode = File.GetUnixFileMode(_lab[closed]);
+            File.SetUnixFileMode(_lab[closed], UnixFileMode.None);
+            string program = Path.Combine(AppContext.BaseDirectory, "gossip.dll");
+            using Running node = Running.Of([.. withoutRights, "dotnet", program, "node", _lab["job.yaml"], "--nodes", "0-7"]);
+            ShouldEndWith(2, node).ShouldContain($"{closed}: found a {kind} that cannot be read, expected data; give ");
+            File.SetUnixFileMode(_lab[closed], mode);
+        }
+    }
+
+    [FullFact]
     public void Writes_no_archive_of_a_model_that_lacks_nodes()
     {
         Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");

@@ -7,6 +7,7 @@ using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
 using Gossip.Nodes.Live;
@@ -51,7 +52,7 @@ internal static class NodeCommand
             Name = NodeOptions.Name.Of(parsed) ?? NodeOptions.UsualName(parsed, layout),
             NodeText = NodeOptions.Nodes.Of(parsed) ?? "",
             Layout = layout,
-            NeedsAll = Experiments.Cluster.Node.ProcessSettings.IsOn("needs-all"),
+            NeedsAll = ProcessSettings.IsOn("needs-all"),
             Seeds = NodeOptions.Seeds.Of(parsed),
             Replicas = NodeOptions.ReplicasOf(parsed, layout),
             Folder = folder,

@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;

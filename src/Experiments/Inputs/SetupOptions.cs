@@ -25,7 +25,7 @@ public sealed record SetupOptions
     internal Action<IReadOnlyList<string>>? AdmitFiles { get; init; }
 
     /// <summary>Sees what the nodes of a process need before they are allocated, and throws if that cannot fit into the memory.</summary>
-    internal Action<MemoryNeed>? AdmitNodes { get; init; }
+    internal Action<Inputs.MemoryNeed>? AdmitNodes { get; init; }
 
     /// <summary>The other processes, of a process that builds its own nodes from its own data; null where there are none to ask.</summary>
     internal ISites? Sites { get; init; }
@@ -90,13 +90,4 @@ public sealed record SetupOptions
 
     /// <summary>Who looks on while data are read.</summary>
     internal ReadOptions Reading => new(Told, Stop) { Advises = Advises, Cache = Parsed, Admit = AdmitFiles };
-}
-
-/// <summary>The memory that a process of a cluster is about to take.</summary>
-/// <param name="Bytes">What it will hold at one time, on the heap and outside it.</param>
-/// <param name="Possible">The bytes that it may need in addition, depending on what its files turn out to hold.</param>
-internal sealed record MemoryNeed(long Bytes, long Possible = 0)
-{
-    /// <summary>Whether the count includes the tables that were read before. Otherwise the need comes on top of all that is held now.</summary>
-    public bool HasTables { get; init; }
 }

@@ -199,12 +199,13 @@ public sealed record ProblemOptions
         DataSource? ownFiles = SiteProblem.OwnFiles(this);
         if (Sites is { IsInvited: true }) return SiteProblem.Of(this, ownFiles!, needsConstants && !HasStepSize, reading);
         DataSource source = Find();
+        // Replicas beside all files set up together, whatever their own files hold. Their checkpoints have μ and L even beside a step size.
+        if (ownFiles is not null && source.Files.Count == Nodes) return SiteProblem.Of(this, ownFiles, needsConstants, reading);
         if (source.PerNode && Loss != "quadratic" && Nodes is { } n && source.Files.Count <= n)
         {
             DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : ownFiles ?? source.Of(own);
             if ((Known(mine, own, n, source.Files.Count < n, reading) ?? this).Alone(mine, own, needsConstants, reading) is { } local) return local;
-            // beside all files, the digest of the checkpoints has μ and L even where the method has its step size
-            if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && (!HasStepSize || source.Files.Count == n), reading);
+            if (ownFiles is not null && Loss is not null) return SiteProblem.Of(this, ownFiles, needsConstants && !HasStepSize, reading);
             if (source.Files.Count < n)
                 throw InputException.At(Path.Combine(Folder, Data), $"{source.Files.Count} of {n} nodes' files", NeedsAll(mine));
         }

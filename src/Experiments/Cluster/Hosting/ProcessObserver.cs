@@ -1,6 +1,6 @@
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Processes;
-using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 

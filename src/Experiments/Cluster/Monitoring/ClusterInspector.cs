@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
@@ -138,14 +139,4 @@ public sealed class ClusterInspector : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _client.DisposeAsync();
-}
-
-/// <summary>The DNS of a cluster, which gives the old address of a pod for a while after its restart.</summary>
-internal static class DnsCache
-{
-    /// <summary>Longer than the 30 s for which the DNS of Kubernetes keeps an answer.</summary>
-    public static TimeSpan Lifetime { get; } = TimeSpan.FromSeconds(35);
-
-    /// <summary>Whether an address has a name that the DNS resolves.</summary>
-    public static bool MayHold(PeerAddress address) => address.Host != "localhost" && !System.Net.IPAddress.TryParse(address.Host, out _);
 }

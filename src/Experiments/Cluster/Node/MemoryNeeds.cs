@@ -1,5 +1,5 @@
 using Gossip.Core;
-using Gossip.Experiments.Running;
+using Gossip.Experiments.Inputs;
 using Gossip.Nodes.Live;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Topology;
@@ -75,10 +75,10 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
 
     private static long OfTable(TableSize table) => table.Bytes + table.Rows * RowBytes;
 
-    /// <summary>An objective copies dense rows into native memory, padded to whole registers. A fit computes on the table itself.</summary>
+    /// <summary>An objective copies dense rows into native memory, padded to whole registers.</summary>
     private long OfObjective(TableSize table)
     {
-        if (table.IsSparse || experiment.Profile.IsFit)
+        if (table.IsSparse || !experiment.Profile.CopiesRows)
             return 0;
         bool isHeldTwice = table.Width <= NarrowWidth && experiment.Problem.Loss != "least-squares";
         long numbers = Padding.Of((int)table.Width) + 1 + (isHeldTwice ? table.Width : 0);

@@ -59,8 +59,8 @@ internal sealed class Site : ISite, IDisposable
             Others = new(request, PlanOf(nodes), request.Given is { } given ? () => given(nodes) : null, Decided, Ask)
             {
                 IsMasked = experiment.Exchange.Secure == true,
-                // Replicas of earlier releases read all files, so their results come without a set-up.
-                IsReplica = request.Layout is { Replicas: > 1 } && (Decided(Decision.Result) is null || HasToldRows),
+                // Even a single replica sets up as a site, or no further one could join it. Results of earlier releases have no set-up.
+                IsReplica = request.Layout is not null && (Decided(Decision.Result) is null || HasToldRows),
             };
     }
 

@@ -5,6 +5,7 @@ using Gossip.Experiments.Families.Fits;
 using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Running;
 using Gossip.Objectives;
+using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Shares;
 
@@ -65,7 +66,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         if (OptionsOf(experiment) is not { } options)
             return guards is { MinCount: null, Columns: null } ? new(null, null) : Refused(Unguarded(guards));
         if (data is not null && InputFile.IsBarred(data))
-            throw DataSource.Unreadable(data);
+            throw SiteFiles.Unreadable(data);
         if (data is null || !(File.Exists(data) || GivenRows.IsName(data)))
             throw InputException.At(data!, Directory.Exists(data) ? "a folder" : "no such file", "this site's table, as one file");
         ModelFormula? formula = options.Table.Formula is { } given

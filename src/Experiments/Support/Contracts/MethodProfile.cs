@@ -33,6 +33,9 @@ internal sealed record MethodProfile
     /// <summary>Whether the processes of a cluster need no host of nodes, and end by themselves with an agreed result.</summary>
     public bool EndsByItself => IsFit || IsOfPeers;
 
+    /// <summary>Whether objectives hold a copy of their rows. A fit computes on the tables themselves.</summary>
+    public bool CopiesRows => !IsFit;
+
     /// <summary>Whether every node takes one step and one exchange in each unit of time.</summary>
     public bool IsInRounds { get; private init; }
 

@@ -17,21 +17,7 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     public static DataSource Find(string path)
     {
         path = UserPath.Combine("", path);
-        try
-        {
-            return InputFile.IsBarred(path) ? throw Unreadable(path) : Search(path);
-        }
-        catch (UnauthorizedAccessException)
-        {
-            throw Unreadable(path);
-        }
-    }
-
-    /// <summary>The refusal of data in a folder that this user may not read.</summary>
-    internal static InputException Unreadable(string path) => InputException.At(path, "a folder that cannot be read", $"data; {InputFile.CureOfAccess}");
-
-    private static DataSource Search(string path)
-    {
+        if (InputFile.IsBarred(path)) throw SiteFiles.Unreadable(path);
         string folder = Path.GetDirectoryName(path) is { Length: > 0 } parent ? parent : ".", name = Path.GetFileName(path);
         if (File.Exists(path)) return new DataSource([path], false, folder);
         if (Directory.Exists(path)) return Shards(path, Path.TrimEndingDirectorySeparator(path), In(path, "*"));
@@ -41,7 +27,7 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
             while (SiteFiles.HasWildcard(root) && !Directory.Exists(root)) root = Path.GetDirectoryName(root) is { Length: > 0 } above ? above : ".";
             if (Directory.Exists(root)) return Shards(path, root, SiteFiles.Expand(folder).SelectMany(each => name == "" ? [SiteFiles.OfFolder(each)] : In(each, name)));
         }
-        string hint = Directory.Exists(folder) ? Nearest.Hint(name, Directory.EnumerateFileSystemEntries(folder).Select(entry => Path.GetFileName(entry))) : "";
+        string hint = Directory.Exists(folder) ? Nearest.Hint(name, SiteFiles.List(folder, "*", Directory.GetFileSystemEntries).Select(entry => Path.GetFileName(entry))) : "";
         throw InputException.At(path, "no such file or folder", $"data{hint}{UserPath.Hint(path)}");
     }
 

@@ -9,7 +9,7 @@ internal static class SiteFiles
     /// <summary>The data files directly in a folder, in natural order. Lock files and hidden files are left out.</summary>
     public static string[] In(string folder, string pattern = "*")
     {
-        string[] all = [.. Directory.GetFiles(folder, pattern).Where(file => !IsLitter(file)).Order(NaturalOrder.Comparer)];
+        string[] all = [.. List(folder, pattern, Directory.GetFiles).Where(file => !IsLitter(file)).Order(NaturalOrder.Comparer)];
         string[] files = [.. all.Where(DataFile.IsFeatureFile)];
         // Files without a known ending count where no other is there.
         if (files.Length == 0)
@@ -25,11 +25,28 @@ internal static class SiteFiles
     /// <summary>The subfolders of a folder, in natural order. The root of a volume has <c>lost+found</c>, which only root may read.</summary>
     public static string[] Subfolders(string folder, string pattern = "*") =>
         [
-            .. Directory
-                .GetDirectories(folder, pattern)
+            .. List(folder, pattern, Directory.GetDirectories)
                 .Where(each => Path.GetFileName(each) is not (['.' or '_', ..] or "lost+found"))
                 .Order(NaturalOrder.Comparer),
         ];
+
+    /// <summary>Lists a folder of the user with a function of <see cref="Directory"/>.</summary>
+    /// <exception cref="InputException">This user may not read the folder.</exception>
+    public static string[] List(string folder, string pattern, Func<string, string, string[]> entries)
+    {
+        try
+        {
+            return entries(folder, pattern);
+        }
+        catch (UnauthorizedAccessException)
+        {
+            throw Unreadable(folder);
+        }
+    }
+
+    /// <summary>The refusal of data in a folder that this user may not read.</summary>
+    public static InputException Unreadable(string path) =>
+        InputException.At(path, "a folder that cannot be read", $"data; {InputFile.CureOfAccess}");
 
     /// <summary>The data files in a folder, or else those in its subfolders at any depth.</summary>
     public static string[] Below(string folder) =>
