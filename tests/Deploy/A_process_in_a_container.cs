@@ -1,4 +1,5 @@
 using System.Formats.Tar;
+using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text.Json.Nodes;
@@ -80,6 +81,32 @@ public sealed class A_process_in_a_container : IDisposable
         ShouldEndWith(1, second).ShouldMatch("^error: still waiting for .*job-2, with .*node 6, node 7 after");
         first.Tells("^waiting for .*job-2, with .*node 6, node 7;");
         first.Said.ShouldNotContain("go on alone");
+    }
+
+    [LongFact]
+    public void Takes_no_more_memory_beside_the_files_of_other_replicas()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux tells the peak of a process");
+        string header = string.Concat(Enumerable.Range(0, 99).Select(column => $"x{column},")) + "y\n";
+        IEnumerable<string> rows = Enumerable.Range(0, 20_000).Select(row => string.Join(',', Enumerable.Range(row, 100).Select(k => k % 2)));
+        string table = $"{header}{string.Join('\n', rows)}\n";
+        _lab.Write("own/node-0.csv", table);
+        foreach (int node in Enumerable.Range(0, Lab.Nodes))
+            _lab.Write($"all/node-{node}.csv", table);
+
+        (int alone, int beside) = (PeakOn("own"), PeakOn("all"));
+        TestContext.Current.SendDiagnosticMessage($"peak with its own file {alone >> 10} MiB, beside all files {beside >> 10} MiB");
+        ((double)beside / alone).ShouldBeLessThanOrEqualTo(1.15);
+
+        int PeakOn(string folder)
+        {
+            _lab.Write("job.yaml", Standardised.Replace("shards", folder, StringComparison.Ordinal));
+            Running replica = _lab.Start("node", "job.yaml", "--replicas", "8", "--replica", "job-0", "--out", $"out-{folder}");
+            replica.Tells("^waiting for job-1");
+            string status = File.ReadAllText($"/proc/{replica.Id}/status");
+            replica.Signal(Running.Kill);
+            return int.Parse(Regex.Match(status, @"VmHWM:\s*(\d+)").Groups[1].Value, CultureInfo.InvariantCulture);
+        }
     }
 
     [FullFact]
