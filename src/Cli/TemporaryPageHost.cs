@@ -20,5 +20,8 @@ internal sealed class TemporaryPageHost : IDisposable
     /// <summary>Whether there is one.</summary>
     public bool IsOpen => _site is not null;
 
+    /// <inheritdoc cref="PageHost.Drain"/>
+    public Task Drain(TimeSpan duration) => _site?.Drain(duration) ?? Task.CompletedTask;
+
     public void Dispose() => _site?.DisposeAsync().AsTask().GetAwaiter().GetResult();
 }

@@ -21,7 +21,7 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
         ready["name"]!.GetValue<string>().ShouldBe("set-0");
         Start(1, 2, ready["address"]!.GetValue<string>());
         zero.Tells("there are now 2 processes, not 1: switching to the nodes of process 0 of 2");
-        await using ClusterClient client = Observer.Of(_lab, "set");
+        await using ClusterClient client = await Visitor(ready["address"]!.GetValue<string>());
         await Shared(client, ready["lane"]!.GetValue<string>(), [[0, 1, 2, 3], [4, 5, 6, 7]]);
     }
 
@@ -32,7 +32,7 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
         JsonNode ready = JsonNode.Parse(zero.Prints("^{"))!;
         (string seed, string lane) = (ready["address"]!.GetValue<string>(), ready["lane"]!.GetValue<string>());
         Running one = Start(1, 2, seed);
-        await using ClusterClient client = Observer.Of(_lab, "set");
+        await using ClusterClient client = await Visitor(seed);
         await Observer.ShouldReachOptimum(client, lane, All);
 
         // one more: both old ones go over to shares of a third, the higher number first, without being started again
@@ -103,6 +103,13 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
 
     private Running Start(int replica, int replicas, string seed) => _lab.Start(_secret,
         ["node", "lab.yaml", "--replica", $"set-{replica}", "--replicas", $"{replicas}", "--checkpoint", $"kept-{replica}", .. seed.Length > 0 ? (string[])["--seeds", seed] : []]);
+
+    /// <summary>Replicas set up together, so their digest is that of their study. A visitor learns it from a seed.</summary>
+    private static async Task<ClusterClient> Visitor(string seed)
+    {
+        HostOptions options = new() { Name = "test", Nodes = [], Seeds = [Nodes.Wire.PeerAddress.Parse(seed, "seed")], Secret = "set" };
+        return (await ClusterDiscovery.Find(options, Effort.Patience(30), TestContext.Current.CancellationToken))!.Value.Client;
+    }
 
     /// <summary>Waits until processes have these nodes.</summary>
     private static async Task Shared(ClusterClient client, string lane, int[][] shares)

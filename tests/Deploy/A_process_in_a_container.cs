@@ -88,7 +88,9 @@ public sealed class A_process_in_a_container : IDisposable
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "only Linux tells the peak of a process");
         string header = string.Concat(Enumerable.Range(0, 99).Select(column => $"x{column},")) + "y\n";
-        IEnumerable<string> rows = Enumerable.Range(0, 20_000).Select(row => string.Join(',', Enumerable.Range(row, 100).Select(k => k % 2)));
+        IEnumerable<string> rows = Enumerable
+            .Range(0, 20_000)
+            .Select(row => string.Join(',', Enumerable.Range(row, 100).Select(k => k % 2)));
         string table = $"{header}{string.Join('\n', rows)}\n";
         _lab.Write("own/node-0.csv", table);
         foreach (int node in Enumerable.Range(0, Lab.Nodes))

@@ -29,6 +29,7 @@ public sealed class The_chart
         { "a name with a dot", ["run.1"], [] },
         { "values that an earlier chart left", ["--set", "mode=null,suspend=null,job=null,site=null,command=null,podSecurityContext=null,initContainers=null,image.version=null,auth.secondSecret=null,data.claimPerPod=null"], [] },
         { "a claim for each pod", ["--set", "data.claimPerPod=true"], [] },
+        { "a service", ["--set", "mode=service"], [] },
         { "one pod", ["--set", "replicas=1"], [] },
         { "a pod for each node", ["--set", "replicas=8"], [] },
         { "a certificate", ["--set", "tls.enabled=true,tls.existingSecret=certificate"], ["certificate"] },

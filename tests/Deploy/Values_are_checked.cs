@@ -55,6 +55,8 @@ public sealed class Values_are_checked
     [InlineData("tls.enabled=true,tls.certManager.enabled=true,tls.existingSecret=x", "tls: existingSecret and certManager; one of the two")]
     [InlineData("mode=job,checkpoints.persistent=false", "checkpoints.persistent: false, but a job keeps its model on this claim; true")]
     [InlineData("data.claimPerPod=true,checkpoints.whenScaled=Delete", "checkpoints: Delete, which would also delete the claims of data.claimPerPod; Retain")]
+    [InlineData("mode=service,checkpoints.persistent=false", "checkpoints.persistent: false, but a service keeps the labels that it has learnt on these claims; true")]
+    [InlineData("mode=service,experiment=problem: none", "experiment: no problem.stream.input: http, which mode=service needs; such an experiment, or mode=statefulset")]
     [InlineData("site.invitation=study", "site.invitation: a site ends with the model; mode=job")]
     [InlineData("mode=job,site.invitation=study", "site.publicHost: nothing; the address at which the other sites reach this one, or site.outboundOnly=true")]
     [InlineData("mode=job,site.invitation=study,site.publicHost=bern,site.outboundOnly=true", "site: publicHost and outboundOnly; one of the two")]

@@ -1,6 +1,7 @@
 # Every value with its default. `values.schema.json` holds the same keys with their types and refuses others.
 
 # statefulset: the run goes on until it is uninstalled, as learners do. job: it obeys `stop`, writes the model and completes.
+# service: online learners answer predictions and take labels, behind the Service NAME-http.
 mode: statefulset
 
 # true stops all pods and keeps their checkpoints; false continues.
@@ -12,10 +13,14 @@ job:
   # How often pods may crash, be killed or be deleted before the job fails. Evictions do not count, and bad input fails it at once.
   retries: 6
 
+service:
+  # Seconds for which a pod that is told to stop goes on answering, until Kubernetes sends it no more requests. They add to the grace period.
+  drainSeconds: 10
+
 # Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes.
 replicas: 4
 
-# The experiment file as text: --set-file experiment=my.yaml. Empty: the example in files/experiment.yaml.
+# The experiment file as text: --set-file experiment=my.yaml. Empty: the example in files/experiment.yaml, or in files/service.yaml.
 experiment: ""
 
 # A program that runs instead of `gossip node`, such as [python, /app/train.py]. Its pods have no probes.

@@ -1,5 +1,7 @@
 using System.CommandLine;
+using System.Globalization;
 using System.Runtime.InteropServices;
+using Gossip.Core;
 using Gossip.Dashboard;
 using Gossip.Dashboard.Feeds;
 using Gossip.Dashboard.Operation;
@@ -7,12 +9,14 @@ using Gossip.Dashboard.Serving;
 using Gossip.Dashboard.Views;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Reports;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 
@@ -21,6 +25,8 @@ namespace Gossip.Cli.Commands;
 /// <summary>Runs a <see cref="GossipNode"/> for <c>gossip node</c> and <c>gossip join</c>, with the console, the signals and the page.</summary>
 internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : ProcessObserver
 {
+    private const string DrainSetting = "drain-seconds";
+
     private readonly string? _out = node.Plan.Options.Folder;
     private readonly bool _withParent = node.Plan.Options.WithParent;
     private readonly DashboardState _board = new();
@@ -123,7 +129,28 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             _download.Serve(node.Services);
         _pageMetrics = hosted.IsOpen ? telemetry : null;
         _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
-        return node.Run(this, signals.Token).GetAwaiter().GetResult();
+        return node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token).GetAwaiter().GetResult();
+    }
+
+    /// <summary>How long the process goes on answering requests after a signal; null for not at all.</summary>
+    private static TimeSpan? DrainTime() =>
+        ProcessSettings.ValueOf(DrainSetting) is not { } text ? null
+        : ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out ushort seconds) ? TimeSpan.FromSeconds(seconds)
+        : throw InputException.At(ProcessSettings.VariableOf(DrainSetting), $"'{text}'", "a whole number of seconds");
+
+    /// <summary>Cancelled when a signal has come, and the page has then been drained of its clients.</summary>
+    private static CancellationToken AfterDrain(Signals signals, TemporaryPageHost page, TimeSpan time)
+    {
+        CancellationTokenSource drained = new();
+        Background.Start("draining the requests", Drain());
+        return drained.Token;
+
+        async Task Drain()
+        {
+            await signals.First;
+            await page.Drain(time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await drained.CancelAsync();
+        }
     }
 
     /// <summary>Feeds the page, if any. It looks at the cluster as anybody may who has its secret: through lanes, its own first.</summary>

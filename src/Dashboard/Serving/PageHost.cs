@@ -24,7 +24,9 @@ public sealed class PageHost : IAsyncDisposable
     internal const int LargestRequest = 8 << 20;
     private readonly WebApplication _app;
 
-    private PageHost(WebApplication app, Uri address) => (_app, Address) = (app, address);
+    private readonly TaskCompletionSource _draining;
+
+    private PageHost(WebApplication app, Uri address, TaskCompletionSource draining) => (_app, Address, _draining) = (app, address, draining);
 
     /// <summary>Where it is, with the port that it was given.</summary>
     public Uri Address { get; }
@@ -50,6 +52,12 @@ public sealed class PageHost : IAsyncDisposable
         builder.Services.AddRoutingCore().AddSingleton<IHostLifetime, NoSignals>();
         WebApplication app = builder.Build();
         AccessPolicy guard = new(options.Token, isLoopback: IPAddress.IsLoopback(listen), address.Host);
+        TaskCompletionSource draining = new();
+        app.Use(next => context =>
+        {
+            if (draining.Task.IsCompleted) context.Response.Headers.Connection = "close";
+            return next(context);
+        });
         app.UseRouting();
         app.Use(guard.Let);
         foreach (IEndpointModule room in rooms)
@@ -68,7 +76,19 @@ public sealed class PageHost : IAsyncDisposable
             throw InputException.At(options.Place, $"'{options.Address}', which is not available ({cause.GetBaseException().Message})", "a free port, or 0 for any");
         }
         int port = new Uri(app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()!.Addresses.First()).Port;
-        return new(app, new($"http://{new PeerAddress(address.Host, port)}/"));
+        return new(app, new($"http://{new PeerAddress(address.Host, port)}/"), draining);
+    }
+
+    /// <summary>
+    /// Goes on answering for a while, but closes each connection after its answer, so that a load balancer can move the clients elsewhere.
+    /// Then it closes the port and the idle connections.
+    /// </summary>
+    internal async Task Drain(TimeSpan duration)
+    {
+        _draining.TrySetResult();
+        await Task.Delay(duration).ConfigureAwait(false);
+        using CancellationTokenSource patience = new(TimeSpan.FromSeconds(5));
+        await _app.StopAsync(patience.Token).ConfigureAwait(false);
     }
 
     /// <summary>Lets go of the port, and of who still listens to events.</summary>

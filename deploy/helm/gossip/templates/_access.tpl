@@ -16,7 +16,7 @@ writable, so pods with such claims of data get no fsGroup.
 serviceAccountName: {{ include "gossip.serviceAccount" . }}
 automountServiceAccountToken: false
 enableServiceLinks: false
-terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
+terminationGracePeriodSeconds: {{ add .Values.terminationGracePeriodSeconds (include "gossip.drain" .) }}
 securityContext: {{- include "gossip.securityContext" . | nindent 2 }}
 {{- with .Values.image.pullSecrets }}
 imagePullSecrets:

@@ -37,6 +37,16 @@
 {{- if and $isJob (has "ReadWriteOncePod" .Values.checkpoints.accessModes) -}}
 {{- fail "checkpoints.accessModes: ReadWriteOncePod, but a second pod hands a job's model out; ReadWriteOnce or ReadWriteMany" -}}
 {{- end -}}
+{{- if include "gossip.isService" . -}}
+{{- $input := regexFind "\"input\":\"[a-z]*\"" (include "gossip.experiment" . | fromYaml | toJson) -}}
+{{- if .Values.command -}}
+{{- fail "command: a program, but mode=service runs an experiment; mode=statefulset" -}}
+{{- else if ne $input "\"input\":\"http\"" -}}
+{{- fail "experiment: no problem.stream.input: http, which mode=service needs; such an experiment, or mode=statefulset" -}}
+{{- else if not .Values.checkpoints.persistent -}}
+{{- fail "checkpoints.persistent: false, but a service keeps the labels that it has learnt on these claims; true" -}}
+{{- end -}}
+{{- end -}}
 {{- if and .Values.data.claimPerPod .Values.data.volume -}}
 {{- fail "data: volume and claimPerPod; one of the two" -}}
 {{- end -}}

@@ -10,6 +10,16 @@
 {{- if eq (.Values.mode | default "") "job" }}true{{ end -}}
 {{- end -}}
 
+{{/* "true" for a service of online learners, else nothing. */}}
+{{- define "gossip.isService" -}}
+{{- if eq (.Values.mode | default "") "service" }}true{{ end -}}
+{{- end -}}
+
+{{/* Seconds for which a pod goes on answering after SIGTERM. */}}
+{{- define "gossip.drain" -}}
+{{- if include "gossip.isService" . }}{{ int (dig "drainSeconds" 10 (.Values.service | default dict)) }}{{ else }}0{{ end -}}
+{{- end -}}
+
 {{/* The Secret with the invitation of a site, else nothing. */}}
 {{- define "gossip.invitation" -}}
 {{- (.Values.site).invitation | default "" -}}
@@ -36,7 +46,7 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 
 {{- define "gossip.experiment" -}}
-{{- .Values.experiment | default (.Files.Get "files/experiment.yaml") -}}
+{{- .Values.experiment | default (.Files.Get (ternary "files/service.yaml" "files/experiment.yaml" (eq (include "gossip.isService" .) "true"))) -}}
 {{- end -}}
 
 {{/* Named by its content: a pod keeps the file that it was made with. */}}

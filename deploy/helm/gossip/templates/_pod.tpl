@@ -185,6 +185,9 @@ volumeMounts:
 {{- end }}
 {{ include "gossip.accessEnv" . }}
 {{ include "gossip.httpEnv" . }}
+{{- if include "gossip.isService" . }}
+- { name: GOSSIP_DRAIN_SECONDS, value: "{{ include "gossip.drain" . }}" }
+{{- end }}
 {{- if gt (int .Values.gpu.count) 0 }}
 - { name: GOSSIP_DEVICE, value: "{{ .Values.gpu.device }}" }
 {{- end }}

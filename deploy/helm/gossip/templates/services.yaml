@@ -15,7 +15,7 @@ spec:
     - { name: control, port: {{ .Values.ports.control }}, targetPort: control, protocol: TCP }
     - { name: http, port: {{ .Values.ports.http }}, targetPort: http, protocol: TCP }
 ---
-# the page, of whichever pod is ready
+# the page, and the routes of a service, of whichever pod is ready
 apiVersion: v1
 kind: Service
 metadata:
@@ -25,7 +25,7 @@ metadata:
     app.kubernetes.io/component: page
 spec:
   type: ClusterIP
-  # a page's events and its commands reach the same pod
+  # a page's events and its commands reach the same pod, and so do a client's predictions and their late labels
   sessionAffinity: ClientIP
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:

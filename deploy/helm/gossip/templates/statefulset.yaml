@@ -13,6 +13,10 @@ spec:
   # none is ready before most are there
   podManagementPolicy: Parallel
   updateStrategy: { type: RollingUpdate }
+  {{- if include "gossip.isService" . }}
+  # a new pod is behind the Service on every machine before the next one stops
+  minReadySeconds: 5
+  {{- end }}
   {{- if .Values.checkpoints.persistent }}
   # a suspension scales to 0, and must keep the claims
   persistentVolumeClaimRetentionPolicy: { whenDeleted: {{ .Values.checkpoints.whenDeleted }}, whenScaled: {{ if .Values.suspend }}Retain{{ else }}{{ .Values.checkpoints.whenScaled }}{{ end }} }
