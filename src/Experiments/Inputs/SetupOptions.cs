@@ -22,6 +22,12 @@ public sealed record SetupOptions
     /// <summary>The tables that the command has parsed before; null where it reads them once.</summary>
     internal ReadCache? Parsed { get; init; }
 
+    /// <inheritdoc cref="ReadOptions.Admit"/>
+    internal Action<IReadOnlyList<string>>? AdmitFiles { get; init; }
+
+    /// <summary>Sees what the nodes of a process need before they are allocated, and throws if that cannot fit into the memory.</summary>
+    internal Action<Inputs.MemoryNeed>? AdmitNodes { get; init; }
+
     /// <summary>The other processes, of a process that builds its own nodes from its own data; null where there are none to ask.</summary>
     internal ISites? Sites { get; init; }
 
@@ -87,5 +93,5 @@ public sealed record SetupOptions
     }
 
     /// <summary>Who looks on while data are read.</summary>
-    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises, Cache = Parsed };
+    internal ReadOptions Reading => new(Told, Stop) { Advises = Advises, Cache = Parsed, Admit = AdmitFiles };
 }

@@ -199,6 +199,8 @@ public sealed record ProblemOptions
         DataSource? ownFiles = SiteProblem.OwnFiles(this);
         if (Sites is { IsInvited: true }) return SiteProblem.Of(this, ownFiles!, needsConstants && !HasStepSize, reading);
         DataSource source = Find();
+        // Replicas beside all files set up together, whatever their own files hold. Their checkpoints have μ and L even beside a step size.
+        if (ownFiles is not null && source.Files.Count == Nodes) return SiteProblem.Of(this, ownFiles, needsConstants, reading);
         if (source.PerNode && Loss != "quadratic" && Nodes is { } n && source.Files.Count <= n)
         {
             DataSource mine = source.Files.Count == n ? source with { Files = [.. own.Select(node => source.Files[node])] } : ownFiles ?? source.Of(own);

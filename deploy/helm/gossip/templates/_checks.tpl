@@ -37,6 +37,16 @@
 {{- if and $isJob (has "ReadWriteOncePod" .Values.checkpoints.accessModes) -}}
 {{- fail "checkpoints.accessModes: ReadWriteOncePod, but a second pod hands a job's model out; ReadWriteOnce or ReadWriteMany" -}}
 {{- end -}}
+{{- if include "gossip.isService" . -}}
+{{- $input := regexFind "\"input\":\"[a-z]*\"" (include "gossip.experiment" . | fromYaml | toJson) -}}
+{{- if .Values.command -}}
+{{- fail "command: a program, but mode=service runs an experiment; mode=statefulset" -}}
+{{- else if ne $input "\"input\":\"http\"" -}}
+{{- fail "experiment: no problem.stream.input: http, which mode=service needs; such an experiment, or mode=statefulset" -}}
+{{- else if not .Values.checkpoints.persistent -}}
+{{- fail "checkpoints.persistent: false, but a service keeps the labels that it has learnt on these claims; true" -}}
+{{- end -}}
+{{- end -}}
 {{- if and .Values.data.claimPerPod .Values.data.volume -}}
 {{- fail "data: volume and claimPerPod; one of the two" -}}
 {{- end -}}
@@ -69,6 +79,13 @@
 {{- with (($set.metadata).annotations | default dict) -}}
 {{- if and (hasKey . "gossip/claims") (ne (get . "gossip/claims") (include "gossip.claims" $)) -}}
 {{- fail (printf "checkpoints: Kubernetes cannot change the claims of a StatefulSet; first 'kubectl delete statefulset %s --cascade=orphan', which keeps pods and claims" $name) -}}
+{{- end -}}
+{{- end -}}
+{{- if and ($set.spec).replicas (not .Values.suspend) -}}
+{{- $hasTls := false -}}
+{{- range $set.spec.template.spec.volumes }}{{ $hasTls = or $hasTls (eq .name "tls") }}{{ end -}}
+{{- if ne $hasTls .Values.tls.enabled -}}
+{{- fail "tls.enabled: a change that the running pods would refuse; first upgrade with suspend=true, wait until the pods are gone, and then make this change with suspend=false" -}}
 {{- end -}}
 {{- end -}}
 {{- $stored := (lookup "v1" "Secret" .Release.Namespace (include "gossip.secret" .)).data | default dict -}}

@@ -10,6 +10,16 @@
 {{- if eq (.Values.mode | default "") "job" }}true{{ end -}}
 {{- end -}}
 
+{{/* "true" for a service of online learners, else nothing. */}}
+{{- define "gossip.isService" -}}
+{{- if eq (.Values.mode | default "") "service" }}true{{ end -}}
+{{- end -}}
+
+{{/* Seconds for which a pod goes on answering after SIGTERM. */}}
+{{- define "gossip.drain" -}}
+{{- if include "gossip.isService" . }}{{ int (dig "drainSeconds" 10 (.Values.service | default dict)) }}{{ else }}0{{ end -}}
+{{- end -}}
+
 {{/* The Secret with the invitation of a site, else nothing. */}}
 {{- define "gossip.invitation" -}}
 {{- (.Values.site).invitation | default "" -}}
@@ -36,7 +46,7 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 
 {{- define "gossip.experiment" -}}
-{{- .Values.experiment | default (.Files.Get "files/experiment.yaml") -}}
+{{- .Values.experiment | default (.Files.Get (ternary "files/service.yaml" "files/experiment.yaml" (eq (include "gossip.isService" .) "true"))) -}}
 {{- end -}}
 
 {{/* Named by its content: a pod keeps the file that it was made with. */}}
@@ -138,4 +148,18 @@ matchLabels: {{- include "gossip.selector" . | nindent 2 }}
 {{- else if .Values.command }}4Gi
 {{- else }}1Gi
 {{- end -}}
+{{- end -}}
+
+{{/* The bytes of a quantity such as 1.5Gi. */}}
+{{- define "gossip.bytes" -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 -}}
+{{- $units = merge $units (dict "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624) -}}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) | int64 -}}
+{{- end -}}
+
+{{/* A request for memory, or the limit where that is lower: Kubernetes refuses a request above the limit. Takes root and request. */}}
+{{- define "gossip.withinLimit" -}}
+{{- $request := include "gossip.text" .request -}}
+{{- $limit := include "gossip.memory" .root | default $request -}}
+{{- ternary $limit $request (lt (include "gossip.bytes" $limit | int64) (include "gossip.bytes" $request | int64)) -}}
 {{- end -}}

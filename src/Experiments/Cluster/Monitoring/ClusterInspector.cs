@@ -1,6 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Processes;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Live;
@@ -69,6 +70,20 @@ public sealed class ClusterInspector : IAsyncDisposable
         IReadOnlyList<ProcessReport> second = await Ask(allRows: false, stop).ConfigureAwait(false);
         foreach (ProcessReport report in second) rates.Take(report);
         return ClusterStatus.Of(first, second, rates, _lanes);
+    }
+
+    /// <summary>Looks as <see cref="Look"/> does, and again while a silent process may only be hidden by a stale DNS cache.</summary>
+    internal async Task<ClusterStatus> LookPastCache(TimeSpan apart, CancellationToken stop)
+    {
+        long began = Stopwatch.GetTimestamp();
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            bool isLast = Stopwatch.GetElapsedTime(began) > DnsCache.Lifetime;
+            ClusterStatus status = await Look(apart, stop).ConfigureAwait(false);
+            string[] named = [.. _lanes.Where(DnsCache.MayHold).Select(lane => $"{lane}").Intersect(status.Silent)];
+            if (isLast || named.Length == 0) return status;
+            if (isFirst) Waits?.Invoke($"no answer from {string.Join(", ", named)}; trying for {DnsCache.Lifetime.TotalSeconds:0} s, since the DNS may still give an old address");
+        }
     }
 
     /// <summary>How long exchanges take between all pairs of nodes, and the links in force.</summary>
