@@ -16,6 +16,9 @@ public sealed class A_process_in_a_container : IDisposable
     private const string ShortRun = "graph: exponential:8\nmethod: dadao\nstop: { time: 5 }\n";
     private const string Standardised = $"problem: {{ loss: least-squares, data: shards, l2: 4, standardise: true }}\n{ShortRun}";
 
+    private const string Federated =
+        "problem: { loss: least-squares, data: shards, l2: 4, standardise: true }\nclients: 8\nmethod: fedavg\nstop: { time: 5 }\n";
+
     private readonly Lab _lab = new();
 
     public void Dispose() => _lab.Dispose();
@@ -47,21 +50,51 @@ public sealed class A_process_in_a_container : IDisposable
         ShouldEndWith(2, _lab.Start(job)).ShouldMatch("node-05.csv: found other data than those of the checkpoints in .*kept, expected");
 
         _lab.Write("shards/node-05.csv", table);
+        ShouldEndWith(2, _lab.Start([.. job, "--set", "problem.data=shards/node-05.csv"])).ShouldContain("found other data");
+        ShouldEndWith(2, _lab.Start([.. job, "--set", "problem.drop=a"])).ShouldContain("found other data");
         File.Delete(_lab["out/model.json"]);
         ShouldEndWith(0, _lab.Start(job));
         File.ReadAllText(_lab["out/model.json"]).ShouldBe(model);
     }
 
     [FullFact]
-    public void Refuses_other_data_beside_a_result_that_was_stored_without_hashes()
+    public void Refuses_other_data_beside_the_checkpoints_of_a_run_without_an_end()
     {
-        _lab.Write("job.yaml", Standardised);
+        _lab.Write("job.yaml", Federated);
+        string[] run = ["node", "job.yaml", "--nodes", "0-7", "--name", "old", "--checkpoint", "kept"];
+        Running first = _lab.Start(run);
+        Wait.Until(() => File.Exists(_lab["kept/old.sha256"]), 60, () => first.Said);
+        first.Signal(Running.Terminate);
+        first.Code().ShouldBe(0, first.Said);
+        File.AppendAllText(_lab["shards/node-05.csv"], "1,0,0,7\n");
+        ShouldEndWith(2, _lab.Start(run)).ShouldContain("node-05.csv: found other data");
+    }
+
+    [FullFact]
+    public void Trains_once_the_mistake_in_its_data_is_mended_as_advised()
+    {
+        foreach (int node in Enumerable.Range(0, Lab.Nodes))
+            _lab.Write(
+                $"named/node-{node}.csv",
+                "id,a,y\n" + string.Concat(Enumerable.Range(0, 30).Select(k => $"p{node}x{k},{k % 7},{k % 5}\n"))
+            );
+        _lab.Write("job.yaml", Standardised.Replace("shards", "named", StringComparison.Ordinal));
+        string[] job = ["node", "job.yaml", "--replicas", "1", "--replica", "job-0", "--checkpoint", "kept", "--out", "out"];
+        ShouldEndWith(2, _lab.Start(job)).ShouldContain("problem.drop: id");
+        ShouldEndWith(0, _lab.Start([.. job, "--set", "problem.drop=id"]));
+    }
+
+    [FullTheory]
+    [InlineData(Standardised)]
+    [InlineData(Federated)]
+    public void Refuses_other_data_beside_a_result_that_was_stored_without_hashes(string experiment)
+    {
+        _lab.Write("job.yaml", experiment);
         string[] job = ["node", "job.yaml", "--nodes", "0-7", "--name", "old", "--checkpoint", "kept", "--out", "out"];
         ShouldEndWith(0, _lab.Start(job));
         File.Delete(_lab["kept/old.sha256"]);
         ShouldEndWith(0, _lab.Start(job));
 
-        File.Delete(_lab["kept/old.sha256"]);
         File.AppendAllText(_lab["shards/node-05.csv"], "1,0,0,7\n");
         ShouldEndWith(2, _lab.Start(job)).ShouldContain("kept: found the result of other data");
     }

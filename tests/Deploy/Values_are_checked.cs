@@ -10,6 +10,7 @@ public sealed class Values_are_checked
         ("mode=deployment", "/mode"),
         ("job.deadline=-1", "/job/deadline"),
         ("site.data=patients.csv", "/site/data"),
+        ("data.claimPerPod=true,podSecurityContext.fsGroup=1654", "podSecurityContext.fsGroup: Kubernetes would give"),
         ("replicas=0", "/replicas"),
         ("replica=4", "'replica' not allowed"),
         ("image.repository=", "/image/repository"),

@@ -5,7 +5,7 @@ metadata:
 spec:
   replicas: 4
   serviceName: gossip
-  # none is ready before most are there
+  # none is ready before the others are there
   podManagementPolicy: Parallel
   updateStrategy: { type: RollingUpdate }
   persistentVolumeClaimRetentionPolicy: { whenDeleted: Retain, whenScaled: Retain }

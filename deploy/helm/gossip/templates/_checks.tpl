@@ -10,6 +10,9 @@
 {{- if and .Values.auth.existingSecret .Values.auth.secondSecret -}}
 {{- fail "auth: existingSecret and secondSecret; the key second-secret in that Secret" -}}
 {{- end -}}
+{{- if and .Values.data.claimPerPod (not (include "gossip.isJob" .)) (hasKey (.Values.podSecurityContext | default dict) "fsGroup") -}}
+{{- fail "podSecurityContext.fsGroup: Kubernetes would give that group all files on the claims of data.claimPerPod; supplementalGroups instead, or mode=job" -}}
+{{- end -}}
 {{- include "gossip.checkMode" . -}}
 {{- include "gossip.checkChange" . -}}
 {{- if .Values.tls.enabled -}}

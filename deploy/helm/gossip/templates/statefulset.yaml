@@ -10,7 +10,7 @@ metadata:
 spec:
   replicas: {{ if .Values.suspend }}0{{ else }}{{ .Values.replicas }}{{ end }}
   serviceName: {{ $name }}
-  # none is ready before most are there
+  # none is ready before the others are there
   podManagementPolicy: Parallel
   updateStrategy: { type: RollingUpdate }
   {{- if include "gossip.isService" . }}

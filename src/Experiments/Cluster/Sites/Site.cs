@@ -44,7 +44,8 @@ internal sealed class Site : ISite, IDisposable
         string digest = StoredDigest() ?? Convert.ToHexStringLower(Digest);
         string id = $"{digest} {request.Invitation} {(request.Ends ? StudyDigest.OfEnd(experiment) : "")}";
         _file = request.Checkpoints is null ? null : new(request.Checkpoints.Folder, request.Name, id);
-        _earlier = _file?.Read();
+        // A replica that was refused during its set-up has nothing to lose, and its data may have been mended since.
+        _earlier = _file?.Read(keepsUnfinished: request is not { Layout: not null, Checkpoints.HasTrained: false });
         Id = StudyDigest.OfEnd(experiment, request.Invitation ?? digest);
         _log = request is { Invitation: not null, Out: not null } ? new(experiment, request) : null;
         Continues = Folder is not null && HasOwnFiles(Folder);
@@ -109,8 +110,12 @@ internal sealed class Site : ISite, IDisposable
     /// <exception cref="InputException">They differ.</exception>
     public void RequireSameFiles()
     {
-        if (Request is { Invitation: null, WithParent: false, Out: not null, Checkpoints: { } checkpoints })
-            checkpoints.RequireSameFiles(() => ProcessData.Files(Experiment, Others), hasStudy: _earlier is not null);
+        if (Request is { Invitation: null, WithParent: false, Checkpoints: { } checkpoints })
+            checkpoints.RequireSameFiles(
+                () => ProcessData.Files(Experiment, Others),
+                ProcessData.Reading(Experiment),
+                hasStudy: _earlier is not null
+            );
     }
 
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
@@ -128,8 +133,10 @@ internal sealed class Site : ISite, IDisposable
     /// </summary>
     public void Begin(NodeSetup setup)
     {
-        if (WasOver && Request.Invitation is null && (setup.Live?.Digest) is { } digest)
-            Request.Checkpoints!.RequireSameConstants(setup.OwnNodes, digest.Span);
+        if (WasOver && Request.Checkpoints!.CheckUnhashedResult(setup, Folder?[RunFolder.Model]))
+            Request.Notice(
+                "note: an earlier release stored this result without a hash of its data; if these have changed, use new folders"
+            );
         SiteWork work = _work = new(this, SetupOf(setup), host: null);
         if (!WasOver)
         {

@@ -68,11 +68,11 @@ internal sealed class SiteWork : ISiteContext
 
     public void BeginOutput()
     {
-        if (_hasOutput || Folder is null)
+        if (_hasOutput)
             return;
         _hasOutput = true;
         _request.Checkpoints?.BindToData();
-        if (!_request.WithParent)
+        if (Folder is not null && !_request.WithParent)
             RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true);
     }
 

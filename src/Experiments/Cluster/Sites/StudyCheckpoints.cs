@@ -1,7 +1,10 @@
+using System.Security.Cryptography;
+using System.Text;
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Live;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
@@ -13,6 +16,9 @@ internal sealed class StudyCheckpoints
 {
     private const string SameData =
         "the same data; a run on new data needs new folders for --out and --checkpoint, or on Kubernetes a new claim for its checkpoints";
+
+    /// <summary>Sums in another order change a scaling by less than this share.</summary>
+    private const double Rounding = 1e-8;
 
     private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}(\s*\z| (node|table|test)\b)");
 
@@ -41,6 +47,9 @@ internal sealed class StudyCheckpoints
     /// <summary>What the hosting program brings in the place of a table.</summary>
     public Config.GivenParts? Given { get; init; }
 
+    /// <summary>Whether a training has begun in this folder.</summary>
+    public bool HasTrained => File.Exists(HashFile) || NodeCheckpoints.AreIn(Folder);
+
     private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
 
     private string? StoredHash => File.Exists(HashFile) ? DiskFile.ReadText(HashFile).Trim() : null;
@@ -65,9 +74,10 @@ internal sealed class StudyCheckpoints
     /// all processes in the folder count.
     /// </summary>
     /// <param name="files">The files that the process reads, by their roles.</param>
+    /// <param name="reading">The keys that say how the files are read.</param>
     /// <param name="hasStudy">Whether the folder has this process's state of this study.</param>
     /// <exception cref="InputException">A file has changed, or a user's file is in the way.</exception>
-    public void RequireSameFiles(Func<IReadOnlyDictionary<string, string>> files, bool hasStudy)
+    public void RequireSameFiles(Func<IReadOnlyDictionary<string, string>> files, string reading, bool hasStudy)
     {
         if (_dataHash.Value is not null)
             return;
@@ -81,25 +91,37 @@ internal sealed class StudyCheckpoints
         _fileHashes = [];
         foreach ((string role, string file) in files())
         {
-            if (InputHashes.OfTable(file) is not { } hash)
+            if (InputHashes.OfTable(file) is not { } ofBytes)
                 continue;
-            if (stored.GetValueOrDefault(role, hash) != hash)
+            string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(ofBytes + reading)));
+            if (stored.GetValueOrDefault(role, hash) != hash || stored.Keys.Any(other => ProcessData.Exclude(role, other)))
                 throw InputException.At(file, $"other data than those of the checkpoints in {Folder}", SameData);
             _fileHashes[role] = hash;
         }
     }
 
-    /// <summary>Earlier releases stored no hashes with a result. The digests of their nodes' checkpoints have μ and L, which follow the data.</summary>
-    /// <exception cref="InputException">A checkpoint has another digest.</exception>
-    public void RequireSameConstants(IEnumerable<int> nodes, ReadOnlySpan<byte> digest)
+    /// <summary>
+    /// Earlier releases stored no hashes with a result. What follows the data must then do: μ and L, which are in the digests of the
+    /// nodes' checkpoints, and the scaling in the written model. Returns whether the result is such a one; it gets no hashes now either.
+    /// </summary>
+    /// <param name="setup">The process's nodes, built from the present data.</param>
+    /// <param name="model">The <c>model.json</c> of the result, if it is still there.</param>
+    /// <exception cref="InputException">One of these differs.</exception>
+    public bool CheckUnhashedResult(Processes.NodeSetup setup, string? model)
     {
-        foreach (int node in File.Exists(HashFile) ? [] : nodes)
+        if (File.Exists(HashFile) || _fileHashes.Count == 0)
+            return false;
+        if (setup.OwnNodes.Any(HasOtherDigest) || (File.Exists(model) && setup.Model?.Features is { } now && HasOtherScaling(model, now)))
+            throw InputException.At(Folder, "the result of other data", SameData);
+        _fileHashes = [];
+        return true;
+
+        bool HasOtherDigest(int node)
         {
-            if (ChecksummedFile.Newest(NodeCheckpoint.PathOf(Folder, node)) is not { } path)
-                continue;
+            if (setup.Live is not { } live || ChecksummedFile.Newest(NodeCheckpoint.PathOf(Folder, node)) is not { } path)
+                return false;
             using BinaryReader checkpoint = ChecksummedFile.Open(path);
-            if (NodeCheckpoint.StampOf(checkpoint, digest) == default)
-                throw InputException.At(Folder, "the result of other data", SameData);
+            return NodeCheckpoint.StampOf(checkpoint, live.Digest.Span) == default;
         }
     }
 
@@ -122,6 +144,14 @@ internal sealed class StudyCheckpoints
         StudyStateFile.Remove(Folder, _site);
         if (!isShared || !Directory.EnumerateFiles(Folder, "*.study").Any())
             NodeCheckpoints.Remove(Folder);
+    }
+
+    private static bool HasOtherScaling(string model, FeatureMap now)
+    {
+        FeatureMap then = ModelFile.ReadNetwork(model)?.Features ?? ModelFile.Read(model).Features;
+        return then.Shifts.Count != now.Shifts.Count
+            || then.Factors.Zip(now.Factors).Any(factor => Math.Abs(factor.First - factor.Second) > Rounding * Math.Abs(factor.First))
+            || then.Shifts.Zip(now.Shifts, now.Factors).Any(shift => Math.Abs((shift.First - shift.Second) * shift.Third) > Rounding);
     }
 
     private static IEnumerable<(string Role, string Hash)> HashesIn(string file) =>

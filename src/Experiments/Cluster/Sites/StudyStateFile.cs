@@ -34,8 +34,9 @@ internal sealed class StudyStateFile(string folder, string site, string study)
     public static void Remove(string folder, string site) => Array.ForEach(Copies(folder, site), DiskFile.Delete);
 
     /// <summary>The stored state of this study; null where there is none, or only one of another study with nothing to lose.</summary>
+    /// <param name="keepsUnfinished">Whether a study that has not finished counts at all.</param>
     /// <exception cref="InputException">The file is damaged, or belongs to another study that has not finished.</exception>
-    public StudyState? Read()
+    public StudyState? Read(bool keepsUnfinished = true)
     {
         if (ChecksummedFile.Newest(_path, $"{_path}.previous") is not { } whole)
             return File.Exists(_path)
@@ -49,6 +50,8 @@ internal sealed class StudyStateFile(string folder, string site, string study)
         // Earlier releases end here.
         if (from.BaseStream.Length - from.BaseStream.Position > System.Security.Cryptography.SHA256.HashSizeInBytes)
             state = state with { Informed = [.. Enumerable.Range(0, from.ReadInt32()).Select(_ => from.ReadString())] };
+        if (!state.IsOver && !keepsUnfinished)
+            return null;
         if (owner == study)
             return state;
         return state.IsOver || state.Log.Decisions.IsEmpty
