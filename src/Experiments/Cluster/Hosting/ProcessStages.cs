@@ -262,7 +262,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>Fetches the checkpoints that other processes have of these nodes.</summary>
-    private async Task<CheckpointTransfer?> Fetch(HostOptions options, NodeSetup setup)
+    private static async Task<CheckpointTransfer?> Fetch(HostOptions options, NodeSetup setup)
     {
         ReadOnlyMemory<byte>? digest = setup.Live?.Digest ?? setup.Federated?.Digest;
         CheckpointTransfer? transfer = CheckpointTransfer.Of(options, digest, setup.OwnNodes, DimensionOf(setup));
