@@ -157,7 +157,9 @@ def compare_losses(name: str, rows: list[Row], gossip: str, vw: list[str]) -> No
         service.learn(bodies(rows))
         ours = service.progressive_loss()
         Path(service.folder, "rows.vw").write_bytes(vw_lines(rows))
-        said = subprocess.run([*vw, "--loss_function", "logistic", "--data", "rows.vw"], cwd=service.folder, capture_output=True, check=True)
+        said = subprocess.run(
+            [*vw, "--loss_function", "logistic", "--data", "rows.vw"], cwd=service.folder, capture_output=True, check=True
+        )
     theirs = float(re.findall(rb"average loss = (\S+)", said.stdout + said.stderr)[0])
     print(f"progressive loss, {name}: {ours:.4f} against {theirs:.4f}, {ours / theirs:.2f} times", flush=True)
 
@@ -174,7 +176,19 @@ def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
     batches, lines, port = 8 * bodies(rows), 8 * vw_lines(rows), free_port()
     with ExitStack() as stack:
         service = Service(stack, [gossip, "run"])
-        options = ["--loss_function", "logistic", "--daemon", "--foreground", "--num_children", "1", "--passes", "1", "--quiet", "--port", str(port)]
+        options = [
+            "--loss_function",
+            "logistic",
+            "--daemon",
+            "--foreground",
+            "--num_children",
+            "1",
+            "--passes",
+            "1",
+            "--quiet",
+            "--port",
+            str(port),
+        ]
         daemon = stack.enter_context(started([*vw, *options], service.folder))
         service.ready()
         time.sleep(3)
