@@ -99,19 +99,29 @@ public sealed class A_run_that_goes_on(TestCluster cluster)
         );
         user.Until(() => user.Logs("live-gossip-0").Any(log => log.Contains(Spent)));
         // The first node to reach its limit holds the process, so the largest count is the limit.
-        long limit = Enumerable.Range(0, Lab.Nodes).Max(node => Releases(0, node));
+        long[] before = [.. Enumerable.Range(0, Lab.Nodes).Select(Releases)];
+        long limit = before.Max();
 
         user.Follow("Scale a StatefulSet");
         user.Until(() => user.Logs("live-gossip-1")[^1].Contains(Spent));
         user.Run(
             "helm upgrade live deploy/helm/gossip --reuse-values --set suspend=true; kubectl wait pod --all --for=delete --timeout=1h"
         );
-        // Gradients continue from the checkpoints, so they count the releases of both pods.
-        Saved(user, pods: 2).ShouldAllBe(gradients => gradients <= limit);
+        // Gradients continue from the checkpoints, and also count the few that were denied. A new budget would add a whole limit to them.
+        foreach ((int node, long gradients) in Saved(user, pods: 2).Index())
+        {
+            Releases(node).ShouldBeInRange(before[node], limit);
+            gradients.ShouldBeLessThan(before[node] + limit);
+        }
         user.Logs("live-gossip-1")[^1].ShouldContain("node 7 resumes from its checkpoint");
 
-        long Releases(int pod, int node) =>
-            BitConverter.ToInt64(File.ReadAllBytes($"{user.Volume($"checkpoints-live-gossip-{pod}")}/node-{node}.checkpoint.privacy"));
+        // A node that has moved has a count on its new claim only once it has made a release there.
+        long Releases(int node) =>
+            Enumerable
+                .Range(0, 2)
+                .Select(pod => $"{user.Volume($"checkpoints-live-gossip-{pod}")}/node-{node}.checkpoint.privacy")
+                .Where(File.Exists)
+                .Max(file => BitConverter.ToInt64(File.ReadAllBytes(file)));
     }
 
     /// <summary>The gradients of each node in the checkpoint of the pod that hosts it, once all nodes have some.</summary>
