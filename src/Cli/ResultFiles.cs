@@ -8,12 +8,16 @@ namespace Gossip.Cli;
 /// <summary>The files of an output folder, without hidden ones such as locks and files that are being written.</summary>
 internal static class ResultFiles
 {
-    /// <exception cref="RunFailedException">The folder is empty, or its run has ended without a model.</exception>
+    /// <exception cref="RunFailedException">The folder is empty, its run has ended without a model, or its data have changed since.</exception>
     public static void Require(string folder)
     {
         string[] files = Of(folder);
         if (files.Length == 0)
             throw new RunFailedException($"{folder} has no files yet");
+        if (File.Exists(Path.Combine(folder, RunFolder.Outdated)))
+            throw new RunFailedException(
+                $"the result in {folder} is that of earlier data; the run on the present data was refused, and its log says why"
+            );
         bool isOfRun = files.Contains(RunFolder.Summary) && files.Contains(RunFolder.Experiment);
         if (isOfRun && !files.Intersect([RunFolder.Model, RunFolder.Parameters, RunFolder.State]).Any())
             throw new RunFailedException($"the run in {folder} has ended without a model; the last line of its log says why");

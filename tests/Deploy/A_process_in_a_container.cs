@@ -71,6 +71,28 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
+    public void Offers_no_result_after_the_data_of_another_replica_have_changed()
+    {
+        _lab.Write("job.yaml", Standardised);
+        string[] Replica(int k) =>
+            ["node", "job.yaml", "--replicas", "2", "--replica", $"job-{k}", "--checkpoint", "kept", "--out", $"out-{k}"];
+        Running first = _lab.Start(Replica(0));
+        string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
+        ShouldEndWith(0, _lab.Start([.. Replica(1), "--seeds", seed]));
+        ShouldEndWith(0, first);
+        string table = File.ReadAllText(_lab["shards/node-07.csv"]);
+
+        _lab.Write("shards/node-07.csv", table + "1,0,0,7\n");
+        ShouldEndWith(2, _lab.Start(Replica(0))).ShouldContain("node-07.csv: found other data");
+        string[] export = ["export", "--results", "out-0", "--out", "copy"];
+        ShouldEndWith(1, _lab.Start(export)).ShouldContain("is that of earlier data");
+
+        _lab.Write("shards/node-07.csv", table);
+        ShouldEndWith(0, _lab.Start(Replica(0)));
+        _lab.Start(export).Code().ShouldBe(0);
+    }
+
+    [FullFact]
     public void Trains_once_the_mistake_in_its_data_is_mended_as_advised()
     {
         foreach (int node in Enumerable.Range(0, Lab.Nodes))

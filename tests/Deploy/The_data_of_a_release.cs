@@ -30,7 +30,7 @@ public sealed class The_data_of_a_release(TestCluster cluster)
         user.Run("helm uninstall study; kubectl wait pod --all --for=delete --timeout=1h");
         user.Run($"{Readme.Commands["Your experiment and data"].TrimEnd()} --set 'podSecurityContext.supplementalGroups={{3000}}'");
         user.End("study-gossip").ShouldBe("Failed");
-        user.Logs("study-gossip-2")[^1].ShouldContain("error: /data/node-07.csv: found other data than those of the checkpoints");
+        user.Logs("study-gossip").ShouldContain(log => log.Contains("error: /data/node-07.csv: found other data than those of the"));
     }
 
     [LongFact]

@@ -81,7 +81,7 @@ internal static class OutsideOptions
         ClusterInspector? visit = await coming.ConfigureAwait(false);
         if (visit is null)
         {
-            string hint = security is { Secret: null, Certificate: null } ? " (if they use a secret or certificate, pass it here too)" : " (are they overloaded, or do they use another secret or certificate?)";
+            string hint = security is { Secret: null, Certificate: null } ? " (if they use a secret or certificate, pass it here too)" : " (have they ended, are they overloaded, or do they use another secret or certificate?)";
             Console.Error.WriteLine($"error: no process answers at {string.Join(", ", seeds)}{hint}");
             return ExitCode.Failed;
         }

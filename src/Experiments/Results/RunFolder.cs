@@ -54,6 +54,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The state of a module of <c>from_torch</c>, as PyTorch saves it.</summary>
     internal const string TorchState = "model.pt";
 
+    /// <summary>Marks a result whose command has since been refused, because its data have changed.</summary>
+    internal const string Outdated = ".outdated";
+
     /// <summary>The price and the output of each node.</summary>
     public const string Dispatch = "dispatch.csv";
 

@@ -257,7 +257,11 @@ internal sealed class ProcessStages(
         if (site is { Request.Ends: false } && !_experiment.Serves)
             observer.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
         if (site is { WasOver: true })
-            observer.Tell("note: this run has finished before; a new invitation, or another --out at all sites, starts a new one");
+            observer.Tell(
+                plan.Invitation is null
+                    ? "note: this run has finished before, and the data that this process can check are the same; if others have changed, start all processes with new folders or claims"
+                    : "note: this run has finished before; a new invitation, or another --out at all sites, starts a new one"
+            );
     }
 
     /// <summary>Fetches the checkpoints that other processes have of these nodes.</summary>

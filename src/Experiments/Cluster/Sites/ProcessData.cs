@@ -40,6 +40,9 @@ internal static class ProcessData
         if (SiteProblem.OwnFiles(options) is { } mine)
             return options.Sites!.Own.Zip(mine.Files, (node, file) => ($"node {node}", file));
         DataSource all = options.Find();
+        // The places of some nodes' files do not tell whose they are.
+        if (options.Sites is null && all.PerNode && all.Files.Count < options.Nodes)
+            return [];
         IEnumerable<string> tests = options.Test is { } test ? DataSource.Find(UserPath.Combine(options.Folder, test)).Files : [];
         return all
             .Files.Select((file, node) => (all.PerNode ? $"node {node}" : "table", file))

@@ -106,16 +106,32 @@ internal sealed class Site : ISite, IDisposable
 
     public string? SettingsHash => _work?.SettingsHash;
 
-    /// <summary>Holds the files that a process with given nodes is about to read against those of its checkpoints.</summary>
+    /// <summary>
+    /// Holds the files that a process with given nodes is about to read against those of its checkpoints. A finished run meets no other
+    /// process, so it also looks at their files where it can. After a refusal, the output folder is marked, and its result is not exported.
+    /// </summary>
     /// <exception cref="InputException">They differ.</exception>
     public void RequireSameFiles()
     {
-        if (Request is { Invitation: null, WithParent: false, Checkpoints: { } checkpoints })
-            checkpoints.RequireSameFiles(
-                () => ProcessData.Files(Experiment, Others),
-                ProcessData.Reading(Experiment),
-                hasStudy: _earlier is not null
-            );
+        if (Request is not { Invitation: null, WithParent: false, Checkpoints: { } checkpoints })
+            return;
+        string? mark = Folder is not null && File.Exists(Folder[RunFolder.Summary]) ? Folder[RunFolder.Outdated] : null;
+        try
+        {
+            if (WasOver && Request.Layout is not null)
+                Require(sites: null);
+            Require(Others);
+        }
+        catch (InputException) when (mark is not null)
+        {
+            AtomicFile.Write(mark, "The data have changed since this result was written.\n");
+            throw;
+        }
+        if (Folder is not null && File.Exists(Folder[RunFolder.Outdated]))
+            DiskFile.Delete(Folder[RunFolder.Outdated]);
+
+        void Require(SetupExchange? sites) =>
+            checkpoints.RequireSameFiles(() => ProcessData.Files(Experiment, sites), ProcessData.Reading(Experiment), _earlier is not null);
     }
 
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>

@@ -12,7 +12,7 @@ internal sealed class StudyStateFile(string folder, string site, string study)
     private const string Mark = "gossip study 1";
 
     /// <summary>The folder may be the user's own, so nobody is told to remove it.</summary>
-    private const string Anew = "another folder for --out and --checkpoint starts a new run";
+    private const string Anew = "another folder for --out and --checkpoint starts a new run, and so does a new claim on Kubernetes";
 
     private readonly string _path = PathOf(folder, site);
 
