@@ -48,7 +48,7 @@ class Service:
         self.start()
 
     def start(self) -> None:
-        with open(Path(self.folder, f"node-{self.node}.log"), "a") as log:
+        with open(Path(self.folder, f"node-{self.node}.log"), "a", encoding="utf-8") as log:
             self.process = subprocess.Popen(self.command, cwd=self.folder, stdout=log, stderr=log)
 
     def wait_until_ready(self) -> None:
@@ -58,7 +58,7 @@ class Service:
                 return
             except urllib.error.URLError:
                 time.sleep(0.2)
-        raise SystemExit(Path(self.folder, f"node-{self.node}.log").read_text())
+        raise SystemExit(Path(self.folder, f"node-{self.node}.log").read_text(encoding="utf-8"))
 
     def post(self, route: str, lines: list[Line]) -> list[Line]:
         body = "\n".join(json.dumps(line) for line in lines).encode()
