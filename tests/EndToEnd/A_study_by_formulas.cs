@@ -4,6 +4,7 @@ using System.Text.Json.Nodes;
 namespace Gossip.EndToEnd.Tests;
 
 /// <summary>Formulas, several models and the first table, on the three tables of examples/study. tests/data/study has R's values.</summary>
+[Collection(nameof(InsideThisProcess))]
 public sealed partial class A_study_by_formulas : IDisposable
 {
     private static readonly JsonNode s_r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
