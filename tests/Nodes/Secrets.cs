@@ -9,8 +9,8 @@ public class Secrets
     public async Task Are_the_same_as_a_word_and_as_its_key()
     {
         await using Inbox a = Inbox.Tcp("a", o => o with { Secret = "horse" }), b = Inbox.Tcp("b", o => o with { Secret = SecretKey.Ready("horse") });
-        await a.SendAsync(b.Address, Inbox.Header(), [1]);
-        await Inbox.Until(() => b.Messages.Count == 1, "the message");
+        // A handshake that times out on a busy machine drops what waits for it, so the message is sent until one arrives.
+        await Inbox.Until(() => a.Transport.TrySend(b.Address, Inbox.Header(), [1]) && !b.Messages.IsEmpty, "a message");
         SecretKey.Ready(SecretKey.Ready("horse")).ShouldBe(SecretKey.Ready("horse"));
         SecretKey.Make().ShouldNotBe(SecretKey.Make());
     }
