@@ -10,7 +10,6 @@ public sealed class Values_are_checked
         ("mode=deployment", "/mode"),
         ("job.deadline=-1", "/job/deadline"),
         ("site.data=patients.csv", "/site/data"),
-        ("data.claimPerPod=true,podSecurityContext.fsGroup=1654", "podSecurityContext.fsGroup: Kubernetes would give"),
         ("replicas=0", "/replicas"),
         ("replica=4", "'replica' not allowed"),
         ("image.repository=", "/image/repository"),
@@ -56,6 +55,7 @@ public sealed class Values_are_checked
     [InlineData("tls.enabled=true,tls.certManager.enabled=true,tls.existingSecret=x", "tls: existingSecret and certManager; one of the two")]
     [InlineData("mode=job,checkpoints.persistent=false", "checkpoints.persistent: false, but a job keeps its model on this claim; true")]
     [InlineData("data.claimPerPod=true,checkpoints.whenScaled=Delete", "checkpoints: Delete, which would also delete the claims of data.claimPerPod; Retain")]
+    [InlineData("data.claimPerPod=true,podSecurityContext.fsGroup=1654", "that group all files on the claims of data.claimPerPod; supplementalGroups instead, or mode=job")]
     [InlineData("mode=service,checkpoints.persistent=false", "checkpoints.persistent: false, but a service keeps the labels that it has learnt on these claims; true")]
     [InlineData("mode=service,experiment=problem: none", "experiment: no problem.stream.input: http, which mode=service needs; such an experiment, or mode=statefulset")]
     [InlineData("site.invitation=study", "site.invitation: a site ends with the model; mode=job")]
