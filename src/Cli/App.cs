@@ -13,7 +13,7 @@ internal static class App
 {
     public static readonly Option<bool> Verbose = new("--verbose")
     {
-        Description = "Also show internal hashes, such as a run's digest, and the stack trace of an unexpected error.",
+        Description = "Also show internal hashes, such as a run's digest, the steps of a cluster's protocol, and the stack trace of an unexpected error.",
         Recursive = true,
     };
 

@@ -59,7 +59,7 @@ internal sealed class ProgressView : IDisposable
 
     /// <summary>A cluster's unit of time in words. The margin is that unit divided by the recommended one.</summary>
     public static string Unit(double seconds, double margin) =>
-        $"{NumberFormat.Number(seconds * 1e3)} ms{(double.IsFinite(margin) ? $" ({NumberFormat.Number(margin)} times the recommended unit)" : "")}";
+        $"{NumberFormat.Number(seconds * 1e3)} ms{(double.IsFinite(margin) && margin != 1 ? $" ({NumberFormat.Number(margin)} times the recommended unit)" : "")}";
 
     /// <summary>How far a sweep is, in words.</summary>
     public static string Words(SweepProgress p) =>

@@ -130,13 +130,13 @@ public class Compressed_exchanges
         run.Kill((int)(seed % 5));
         run.Run(40);
         run.Join((int)(seed % 5), 2);
-        run.Run(1500);
+        run.RunTo(1500);
         run.Error().ShouldBeLessThan(1e-9);
         run.Settle();
         run.BothEndsAgree();
         if (!hasMemory) run.Imbalance().ShouldBeLessThan(1e-11);
         foreach (Link link in run.Alive.SelectMany(node => node.Links))
-            link.Coded!.Reference.ShouldBe(run.Nodes[link.Peer]!.Links.Single(back => back.Peer == link.Node).Coded!.Reference);
+            link.Reference.ShouldBe(run.Nodes[link.Peer]!.Links.Single(back => back.Peer == link.Node).Reference);
 
         LinearMethod Method(double chi1) => (hasMemory ? DriftMemory.AddTo(new OuterNesterov().Create(0.03), DriftMemory.Kappa(0.09, 0.5 / chi1)) : Dadao.Create(0.5, 6, chi1))
             with { Compression = new(new RotatedCoder(4), seed) };

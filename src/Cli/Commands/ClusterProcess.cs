@@ -51,6 +51,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             ? Task.Factory.StartNew(Console.In.ReadToEnd, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
             : base.Parent;
 
+    public override bool IsVerbose => parsed.GetValue(App.Verbose);
+
     public override bool EndsProcess => true;
 
     public override ExchangeTraces? Traces => _telemetry?.Traces;

@@ -54,6 +54,7 @@ internal static class Execution
                 Notice = view.Note,
                 Cluster = (cluster ?? new() { Command = OwnCommand() }) with
                 {
+                    IsVerbose = verbose,
                     Told = line =>
                     {
                         view.Line(line);

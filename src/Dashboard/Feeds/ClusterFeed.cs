@@ -204,7 +204,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
         int all = Numbers().Count(), there = Numbers().Count(_members.Contains);
         tiles.Add(new("nodes", there == all ? $"{all}" : $"{there} of {all}", $"in {Counted(reports.Count, "process", "processes")}"));
         if (reports.Count == 0) return tiles;
-        tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", $"{Display.Number(reports.Min(r => r.Margin))} times the recommended unit"));
+        tiles.Add(new("unit of time", $"{Display.Number(reports.Max(r => r.Unit) * 1e3)} ms", reports.All(r => r.Margin == 1) ? "as measured" : $"{Display.Number(reports.Min(r => r.Margin))} times the recommended unit"));
         tiles.Add(new("gradients", Display.Count(reports.Sum(r => r.Nodes.Sum(n => n.Gradients)))));
         if (_edges.Count > 0) tiles.Add(new("exchanges", Display.Count(reports.Sum(r => r.Nodes.Sum(n => n.Exchanges)) / 2)));
         return tiles;

@@ -23,4 +23,11 @@ internal sealed class MeasurementSchedule(double every, IReadOnlyList<double> at
         }
         return end > time ? Math.Min(next, end) : double.PositiveInfinity;
     }
+
+    /// <summary>The same on a grid whose spacing doubles whenever the time does, from 32 steps on. Its steps are at most a sixteenth of the time.</summary>
+    public double SparseAfter(double time)
+    {
+        int doublings = Math.Max(0, Math.ILogB(Math.Max(1, time / every)) - 4);
+        return new MeasurementSchedule(Math.ScaleB(every, doublings), at, end).After(time);
+    }
 }

@@ -21,6 +21,9 @@ public sealed record ClusterLaunch
     /// <summary>Told every line that is for people, with the name of whose it is in front.</summary>
     public Action<string> Told { get; init; } = _ => { };
 
+    /// <summary>Whether the processes log the steps of their protocol.</summary>
+    internal bool IsVerbose { get; init; }
+
     /// <summary>Who computes on the GPUs for the launcher; null where the run has none.</summary>
     internal Objectives.Programs.IDeviceProcesses? Devices { get; init; }
 

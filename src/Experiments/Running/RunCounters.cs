@@ -1,3 +1,4 @@
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Processes;
@@ -13,7 +14,7 @@ internal sealed class RunCounters
     private readonly Dictionary<int, long> _gradients = [];
     private long _exchanges;
 
-    /// <summary>The latest time of any process: they hear each other's.</summary>
+    /// <summary>The latest time of any process.</summary>
     public double Time { get; private set; }
 
     /// <summary>Gradients taken, over all nodes.</summary>
@@ -28,7 +29,7 @@ internal sealed class RunCounters
     /// <summary>Bytes sent from process to process.</summary>
     public long BytesSent { get; private set; }
 
-    /// <summary>Offers sent again.</summary>
+    /// <summary>Messages sent again.</summary>
     public long Resends { get; private set; }
 
     /// <summary>The gradients of one node, in all its lives.</summary>
@@ -42,6 +43,16 @@ internal sealed class RunCounters
 
         long Count(string column) => double.IsNaN(last[column]) ? 0 : last.Count(column);
     }
+
+    /// <summary>The counts at an earlier time, from the snapshots that came with the last reports.</summary>
+    public RunCounters At(IReadOnlyList<Snapshot> snapshots) => new()
+    {
+        Time = snapshots[0].Time,
+        Gradients = Gradients - snapshots.Sum(each => each.GradientsSince),
+        _exchanges = _exchanges - snapshots.Sum(each => each.ExchangesSince),
+        BytesSent = BytesSent - snapshots.Sum(each => each.BytesSince),
+        Resends = Resends,
+    };
 
     /// <summary>Takes in what processes say now.</summary>
     public void Take(IReadOnlyList<ProcessReport> reports)

@@ -180,7 +180,7 @@ internal static class Summaries
         if (cluster is null) yield break;
         yield return new("processes at the end", $"{cluster.ProcessesAlive} of {cluster.Processes}", $"{cluster.Deaths} died, {cluster.Left} left, {cluster.Restarts} restarted");
         yield return new($"{setup.Words.Node}s at the end", $"{cluster.NodesAlive}", setup.KnowsOptimum ? $"the error refers to these {setup.Words.Node}s and their optimum; for the optimum of all, it is {Display.Number(cluster.ErrorOfAll)}" : "");
-        yield return new("unit of time", $"{Display.Number(cluster.Unit * 1e3)} ms", $"{Display.Number(cluster.Margin)} times the recommended unit");
+        yield return new("unit of time", $"{Display.Number(cluster.Unit * 1e3)} ms", cluster.Margin == 1 ? "as measured" : $"{Display.Number(cluster.Margin)} times the recommended unit");
         yield return new("resent messages", Display.Count(cluster.Resends));
     }
 }

@@ -92,9 +92,9 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <summary>The limits come from simulations, and have a margin (docs/measurements.md).</summary>
     private static DelayTolerance DelaysOf(DadaoConstantSet constants) => constants switch
     {
-        DadaoConstantSet.Certified => new(LongestGradient: 2, RoundTrips: 2),
-        DadaoConstantSet.Tuned => new(LongestGradient: 4, RoundTrips: 2),
-        _ => new(LongestGradient: 4, RoundTrips: 3),
+        DadaoConstantSet.Certified => new(TypicalGradient: 0.8, LongestGradient: 2),
+        DadaoConstantSet.Tuned => new(TypicalGradient: 2, LongestGradient: 4),
+        _ => new(TypicalGradient: 3, LongestGradient: 4),
     };
 
     private static void Require(double mu, double l, double chi1)

@@ -1,10 +1,10 @@
 namespace Gossip.Methods.Linear;
 
-/// <summary>The delays that a method bears. They bound the unit of time from below.</summary>
-/// <param name="LongestGradient">No gradient lasts more than so many units: with older gradients, accelerated methods diverge.</param>
-/// <param name="RoundTrips">On a cluster, a unit lasts at least so many round trips of the slowest link in use.</param>
-internal sealed record DelayTolerance(double LongestGradient, double RoundTrips)
+/// <summary>The units of time that a method's gradients may last. With older gradients, accelerated methods diverge.</summary>
+/// <param name="TypicalGradient">The span of a typical node's gradient on a cluster.</param>
+/// <param name="LongestGradient">The span of the slowest node's gradient at most.</param>
+internal sealed record DelayTolerance(double TypicalGradient, double LongestGradient)
 {
-    /// <summary>For a method whose own limits have not been measured.</summary>
-    public static DelayTolerance Usual { get; } = new(4, 5);
+    /// <summary>For a method whose own limits have not been measured. A typical node has time for nearly all its ticks.</summary>
+    public static DelayTolerance Usual { get; } = new(0.8, 4);
 }

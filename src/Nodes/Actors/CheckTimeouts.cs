@@ -3,7 +3,7 @@ using Akka.Actor;
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// Tells a node to look whether an offer has waited too long. One at most is in the node's mailbox, and how long it has
+/// Tells a node to look whether a message is overdue. One at most is in the node's mailbox, and how long it has
 /// been there says how long that mailbox is, even before it is taken out.
 /// </summary>
 internal sealed class CheckTimeouts(ICanTell node, TimeProvider wall)

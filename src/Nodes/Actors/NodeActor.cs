@@ -4,7 +4,7 @@ namespace Gossip.Nodes.Actors;
 
 /// <summary>
 /// The gossip actor of every method in real time. It holds the models, and its <see cref="NodeBehaviour"/> says what each message does to
-/// them. Its children are <see cref="WorkerActor"/>s on threads of their own, so gossip goes on while they compute.
+/// them. Its children are <see cref="WorkerActor"/>s, so gossip goes on while they compute.
 /// </summary>
 internal sealed class NodeActor : UntypedActor
 {
@@ -12,7 +12,7 @@ internal sealed class NodeActor : UntypedActor
 
     public NodeActor(ActorPlan plan, TimeProvider wall)
     {
-        Props worker = Props.Create(() => new WorkerActor(wall)).WithDispatcher("gradients");
+        Props worker = Props.Create(() => new WorkerActor(wall)).WithDispatcher(plan.HasLightWork ? ActorPlan.SharedThread : "gradients");
         IActorRef[] children = [.. Enumerable.Range(0, plan.Workers).Select(number => Context.ActorOf(worker, $"worker-{number}"))];
         IActorRef self = Self;
         _behaviour = plan.Behave(work => children[work.Node % children.Length].Tell(work, self));
@@ -35,4 +35,14 @@ internal sealed record ActorPlan(
     Live.Inbox Inbox,
     Func<Action<Work>, NodeBehaviour> Behave,
     int Workers = 1
-);
+)
+{
+    /// <summary>The dispatcher with one thread, for actors whose messages cost less than waking another thread would.</summary>
+    public const string SharedThread = "nodes";
+
+    /// <summary>Whether its model is so small that it runs on the <see cref="SharedThread"/>.</summary>
+    public bool IsSmall { get; init; }
+
+    /// <summary>Whether its children run there too, because their work takes microseconds and cannot block.</summary>
+    public bool HasLightWork { get; init; }
+}

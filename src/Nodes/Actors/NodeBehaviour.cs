@@ -60,7 +60,7 @@ internal abstract class NodeBehaviour(Inbox inbox)
     /// <summary>Says where the nodes are.</summary>
     protected abstract NodesReport Report(Detail detail);
 
-    /// <summary>Takes the messages that only this family has, such as ticks and changes of the members.</summary>
+    /// <summary>Takes the messages that only this family has, such as alarms and changes of the members.</summary>
     protected abstract void Handle(object message);
 
     private void Answer(object request)

@@ -8,6 +8,15 @@ namespace Gossip.Nodes.Live;
 /// <summary>Go over to an epoch.</summary>
 internal sealed record SwitchTo(MembershipView Epoch);
 
+/// <summary>Go on from a time that the run has reached before.</summary>
+internal sealed record ContinueAt(double Time);
+
+/// <summary>A moment has come that the node has asked to be woken at.</summary>
+internal sealed class Alarm
+{
+    public static readonly Alarm Ring = new();
+}
+
 /// <summary>Write the checkpoint.</summary>
 internal sealed class Save
 {
@@ -28,28 +37,4 @@ internal sealed record NodesReport(ImmutableArray<NodeReport> Nodes)
 
     /// <summary>The server, if this actor holds it.</summary>
     public ServerReport? Server { get; init; }
-}
-
-/// <summary>A message of another node, in memory rented from the shared pool. Long vectors stay out of that pool, which would keep one for each thread.</summary>
-internal sealed class Arrival(EdgeHeader header, ReadOnlySpan<double> vector)
-{
-    private readonly double[] _vector = Copy(vector);
-    private readonly int _length = vector.Length;
-
-    public EdgeHeader Header { get; } = header;
-
-    public ReadOnlySpan<double> Vector => _vector.AsSpan(0, _length);
-
-    public void Return()
-    {
-        if (_length < LongVectors.Least) ArrayPool<double>.Shared.Return(_vector);
-    }
-
-    private static double[] Copy(ReadOnlySpan<double> vector)
-    {
-        if (vector.Length >= LongVectors.Least) return LongVectors.Copy(vector);
-        double[] rented = ArrayPool<double>.Shared.Rent(vector.Length);
-        vector.CopyTo(rented);
-        return rented;
-    }
 }

@@ -6,17 +6,17 @@ using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests.Conditions;
 
-/// <summary>Simulated processes probe their links, and with measured costs choose rates for them. Gradients take 20 ms, so a unit takes 25.</summary>
+/// <summary>Simulated processes probe their links, and with measured costs choose rates for them. Gradients take 20 ms.</summary>
 public class A_cluster_knows_its_links
 {
     private static readonly RatedGraph s_complete = UniformRates.Smallest(GraphSpec.Parse("complete:6", 1));
     private readonly SortedRows _rows = new(6, 1);
 
     [Theory]
-    [InlineData("dadao")]
-    [InlineData("dadao certified")]
-    [InlineData("dadao tuned")]
-    public void Rates_move_away_from_a_link_that_slows_and_return_when_it_heals(string method)
+    [InlineData("dadao", @"6\.\d")]
+    [InlineData("dadao certified", @"2\d")]
+    [InlineData("dadao tuned", "1[01]")]
+    public void Rates_move_away_from_a_link_that_slows_and_return_when_it_heals(string method, string milliseconds)
     {
         using SimulatedCluster run = Measuring(_rows.PlayersOf(method));
         run.Run(3);
@@ -29,7 +29,7 @@ public class A_cluster_knows_its_links
         UnitsInASecond(run).ShouldBeGreaterThan(32);
         Plans(run)
             .ShouldHaveSingleItem()
-            .ShouldMatch(@"between node 1 and node 4 takes about (29|3\d)\d ms, and is left out; .* 2\d ms instead of");
+            .ShouldMatch($@"between node 1 and node 4 takes about (29|3\d)\d ms, and is left out; .* {milliseconds} ms instead of");
 
         run.Cables = (_, _) => new();
         run.Run(12);
@@ -48,19 +48,19 @@ public class A_cluster_knows_its_links
         while (Plans(run).Length == 0 && run.Now < 10)
             run.Run(0.05);
         run.Now.ShouldBeLessThan(1.5);
-        run.Time.ShouldBeLessThan(20);
+        run.Time.ShouldBeLessThan(30);
     }
 
-    /// <summary>Some link between the centres is needed, and one sets the unit as all do.</summary>
+    /// <summary>Some link between the centres is needed.</summary>
     [Fact]
-    public void Between_two_centres_the_unit_is_two_round_trips_and_jitter_changes_no_plan()
+    public void Between_two_centres_the_unit_is_less_than_a_round_trip_and_jitter_changes_no_plan()
     {
         RatedGraph four = UniformRates.Smallest(GraphSpec.Parse("complete:4", 1));
         using SimulatedCluster run = new(four, new SortedRows(4, 1).PlayersOf("dadao tuned"), 4, 1);
         run.Cables = (one, other) => new(Delay: one / 2 == other / 2 ? 1e-4 : 0.04);
         run.MeasureCosts();
         run.Run(60);
-        run.Unit.ShouldBeInRange(2 * 0.08, 2 * 0.1);
+        (run.Now / run.Time).ShouldBeInRange(0.5 * 0.08, 0.8 * 0.08);
         Plans(run).ShouldBeEmpty();
     }
 
@@ -94,6 +94,29 @@ public class A_cluster_knows_its_links
     }
 
     [Fact]
+    public void A_link_that_dies_while_its_ends_live_is_left_out()
+    {
+        using SimulatedCluster run = Measuring(_rows.PlayersOf("dadao certified"));
+        run.Run(2);
+        run.Cables = (one, other) => new(Lost: (one, other) == (0, 4) ? 1 : 0);
+        run.Run(40);
+        Rates(run).Rates[s_complete.Graph.IndexOf(0, 4)].ShouldBe(0);
+        run.Alive.ShouldAllBe(node => _rows.DistanceOf(SimulatedCluster.EstimateOf(node)) < 1e-4);
+    }
+
+    [Theory]
+    [InlineData("ring:6")]
+    [InlineData("barbell:6")]
+    public void The_predicted_unit_is_the_one_that_the_nodes_take(string graph)
+    {
+        RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(graph, 1));
+        using SimulatedCluster run = new(rated, _rows.PlayersOf("dadao"), 6, 1) { Cables = (one, _) => new(Delay: 0.02 * (1 + one)) { Jitter = 0 } };
+        run.Run(200);
+        double predicted = Engines.Timing.OrderedTiming.UnitOf(rated, [.. rated.Graph.Edges.Select(edge => 0.02 * (1 + edge.I))], computing: 0);
+        (predicted * run.Time / run.Now).ShouldBe(1, 0.1);
+    }
+
+    [Fact]
     public void A_thin_link_is_left_out_and_probes_go_on_measuring_its_bandwidth()
     {
         const int Numbers = 20_000;
@@ -119,7 +142,7 @@ public class A_cluster_knows_its_links
         run.GradientSeconds = _ => 0.02;
         run.Run(5);
 
-        long exchanges = run.Bytes[EdgeMessageKind.Offer] + run.Bytes[EdgeMessageKind.Answer];
+        long exchanges = run.Bytes[EdgeMessageKind.Message];
         long first = Nodes * 16 * 4 * 64;
         (run.Bytes[EdgeMessageKind.Probe] + run.Bytes[EdgeMessageKind.Echo]).ShouldBeInRange(first / 2, first + exchanges / 20);
     }

@@ -11,13 +11,13 @@ public class A_cluster_watches_itself
     private readonly SortedRows _rows = new(4, 1);
 
     [Fact]
-    public void A_slow_link_lengthens_the_unit_to_three_round_trips_is_named_once_and_is_forgotten_when_it_heals()
+    public void A_slow_link_lengthens_the_unit_by_one_way_for_each_exchange_is_named_once_and_is_forgotten_when_it_heals()
     {
         using SimulatedCluster run = new(s_ring, _rows.PlayersOf("dadao"), 4, 1);
         run.Run(1);
         run.Cables = (one, other) => new(Delay: (one, other) == (0, 1) ? 0.15 : 1e-4);
         run.Run(60);
-        run.Unit.ShouldBeInRange(3 * 0.3, 3 * 0.36);
+        (run.Unit / s_ring.Rates[0]).ShouldBeInRange(0.1, 0.24);
         run.Notices.ShouldHaveSingleItem().ShouldMatch(@"^the link between node 0 and node 1 slows all: an exchange takes 3\d\d");
         run.Cables = (_, _) => new();
         run.Run(10);
@@ -34,11 +34,58 @@ public class A_cluster_watches_itself
         double before = run.Time;
         run.Pause(0, 6);
         run.Run(5.9);
-        // The process opposite is two windows of four units away.
+        // Each node goes on until it meets a neighbour that waits.
         (run.Time - before).ShouldBeLessThan(9);
         run.Notices.ShouldContain(notice => notice.StartsWith("the clocks wait for node 0", StringComparison.Ordinal));
         run.Run(2);
         (run.Time - before).ShouldBeGreaterThan(100);
+    }
+
+    [Theory]
+    [InlineData(true, "node 5: its gradient is late")]
+    [InlineData(false, "node [56]: the link between node 5 and node 6 is silent")]
+    public void Every_process_names_the_root_of_its_wait_after_three_seconds_and_still_reports(bool isGradient, string root)
+    {
+        using SimulatedCluster run = new(UniformRates.Smallest(GraphSpec.Parse("path:24", 1)), new SortedRows(24, 1).PlayersOf("dadao"), 12, 1);
+        run.Run(0.5);
+        if (isGradient)
+            run.GradientSeconds = node => node == 5 ? 100 : 2e-5;
+        else
+            run.Cables = (one, other) => new(Lost: (one, other) == (2, 3) ? 1 : 0);
+        run.Run(2.9);
+        run.Notices.ShouldBeEmpty();
+        run.Run(0.6);
+        run.Notices.Count.ShouldBe(12);
+        run.Run(10);
+        run.Notices.Count.ShouldBe(12);
+        run.Notices.ForEach(notice => notice.ShouldMatch($"^the clocks wait for {root}, and has held them back for 3 s$"));
+        run.Reports().Length.ShouldBe(24);
+    }
+
+    [Theory]
+    [InlineData("ad-psgd", 2e-5)]
+    [InlineData("ad-psgd", 0.01)]
+    [InlineData("sea-omd", 0.01)]
+    public void Averaging_methods_wait_for_no_gradient(string method, double seconds)
+    {
+        using SimulatedCluster run = new(s_ring, _rows.PlayersOf(method), 4, 1) { GradientSeconds = _ => seconds };
+        run.Run(2);
+        run.GradientSeconds = node => node == 3 ? 100 : seconds;
+        long before = run.Alive.Last().Exchanges;
+        run.Run(4);
+        (run.Alive.Last().Exchanges - before).ShouldBeGreaterThan(300);
+    }
+
+    [Fact]
+    public void The_log_follows_eras_and_spans()
+    {
+        using SimulatedCluster run = new(s_ring, _rows.PlayersOf("dadao tuned"), 4, 1) { GradientSeconds = node => node == 0 ? 0.1 : 0.02 };
+        run.Run(5);
+        run.Log.Last(line => line.StartsWith("node 0", StringComparison.Ordinal)).ShouldMatch(@"a span of (4|3\.\d+) units");
+        run.Log.Last(line => line.StartsWith("node 1", StringComparison.Ordinal)).ShouldMatch(@"a span of (0\.[6-9]|1\.0)\d* units");
+        run.Kill(3, returnsAfter: 1);
+        run.Run(2);
+        run.Log.ShouldContain(FormattableString.Invariant($"node 3: era 2 begins at time {run.Alive.First().EraTime:0.###}"));
     }
 
     [Theory]
@@ -59,7 +106,7 @@ public class A_cluster_watches_itself
             run.Run(15);
             double before = run.Time;
             run.Run(10);
-            (run.Time - before).ShouldBeLessThan(15);
+            (run.Time - before).ShouldBeLessThan(15, $"from time {before}");
             Distance().ShouldBeLessThan(1e-12);
         }
 

@@ -49,14 +49,13 @@ internal sealed class SimulatedCluster : IDisposable
     private readonly ViewPlanner _planner;
     private readonly Machine?[] _machines;
     private readonly uint[] _lives;
-    private readonly ulong _seed;
     private CostTable _table = CostTable.None;
     private Draws _draws;
     private long _order;
 
     public SimulatedCluster(RatedGraph rated, Players players, int processes, ulong seed, bool isUnattended = false)
     {
-        (_players, _seed, IsUnattended, Nodes) = (players, seed, isUnattended, rated.Graph.Nodes);
+        (_players, IsUnattended, Nodes) = (players, isUnattended, rated.Graph.Nodes);
         _draws = new CounterStream(seed, RandomStreamId.Solver, 78).From();
         int dimension = players.Nodes[0].Objective.Dimension;
         _planner = new(
@@ -67,7 +66,10 @@ internal sealed class SimulatedCluster : IDisposable
                 : RatePlanner.Solve(new RateProgram(graph, costs: costs)).Rated,
             players.Method,
             dimension
-        );
+        )
+        {
+            Seed = seed,
+        };
         (_machines, _lives) = (new Machine?[processes], [.. Enumerable.Repeat(1u, processes)]);
         for (int process = 0; process < processes; process++)
             _machines[process] = new(this, process, []);
@@ -90,14 +92,17 @@ internal sealed class SimulatedCluster : IDisposable
 
     public List<string> Notices { get; } = [];
 
+    /// <summary>What <c>--verbose</c> would show.</summary>
+    public List<string> Log { get; } = [];
+
     /// <summary>The method's time at the process that is furthest.</summary>
-    public double Time => Running.Max(machine => machine.Clock.Now);
+    public double Time => Running.Max(machine => machine.Pacer.Time);
 
     public double Unit => Running.Max(machine => machine.Clock.Unit);
 
     public IEnumerable<LiveNode> Alive => Running.SelectMany(machine => machine.Nodes);
 
-    public IEnumerable<int> Underweighted => Running.SelectMany(machine => machine.Units.Underweighted);
+    public IEnumerable<int> Underweighted => Running.SelectMany(machine => machine.Pacer.Underweighted);
 
     public bool IsWhole => Alive.Count(node => node.Epoch.Members.Length == Nodes) == Nodes;
 
@@ -131,7 +136,7 @@ internal sealed class SimulatedCluster : IDisposable
     public void MeasureCosts()
     {
         Machine leader = _machines[0]!;
-        PlanChooser chooser = new(_planner, leader.Units);
+        PlanChooser chooser = new(_planner, leader.Pacer);
         char[] known = CostTable.Blank(_planner.Graph.Edges.Length);
         Choose([]);
 
@@ -174,7 +179,7 @@ internal sealed class SimulatedCluster : IDisposable
     public static double[] EstimateOf(LiveNode node)
     {
         double[] x = new double[Padding.Of(node.Dimension)];
-        node.Estimate(node.Time, x);
+        node.Estimate().CopyTo(x);
         return x;
     }
 
@@ -223,7 +228,6 @@ internal sealed class SimulatedCluster : IDisposable
         private double _stalledUntil;
         private long _sleep;
         private bool _isDead;
-        private int _members;
 
         public Machine(SimulatedCluster cluster, int number, (double[] X, long Gradients)[] checkpoints)
         {
@@ -234,22 +238,22 @@ internal sealed class SimulatedCluster : IDisposable
                 Name = $"p{number}",
                 Nodes = [.. own.Select(node => node.Node)],
                 LeastUnit = 0,
+                Notice = cluster.Notices.Add,
             };
             Clock = new(options.Unit, this);
             _ticker = new(Clock) { Wake = () => Sleep(0) };
-            Units = new(Clock, _ticker, options, cluster.Notices.Add) { IsAccelerated = cluster._players.IsAccelerated };
             MembershipView alone = cluster.View(process => process == number);
-            Units.Delays = alone.Kernel.Method.Delays;
-            Nodes = [.. own.Select((node, k) => Host(node, alone, checkpoints.ElementAtOrDefault(k)))];
-            Units.Window = new(Clock, Nodes, this);
-            _ticker.Looked = next => Units.Window.Look(next, Units.Asked);
-            Units.Announce();
+            Nodes = [.. own.Select(node => new LiveNode(node.Node, alone, this) { Memory = node.Objective as ILiveState })];
+            Pacer = new(Clock, _ticker, Nodes, options) { AwaitsGradients = cluster._players.IsAccelerated };
+            for (int k = 0; k < own.Length; k++)
+                Host(Nodes[k], own[k], checkpoints.ElementAtOrDefault(k));
+            Pacer.Beat();
             Hiccup();
         }
 
         public MethodClock Clock { get; }
 
-        public TimeScaleController Units { get; }
+        public GraphPacer Pacer { get; }
 
         public LiveNode[] Nodes { get; }
 
@@ -273,22 +277,13 @@ internal sealed class SimulatedCluster : IDisposable
 
         public void Enter(MembershipView epoch, Machine[] members)
         {
-            Units.Paces.See([.. members.Except([this]).Select(member => member.Address)], (to, line) =>
-                _cluster.Carry(_number, to.Port!.Value - 1, false, other => other.Units.Hear(Address.Address, Pace.Parse(line)!))
-            );
-            if (members.Length >= _members)
-                Units.BeginAnew();
-            _members = members.Length;
-            Units.Window!.Enter(
-                epoch,
-                [.. Enumerable.Range(0, _cluster.Nodes).Select(node => LaneOf(_cluster.OwnerOf(node)))],
-                LaneOf(_number)
+            Pacer.Paces.See([.. members.Except([this]).Select(member => member.Address)], (to, line) =>
+                _cluster.Carry(_number, to.Port!.Value - 1, false, other => other.Pacer.Hear(Address.Address, Pace.Parse(line)!))
             );
             foreach (Mailbox mailbox in _mailboxes.Values)
                 mailbox.Tell(new SwitchTo(epoch), ActorRefs.NoSender);
-            _ticker.Set(_mailboxes.SelectMany(node => PoissonClock.Of(node.Key, node.Value, epoch, _cluster._seed)), _mailboxes.Values);
             Clock.Run();
-            Units.Plan();
+            _ticker.Set(_mailboxes.Values);
         }
 
         public void Send(in EdgeHeader header, ReadOnlySpan<double> vector)
@@ -297,7 +292,7 @@ internal sealed class SimulatedCluster : IDisposable
             if (_mailboxes.TryGetValue(header.To, out Mailbox? mailbox))
                 mailbox.Tell(arrival, ActorRefs.NoSender);
             else
-                _cluster.Carry(_number, _cluster.OwnerOf(header.To), true, other => other.Receive(arrival), vector.Length);
+                _cluster.Carry(_number, _cluster.OwnerOf(header.To), true, other => other._mailboxes[arrival.Header.To].Tell(arrival, ActorRefs.NoSender), vector.Length);
             _cluster.Bytes[header.Kind] = _cluster.Bytes.GetValueOrDefault(header.Kind) + 64 + 8 * vector.Length;
         }
 
@@ -313,31 +308,26 @@ internal sealed class SimulatedCluster : IDisposable
         public void Dispose()
         {
             _isDead = true;
-            Units.Dispose();
+            Pacer.Dispose();
             foreach (LiveNode node in Nodes)
                 node.Dispose();
         }
 
-        private static PeerAddress LaneOf(int process) => new("localhost", process + 1);
-
-        private LiveNode Host(HostedNode hosted, MembershipView alone, (double[]? X, long Gradients) checkpoint)
+        private void Host(LiveNode node, HostedNode hosted, (double[]? X, long Gradients) checkpoint)
         {
-            (int id, IObjective objective) = (hosted.Node, hosted.Objective);
-            LiveOptions patience = new(SharesRoundTrips: Units.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient };
-            LiveNode node = new(id, alone, this, patience) { Memory = objective as ILiveState };
+            int id = node.Id;
             if (checkpoint.X is null)
-                node.Start(hosted.Start, 0);
+                node.Start(hosted.Start);
             else
-                node.Resume(checkpoint.X, 0, checkpoint.Gradients);
-            NodeEnvironment around = new(objective, Clock, new(1), 1, 1, default, null, Units, 0)
+                node.Resume(checkpoint.X, checkpoint.Gradients);
+            NodeEnvironment around = new(hosted.Objective, Pacer, at => _ticker.SetAlarm(_mailboxes[id], at))
             {
+                Log = _cluster.Log.Add,
                 CorrectsSpeed = _cluster._players.CorrectsSpeed,
                 Watch = _cluster.IsUnattended ? new RowWatch(false, how => _cluster.Notices.Add($"node {id}: {how}")) : null,
             };
             PacedNode paced = new(node, around, Compute);
             _mailboxes[id] = new(message => Post(() => paced.Receive(message)));
-            Units.Learn(id, new NodeFigures(0, LinkFigures.Unmeasured));
-            return node;
 
             void Compute(Work task)
             {
@@ -348,14 +338,6 @@ internal sealed class SimulatedCluster : IDisposable
                     _mailboxes[id].Tell(new WorkDone(id, seconds), ActorRefs.NoSender);
                 });
             }
-        }
-
-        private void Receive(Arrival arrival)
-        {
-            Units.Hear(arrival.Header.Unit);
-            Units.Window!.Hear(arrival.Header);
-            if (arrival.Header.Kind != EdgeMessageKind.Clock)
-                _mailboxes[arrival.Header.To].Tell(arrival, ActorRefs.NoSender);
         }
 
         /// <summary>Does something later, or as soon after that as the process runs.</summary>
@@ -382,7 +364,7 @@ internal sealed class SimulatedCluster : IDisposable
             {
                 if (sleep != _sleep)
                     return;
-                _ticker.Look();
+                _ticker.TellDue();
                 Sleep(_ticker.UntilDue());
             });
         }

@@ -13,8 +13,8 @@ public class A_cluster_in_one_process
         LiveHost host = await hosts.Start("one", [0, 1]);
         await hosts.Reach(1e-3, [0, 1]);
         host.TakeUp(1e6);
-        host.TakeUp(2e6);
-        host.Clock.Now.ShouldBeInRange(1e6, 1.5e6);
+        host.TakeUp(3e6);
+        (await host.Report(false)).Time.ShouldBeInRange(1e6, 1.5e6);
         await hosts.Reach(1e-5, [0, 1]);
     }
 
@@ -118,7 +118,7 @@ public class A_cluster_in_one_process
         await hosts.Stop();
         LiveHost again = await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName, LeastUnit = 0.05 });
         // dual rows that begin at zero have their largest error about now
-        while (again.Clock.Now < 20) await Task.Delay(20, TestContext.Current.CancellationToken);
+        while (again.Pacer.Time < 20) await Task.Delay(20, TestContext.Current.CancellationToken);
         again.Hold();
         await hosts.Reach(1e-4, [0, 1], seconds: 10);
         await hosts.Stop();

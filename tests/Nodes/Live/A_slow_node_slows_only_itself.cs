@@ -94,7 +94,7 @@ public class A_slow_node_slows_only_itself
             [2] = 0.1,
         };
         for (double now = 0; now < 20; now += 0.25)
-            stragglers.Look(gradients, UnitRule.OfGradients(gradients.Values), shortens, now);
+            stragglers.NameNodes(gradients, UnitRule.OfGradients(gradients.Values), Methods.Linear.DelayTolerance.Usual, shortens, now);
         if (expected is null)
             notices.ShouldBeEmpty();
         else

@@ -63,7 +63,7 @@ public class An_absence_undoes_nothing
             using Simulation run = Start("dadao", seed, s_storm);
             RunUntil(run, () => run.Error() < 1e-8);
             double before = run.Error();
-            double[][] saved = [.. run.Alive.Select(node => node.Row(0).ToArray())];
+            double[][] saved = [.. run.Alive.Select(node => node.Rows[0].ToArray())];
             for (int node = 0; node < saved.Length; node++)
                 run.Kill(node);
             for (int node = 0; node < saved.Length; node++)
@@ -78,7 +78,7 @@ public class An_absence_undoes_nothing
         using Simulation run = Start("dadao", 5, s_storm);
         RunUntil(run, () => run.Error() < 1e-8);
         double before = run.Error();
-        double[][] saved = [.. run.Alive.Select(node => node.Row(0).ToArray())];
+        double[][] saved = [.. run.Alive.Select(node => node.Rows[0].ToArray())];
         for (int node = 0; node < saved.Length; node++)
             run.Kill(node);
         for (int node = 1; node < saved.Length; node++)
@@ -109,7 +109,7 @@ public class An_absence_undoes_nothing
         IObjective[] objectives = [.. Swarms.Dadao("ring:8").Objectives.Select(smooth => Composite.Of(smooth, term))];
         using Simulation run = new(GraphSpec.Parse("ring:8", 1), chi1 => Dadao.Create(0.5, 6, chi1), objectives, [], s_storm, 1);
         run.Run(1500);
-        double[] optimum = run.Nodes[0]!.Row(0).ToArray();
+        double[] optimum = run.Nodes[0]!.Rows[0].ToArray();
         run.Kill(3);
         run.Run(run.Now + 200);
         run.DistanceTo(optimum).ShouldBeGreaterThan(1e-3);
@@ -127,7 +127,7 @@ public class An_absence_undoes_nothing
         run.Kill(0);
         run.Run(300);
         run.Join(0, 2);
-        double[] theirs = run.Nodes[1]!.Row(0).ToArray();
+        double[] theirs = run.Nodes[1]!.Rows[0].ToArray();
         RunUntil(run, () => run.Nodes[0]!.Exchanges > 0, step: 0.1);
         run.DistanceTo(theirs).ShouldBeLessThan(0.2 * before);
     }
@@ -139,13 +139,13 @@ public class An_absence_undoes_nothing
         using Simulation run = new("ring:8", new() { MeanDelay = 1e-7 }, 1);
         run.Run(50);
         run.Kill(2);
-        RunUntil(run, () => run.Alive.All(node => node.Era == 1 && node.Row(5)[0] != 0), step: 0.001);
+        RunUntil(run, () => run.Alive.All(node => node.Era == 2 && node.Rows[5][0] != 0), step: 0.001);
         LiveNode[] nodes = [.. run.Alive];
-        double[] x = Padding.Copy(nodes[0].Row(1));
+        double[] x = Padding.Copy(nodes[0].Rows[1]);
         double[][] gradients = [.. nodes.Select(node => GradientOf(objectives[node.Id], x))];
         for (int k = 0; k < nodes.Length; k++)
         for (int c = 0; c < 3; c++)
-            nodes[k].Row(4)[c].ShouldBe(gradients.Average(gradient => gradient[c]) - gradients[k][c], 1e-6);
+            nodes[k].Rows[4][c].ShouldBe(gradients.Average(gradient => gradient[c]) - gradients[k][c], 1e-6);
 
         static double[] GradientOf(IObjective objective, double[] x)
         {

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Live;
+using Gossip.Objectives;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Tests;
@@ -28,43 +29,33 @@ public class Faults_in_simulated_time
     {
         using Simulation run = new("path:2", new() { MeanDelay = 1e9, MostDelay = 1 }, 1);
         run.Run(40);
-        run.Nodes[0]!.Links.Single().RoundTrip.Mean.ShouldBe(2, 1e-9);
+        run.Nodes[0]!.Links.Single().Typical.ShouldBe(2, 1e-4);
         run.Nodes[0]!.TotalResends.ShouldBeLessThan(6);
     }
 
     /// <summary>Gradients take no time, and L/μ is 10⁶: the method makes no progress in so short a run, but shows whether it is stable.</summary>
     [FullTheory]
-    [InlineData("ring:48", false)]
-    [InlineData("star:16", false)]
-    [InlineData("complete:16", true)]
-    [InlineData("hypercube:6", true)]
-    [InlineData("torus:8x8", true)]
-    [InlineData("torus:11x11", true)]
-    [InlineData("regular:64,d=3", false)]
-    [InlineData("exponential:64", true)]
-    public void The_unit_keeps_the_method_stable_where_the_load_alone_would_not(string spec, bool needsMore)
+    [InlineData("ring:48")]
+    [InlineData("star:16")]
+    [InlineData("complete:16")]
+    [InlineData("hypercube:6")]
+    [InlineData("torus:8x8")]
+    [InlineData("torus:11x11")]
+    [InlineData("regular:64,d=3")]
+    [InlineData("exponential:64")]
+    public void The_method_is_stable_however_much_its_exchanges_would_overlap(string spec)
     {
-        RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(spec, 1));
-        NodeLoad load = rated.Graph.NeighboursOf(0).ToArray().Aggregate(new NodeLoad(Spectrum.Of(rated).Chi1), (sum, other) => sum.With(rated.Rates[other.Edge], 1));
-        Error(load.Stable).ShouldBeLessThan(3);
-        (Error(load.Sum) < 3).ShouldBe(!needsMore);
-
-        double Error(double roundTrips)
-        {
-            using Simulation run = new(rated.Graph, chi1 => Methods.Linear.Dadao.Create(0.5, 5e5, chi1), [.. Swarms.Dadao(spec).Objectives], [], new() { MeanDelay = 1e9, MostDelay = 0.5 / roundTrips }, 1);
-            run.Run(Effort.Of(400, 3000));
-            return run.Error();
-        }
+        IObjective[] objectives = [.. Swarms.Dadao(spec).Objectives];
+        using Simulation run = new(GraphSpec.Parse(spec, 1), chi1 => Methods.Linear.Dadao.Create(0.5, 5e5, chi1), objectives, [], new() { MeanDelay = 0.02 }, 1);
+        run.RunTo(Effort.Of(1000, 3000));
+        run.Error().ShouldBeLessThan(3);
     }
-
-    [Fact]
-    public void Hosts_begin_with_a_deadline_that_can_double() => new LiveOptions().ShouldSatisfyAllConditions(usual => new RoundTrip(usual.FirstRoundTrip, usual.LeastDeadline).Deadline.ShouldBePositive());
 
     [Fact]
     public void In_a_storm_all_reach_the_exact_optimum() => Seeds(40, seed =>
     {
         using Simulation run = new(Graphs[seed % (ulong)Graphs.Length], Storm, seed);
-        run.Run(1500);
+        run.RunTo(1500);
         run.Error().ShouldBeLessThan(1e-9);
     });
 
@@ -74,7 +65,7 @@ public class Faults_in_simulated_time
     {
         string graph = Graphs[seed % (ulong)Graphs.Length];
         using Simulation run = new(GraphSpec.Parse(graph, seed), chi1 => Methods.Linear.Dadao.WithFallingMu(0.02, 6, chi1), [.. Swarms.Dadao(graph, 3, seed).Objectives], [], Storm, seed);
-        run.Run(6000);
+        run.RunTo(6000);
         run.Error().ShouldBeLessThan(1e-9);
         run.Settle();
         run.BothEndsAgree();
@@ -94,7 +85,7 @@ public class Faults_in_simulated_time
             run.Kill((first + 2) % 8);
             run.Kill((first + 5) % 8);
         }
-        run.Run(run.Now + 1500);
+        run.RunTo(run.Time + 1500);
         run.Error().ShouldBeLessThan(1e-9);
         run.Settle();
         run.Imbalance().ShouldBeLessThan(1e-11);
@@ -110,7 +101,7 @@ public class Faults_in_simulated_time
         run.Kill(gone);
         run.Run(run.Now + 25);
         run.Join(gone, 2);
-        run.Run(run.Now + 1500);
+        run.RunTo(run.Time + 1500);
         run.Error().ShouldBeLessThan(1e-9);
     });
 
@@ -125,10 +116,10 @@ public class Faults_in_simulated_time
         }
         run.Run(run.Now + 30);
         if (seed % 2 == 0) run.Kill(7);
-        run.Run(run.Now + 1500);
+        run.RunTo(run.Time + 1500);
         run.Error().ShouldBeLessThan(1e-9);
         run.Nodes[0]!.Links.Where(link => run.Nodes[0]!.Rate(link) > 0).Select(link => link.Peer).Order().ShouldBe([1, 2, 4]);
-        run.Nodes[0]!.Era.ShouldBe(seed % 2 == 0 ? 1UL : 0);
+        run.Alive.Select(node => (node.Era, node.EraTime)).Distinct().ShouldHaveSingleItem();
         run.Settle();
         run.BothEndsAgree();
         run.Imbalance().ShouldBeLessThan(1e-11);
@@ -154,7 +145,7 @@ public class Faults_in_simulated_time
             worst = Math.Max(worst, run.Error());
         }
         worst.ShouldBeLessThan(2 * run.Spread());
-        run.Run(run.Now + 3000);
+        run.RunTo(run.Time + 3000);
         run.Error().ShouldBeLessThan(1e-9);
         run.Settle();
         run.BothEndsAgree();
@@ -171,7 +162,7 @@ public class Faults_in_simulated_time
         foreach (int n in sizes.Where(n => n <= Effort.Of(16, 32)))
         {
             using Simulation run = new($"{shape}:{n}", Storm, 1);
-            for (int k = 0; k < 40 && !(run.Error() < 1e-9); k++) run.Run(run.Now + 1500);
+            for (int k = 0; k < 40 && !(run.Error() < 1e-9); k++) run.RunTo(run.Time + 1500);
             run.Error().ShouldBeLessThan(1e-9, $"{shape}:{n}");
         }
     }
@@ -183,8 +174,8 @@ public class Faults_in_simulated_time
         foreach (string graph in Graphs)
         {
             using Simulation run = new(graph, Storm with { Float32 = true }, 3), doubles = new(graph, Storm, 3);
-            run.Run(1500);
-            doubles.Run(1500);
+            run.RunTo(1500);
+            doubles.RunTo(1500);
             (worst, exact) = (Math.Max(worst, run.Error()), Math.Max(exact, doubles.Error()));
             run.Settle();
             run.BothEndsAgree();

@@ -23,12 +23,12 @@ public class Learners_in_simulated_time
         {
             using Nodes all = new(Linear, isTracked: false, SyntheticLoss.Linear, 40);
             using Simulation run = all.On("ring:8", seed);
-            run.Run(200);
+            run.RunTo(200);
             run.Settle();
             run.Exchanges.ShouldBeGreaterThan(500);
             all.Learners.ShouldAllBe(node => node.Rounds == 40);
             double[] steps = all.SumOfGradients();
-            for (int c = 0; c < D; c++) run.Alive.Sum(n => n.Row(0)[c]).ShouldBe(-Rate * steps[c], 1e-11, $"seed {seed}");
+            for (int c = 0; c < D; c++) run.Alive.Sum(n => n.Rows[0][c]).ShouldBe(-Rate * steps[c], 1e-11, $"seed {seed}");
         }
     }
 
@@ -42,11 +42,11 @@ public class Learners_in_simulated_time
             run.Run(20);
             int gone = (int)(seed % N);
             run.Kill(gone);
-            run.Run(45);
+            run.RunTo(45);
             run.Settle();
             int length = Padding.Of(D);
             for (int c = 0; c < D; c++)
-                run.Alive.Sum(n => n.Row(0)[length + c]).ShouldBe(all.Learners.Where((_, i) => i != gone).Sum(node => node.Before[c]), 1e-11, $"seed {seed}");
+                run.Alive.Sum(n => n.Rows[0][length + c]).ShouldBe(all.Learners.Where((_, i) => i != gone).Sum(node => node.Before[c]), 1e-11, $"seed {seed}");
         }
     }
 

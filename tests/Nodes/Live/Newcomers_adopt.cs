@@ -61,11 +61,11 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
 
     public void Dispose() => _nodes.Values.ToList().ForEach(node => node.Dispose());
 
-    /// <summary>Every fifth message is lost.</summary>
+    /// <summary>A fifth of the messages is lost.</summary>
     void IMessageSender.Send(in EdgeHeader header, ReadOnlySpan<double> vector)
     {
-        _numbers += vector.Length;
-        if (++_sent % 5 > 0)
+        _numbers += header.Kind == EdgeMessageKind.State ? vector.Length : Math.Max(0, vector.Length - Cluster.Node.TreeMean.Head);
+        if (Core.CounterStream.Mix((ulong)++_sent) % 5 > 0)
             _messages.Enqueue((header, vector.ToArray()));
     }
 
@@ -73,14 +73,14 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
 
     private static LinearMethod Method(double chi1, double chi2) => GossipSgd.Create(1);
 
-    private IEnumerable<double> Estimates() => _nodes.Values.Select(node => node.Row(0)[0]);
+    private IEnumerable<double> Estimates() => _nodes.Values.Select(node => node.Rows[0][0]);
 
     private void Learn(uint incarnation = 1)
     {
         Join(incarnation, adopts: true, 0, 1);
         Settle();
-        _nodes[0].ApplyGradient(_now, [-1]);
-        _nodes[1].ApplyGradient(_now, [-1]);
+        _nodes[0].ApplyGradient([-1], era: 1);
+        _nodes[1].ApplyGradient([-1], era: 1);
         Estimates().ShouldAllBe(x => x == 1);
     }
 
@@ -90,39 +90,39 @@ public sealed class Newcomers_adopt : IMessageSender, IDisposable
         foreach (int node in nodes)
         {
             ImmutableArray<uint> alone = [.. Enumerable.Range(0, Nodes).Select(each => each == node ? incarnation : 0)];
-            _nodes[node] = new(node, _planner.Of(alone), this, new());
+            _nodes[node] = new(node, _planner.Of(alone), this);
             if (adopts)
                 _nodes[node].AwaitModel();
         }
         MembershipView epoch = _planner.Of([.. _incarnations]);
         foreach (LiveNode node in _nodes.Values)
-            node.Switch(epoch, _now);
+            node.Switch(epoch);
     }
 
     private void Settle()
     {
-        while (_nodes.Values.Any(node => node.IsNewcomer))
-            Pass(exchanges: false);
+        while (_nodes.Values.Any(node => !node.IsTicking))
+            Pass(until: 0);
         _now.ShouldBeLessThan(10);
     }
 
     private void Mix()
     {
-        for (int round = 0; round < 200; round++)
-            Pass(exchanges: round < 150);
+        while (_nodes.Values.Any(node => node.Awaited is not null || node.NextTick.Time < 50))
+            Pass(until: 50);
         _nodes.Values.ShouldAllBe(node => node.Exchanges > 10);
     }
 
-    private void Pass(bool exchanges)
+    private void Pass(double until)
     {
-        _now += 0.05;
+        (_now += 0.05).ShouldBeLessThan(1000);
         foreach (LiveNode node in _nodes.Values)
         {
-            if (exchanges)
-                node.Tick(node.Id + 1, _now, _now);
-            node.Resend(_now, _now);
+            while (node is { IsTicking: true, Awaited: null } && node.NextTick.Time < until)
+                node.TakeTick(_now);
+            node.AskAgain(_now);
         }
         while (_messages.TryDequeue(out (EdgeHeader Header, double[] Vector) message))
-            _nodes[message.Header.To].Receive(message.Header, message.Vector, _now, _now);
+            _nodes[message.Header.To].Receive(new(message.Header, message.Vector), _now);
     }
 }

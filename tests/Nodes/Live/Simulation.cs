@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -18,26 +20,32 @@ internal sealed record Weather
     public double MostDelay { get; init; } = 0.3;
     public double GradientTime { get; init; }
     public bool Float32 { get; init; }
+
+    /// <summary>The share of the seconds in which an edge has no connection, and loses all.</summary>
+    public double Disconnected { get; init; }
+
+    /// <summary>Gives other accidents with the same seed.</summary>
+    public int Variant { get; init; }
 }
 
 /// <summary>
 /// Live nodes on a network that loses, doubles, delays and reorders, in simulated time: everything follows from one seed.
 /// A checker sees both ends of every edge and throws when an exchange is applied twice, or out of order.
+/// Gradients have fixed spans, and a unit of time lasts at least a second.
 /// </summary>
-internal sealed class Simulation : IDisposable
+internal sealed class Simulation : TimeProvider, IDisposable
 {
     private readonly Weather _weather;
     private readonly ViewPlanner _planner;
     private readonly IObjective[] _objectives;
     private readonly double[][] _starts;
-    private readonly HashSet<int> _busy = [];
-    private readonly HashSet<LiveNode> _asked = [];
+    private readonly Dictionary<LiveNode, PacedNode> _behaviours = [];
+    private readonly MethodClock _clock;
     private readonly PriorityQueue<Action, (double, long)> _agenda = new();
     private readonly Dictionary<(int Node, uint Life, int Peer, ulong Era), long> _applied = [];
     private Draws _draws;
     private RateOrder _ordered = RateOrder.Own;
     private long _order;
-    private bool _isQuiet;
 
     public Simulation(string graph, Weather weather, ulong seed, int d = 3, bool warm = false)
         : this(GraphSpec.Parse(graph, seed), chi1 => Methods.Linear.Dadao.Create(0.5, 6, chi1), [.. Swarms.Dadao(graph, d, seed).Objectives], [], weather, seed)
@@ -48,12 +56,14 @@ internal sealed class Simulation : IDisposable
     public Simulation(Graph graph, Func<double, Methods.Linear.LinearMethod> method, IObjective[] objectives, double[][] starts, Weather weather, ulong seed)
     {
         (Graph, _weather, _objectives, _starts) = (graph, weather, objectives, starts);
-        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension);
-        _draws = new CounterStream(seed, RandomStreamId.Solver, 77).From();
+        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension) { Seed = seed };
+        _clock = new(1, this);
+        _clock.Run();
+        _draws = new CounterStream(seed, RandomStreamId.Solver, 77 + weather.Variant).From();
         Incarnations = [.. Enumerable.Repeat(1u, Graph.Nodes)];
         MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         Nodes = [.. Enumerable.Range(0, Graph.Nodes).Select(i => Make(i, epoch))];
-        for (int i = 0; i < Nodes.Length; i++) Wind(i);
+        foreach (LiveNode node in Alive) At(0, () => Tell(node, new SwitchTo(epoch)));
         Every(0.05);
     }
 
@@ -68,9 +78,22 @@ internal sealed class Simulation : IDisposable
     /// <summary>The rules by which nodes that join from now on screen vectors.</summary>
     public Screening? Screening { get; set; }
 
+    /// <summary>The logical time of the node that is furthest.</summary>
+    public double Time => Alive.Max(node => node.Time);
+
     public int Dimension => _objectives[0].Dimension;
 
     public long Exchanges { get; private set; }
+
+    /// <summary>The span of a gradient, by its node and its number; null for the weather's time of a gradient.</summary>
+    public Func<int, long, double>? Spans { get; set; }
+
+    /// <summary>Whether nothing passes between two nodes.</summary>
+    public Func<int, int, bool> IsCut { get; set; } = (_, _) => false;
+
+    public override long TimestampFrequency => 1_000_000_000;
+
+    public override long GetTimestamp() => (long)(1e9 * (1 + Now));
 
     public void Run(double until)
     {
@@ -82,14 +105,27 @@ internal sealed class Simulation : IDisposable
         Now = until;
     }
 
-    /// <summary>Stops all clocks, lets what is under way come to its end, and the memory of when it came fade.</summary>
+    /// <summary>Lets all nodes take their events up to a logical time. It fails where they deadlock.</summary>
+    public void RunTo(double time)
+    {
+        _clock.KeepWithin(0, time);
+        for (double movedAt = Now; Alive.Any(node => node.Time < time || !node.IsTicking);)
+        {
+            double before = Alive.Sum(node => node.Time);
+            Run(Now + 1);
+            if (Alive.Sum(node => node.Time) > before) movedAt = Now;
+            (Now - movedAt).ShouldBeLessThan(300, "no node goes on");
+        }
+        // methods that wait for no gradient may still have some under way
+        Run(Now + 10 * _weather.GradientTime);
+        _clock.KeepWithin(0, double.PositiveInfinity);
+    }
+
+    /// <summary>Brings the rows of all nodes to one time.</summary>
     public void Settle()
     {
-        _isQuiet = true;
-        Run(Now + 60);
-        foreach (LiveNode node in Alive) node.Links.ShouldAllBe(l => !l.IsInFlight);
-        Run(Now + 2000);
-        foreach (LiveNode node in Alive) node.Advance(Now);
+        RunTo(Time + 3);
+        foreach (LiveNode node in Alive) node.Rows.WriteMessage(node.Time, node.Rows.Room);
     }
 
     /// <summary>A process dies: its node is gone with all it knew; the others learn of it one by one.</summary>
@@ -106,9 +142,8 @@ internal sealed class Simulation : IDisposable
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
         LiveNode life = Nodes[node] = Make(node, _planner.Of([.. Incarnations.Select((each, other) => other == node ? each : 0)]));
-        if (checkpoint is not null) life.Resume(checkpoint, Now, 1);
-        life.Switch(_planner.Of(Incarnations, order: _ordered), Now);
-        Wind(node);
+        if (checkpoint is not null) life.Resume(checkpoint, 1);
+        Tell(life, new SwitchTo(_planner.Of(Incarnations, order: _ordered)));
         Announce();
     }
 
@@ -129,7 +164,7 @@ internal sealed class Simulation : IDisposable
         double[] x = new double[Padding.Of(Dimension)];
         foreach (LiveNode node in Alive)
         {
-            node.Estimate(node.Time, x);
+            node.Estimate().CopyTo(x);
             error = Math.Max(error, Math.Sqrt(Enumerable.Range(0, Dimension).Sum(c => Math.Pow(x[c] - optimum[c], 2))));
         }
         return error;
@@ -144,7 +179,7 @@ internal sealed class Simulation : IDisposable
         double worst = 0;
         for (int c = 0; c < Dimension; c++)
         {
-            double sum = Alive.Sum(n => n.Row(4)[c]), largest = Alive.Max(n => Math.Abs(n.Row(4)[c]));
+            double sum = Alive.Sum(n => n.Rows[4][c]), largest = Alive.Max(n => Math.Abs(n.Rows[4][c]));
             if (largest > 0) worst = Math.Max(worst, Math.Abs(sum) / largest);
         }
         return worst;
@@ -167,8 +202,22 @@ internal sealed class Simulation : IDisposable
 
     private LiveNode Make(int id, MembershipView epoch)
     {
-        LiveNode node = new(id, epoch, new Post(this), new(0.05, 0.05)) { Memory = _objectives[id] as ILiveState, Term = (_objectives[id] as Composite)?.Term, Screen = Screening is null ? null : new(Screening, (_, _) => { }), Applied = (_, link) => Check(id, link) };
-        node.Start(_starts.Length > 0 ? _starts[id] : new double[6 * Dimension], Now);
+        LiveNode node = new(id, epoch, new Post(this), 0.05) { Memory = _objectives[id] as ILiveState, Term = (_objectives[id] as Composite)?.Term, Screen = Screening is null ? null : new(Screening, (_, _) => { }), Applied = (_, link) => Check(id, link) };
+        node.Start(_starts.Length > 0 ? _starts[id] : new double[6 * Dimension]);
+        HostOptions options = new() { Name = "simulated", Nodes = [id], LeastUnit = 1 };
+        bool awaits = epoch.Kernel.Method.Name is "dadao" or "a2cid2";
+        GraphPacer pacer = new(_clock, new(_clock), [node], options) { AwaitsGradients = awaits };
+        pacer.Hear(Akka.Actor.Address.AllSystems, Pace.None);
+        NodeEnvironment around = new(_objectives[id], pacer, at => At(at - 1 + 1e-8, () => Tell(node, Alarm.Ring)))
+        {
+            FixedSpans = number => Spans?.Invoke(id, number) ?? _weather.GradientTime,
+            ExpectedSeconds = _weather.GradientTime,
+        };
+        _behaviours[node] = new(node, around, work =>
+        {
+            work.Run();
+            At(Now + 2 * _draws.Uniform() * _weather.GradientTime, () => Tell(node, new WorkDone(id, _weather.GradientTime)));
+        });
         return node;
     }
 
@@ -193,68 +242,36 @@ internal sealed class Simulation : IDisposable
             {
                 // news may come late: an older epoch after a newer one is not news
                 if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations, order: _ordered).Id || life.Epoch.Id == epoch.Id) return;
-                life.Switch(epoch, Now);
-                WindEdges(life);
+                Tell(life, new SwitchTo(epoch));
             });
         }
     }
 
-    private void Wind(int node)
+    private void Tell(LiveNode? life, object message)
     {
-        LiveNode life = Nodes[node]!;
-        void Gradient()
-        {
-            if (Nodes[node] != life || _isQuiet) return;
-            At(Now + Exponential(1), Gradient);
-            if (!life.WantsGradient || _asked.Contains(life)) return;
-            if (life.Memory is not null && !_busy.Add(node)) return; // who remembers takes one gradient at a time
-            double[] x = new double[Padding.Of(Dimension)], v = new double[x.Length];
-            EraStart? asker = life.BeginGradient(Now, x);
-            if (asker is not null) _asked.Add(life);
-            _objectives[node].Gradient(x, 0, v.AsSpan(0, life.Memory is null ? Dimension : v.Length));
-            At(Now + _weather.GradientTime, () =>
-            {
-                if (Nodes[node] == life) life.ApplyGradient(Now, v, asker: asker);
-                if (asker is not null) _asked.Remove(life);
-                _busy.Remove(node);
-            });
-        }
-        At(Now + Exponential(1), Gradient);
-        WindEdges(life);
-    }
-
-    private void WindEdges(LiveNode life)
-    {
-        MembershipView epoch = life.Epoch;
-        foreach (Neighbour neighbour in epoch.Rated.Graph.NeighboursOf(life.Id))
-        {
-            (int peer, double rate) = (neighbour.Node, epoch.Rated.Rates[neighbour.Edge]);
-            if (peer < life.Id || rate <= 0) continue;
-            void Tick()
-            {
-                if (Nodes[life.Id] != life || life.Epoch != epoch || _isQuiet) return;
-                life.Tick(peer, Now, Now);
-                At(Now + Exponential(1 / rate), Tick);
-            }
-            At(Now + Exponential(1 / rate), Tick);
-        }
+        if (life is not null && Nodes[life.Id] == life) _behaviours[life].Receive(message);
     }
 
     private void Every(double span) => At(Now + span, () =>
     {
-        foreach (LiveNode node in Alive) node.Resend(Now, Now);
-        Every(_isQuiet && Alive.All(n => n.Links.All(l => !l.IsInFlight)) ? 100 : span);
+        foreach (LiveNode node in Alive)
+        {
+            node.AskAgain(this.Seconds());
+            Tell(node, Alarm.Ring);
+        }
+        Every(span);
     });
 
     private void Carry(EdgeHeader header, double[] vector)
     {
-        if (_draws.Uniform() < _weather.Lost) return;
+        double luck = new CounterStream((ulong)Now, RandomStreamId.Solver, header.From + header.To).From().Uniform();
+        if (_draws.Uniform() < _weather.Lost || luck < _weather.Disconnected || IsCut(header.From, header.To)) return;
         int copies = _draws.Uniform() < _weather.Doubled ? 2 : 1;
         for (int k = 0; k < copies; k++)
         {
             double delay = Math.Min(_weather.MostDelay, Exponential(_weather.MeanDelay));
             if (_draws.Uniform() < _weather.Reordered) delay = _weather.MostDelay * _draws.Uniform();
-            At(Now + delay, () => Nodes[header.To]?.Receive(header, vector, Now, Now));
+            At(Now + delay, () => Tell(Nodes[header.To], new Arrival(header, vector)));
         }
     }
 

@@ -34,8 +34,7 @@ public class Suspect_nodes
     public void Are_the_ends_with_the_longer_messages(double own, int reports)
     {
         int told = 0;
-        using Link link = new(0, 1, 8, 1, 1);
-        new Wariness(0, null, new(new(Longest: 1e6), (_, _) => told++), 8).Blame(link, [own, .. new double[7]], [1e9, .. new double[7]]);
+        new Wariness(0, null, new(new(Longest: 1e6), (_, _) => told++), 8).Blame(1, [own, .. new double[7]], [1e9, .. new double[7]]);
         told.ShouldBe(reports);
     }
 

@@ -18,6 +18,9 @@ internal class ProcessObserver(Action<string>? tell = null)
     /// <summary>Whether the operating system's process ends with the run, so that nobody needs to wait for threads and ports to be freed.</summary>
     public virtual bool EndsProcess => false;
 
+    /// <summary>Whether it is also told the changes of members, eras, terms, rates and spans.</summary>
+    public virtual bool IsVerbose => false;
+
     /// <summary>Makes traces of exchanges; null makes none.</summary>
     public virtual ExchangeTraces? Traces => null;
 

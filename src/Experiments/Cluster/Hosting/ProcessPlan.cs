@@ -37,6 +37,8 @@ internal sealed record ProcessPlan(
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
 
+    private Running.MeasurementSchedule Agenda => new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
+
     /// <summary>The plan of a process that was given its nodes.</summary>
     /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
     public static ProcessPlan Of(Experiment experiment, GossipNodeOptions options)
@@ -114,7 +116,9 @@ internal sealed record ProcessPlan(
             CheckpointFolder = Experiment.Serves ? null : checkpoints,
             CheckpointEvery = Experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
-            LeastUnit = Experiment.Cluster.MinTimeScale,
+            // Ordered events need no limit of speed, unless the user sets one.
+            LeastUnit = !HasServer && Experiment.Cluster.MinTimeScale == Settings.ClusterSettings.UsualMinTimeScale ? 0 : Experiment.Cluster.MinTimeScale,
+            SnapshotAfter = Options.WithParent ? Agenda.SparseAfter : null,
             IsUnattended = Options is { IsEndless: true, WithParent: false } && !Experiment.Serves,
             DivergenceAdvice = Families.Graphs.GraphDescription.CureOfDivergence(Experiment, problem: null),
             EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,

@@ -75,6 +75,7 @@ internal sealed class ProcessStages(
             Notice = line => Notice(NoticeKind.General, line),
             NoticeOfKind = Notice,
             Record = files.Recorder is { } recorder ? recorder.Add : null,
+            Log = observer.IsVerbose ? observer.Tell : null,
             Traces = observer.Traces,
         };
         if (files.Checkpoints is { } checkpoints)

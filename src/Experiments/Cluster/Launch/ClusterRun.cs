@@ -6,6 +6,7 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Federated;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -24,7 +25,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly RunCounters _counters = new();
     private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
     private double _movedTo, _unseen;
-    private bool _isPaused;
+    private bool _isPaused, _hasPaused;
+    private (double Seconds, RunCounters Counts)? _ending;
     private string _told = "", _why = "";
     private Measurement? _reading;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
@@ -59,6 +61,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 supervisor.Look();
                 // where all processes begin again, none of them knows the time
                 if (earlier.Count > 0 || supervisor.Restarts > 0) client.Reached = _counters.Time;
+                client.SnapshotsAfter = _points[^1].Time;
                 foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
                 reason = Look(watch, states);
                 if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick).ConfigureAwait(false);
@@ -76,7 +79,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
         Measurement? end = Accounted(meter.End(reports, _counters));
         if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
-            && !await client.ShareMean(watch.Latest(Fresh), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
+            && !await client.ShareMean(Present(watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
         {
             _reading = end;
@@ -95,9 +98,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Reason = reason,
             Last = end?.Point ?? (reason is StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum or StopReason.Budget ? _reading?.Point : null) ?? _points[^1],
             Points = _points,
-            Seconds = seconds,
+            Seconds = end is null ? _ending?.Seconds ?? seconds : seconds,
             EventsPerSecond = speed,
-            BytesSent = _counters.BytesSent,
+            BytesSent = (end is null ? _ending?.Counts ?? _counters : _counters).BytesSent,
             Why = _why,
             Missing = Missing(),
             Cluster = Facts(alive, shortfall.Lost.Count),
@@ -194,33 +197,67 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private StopReason? Look(ClusterPoller watch, ClusterFile states)
     {
         if (HasFailed()) return StopReason.LostQuorum;
-        IReadOnlyList<ProcessReport> reports = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
+        IReadOnlyList<ProcessReport> answers = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))], reports = Present(answers);
         _counters.Take(reports);
-        bool isDue = _counters.Time >= _agenda.After(_points[^1].Time);
         // to measure a large model takes seconds, and the same reports give the same numbers
-        if (!reports.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (reports, Accounted(meter.Measure(reports, _counters)));
+        if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (answers, Accounted(meter.Measure(reports, _counters)));
         Measurement? now = _measured.Reading;
         _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
-        Show(watch, reports, now, isDue);
         if (now is not null)
         {
             if (_ranFrom == 0) (_ranFrom, _before) = (Stopwatch.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
             _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
             _reading = now;
             Tell(now);
-            _isPaused = now.State.Paused.Length > 0;
+            _hasPaused |= _isPaused = now.State.Paused.Length > 0;
             watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, 0.02, 0.5));
-            if (isDue && now.Point.Time > _points[^1].Time)
+            foreach ((Measurement due, RunCounters counts, double seconds) in MeasureDue(answers, now))
             {
-                Add(now.Point);
-                states.Add(now.Point.Time, now.Point["relative_squared_distance"], now.Epoch, now.State, Seconds, _counters);
-                if (Judge(now) is { } reason) return reason;
+                Show(watch, reports, due, isDue: true);
+                Add(due.Point);
+                states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, seconds, counts);
+                if (Judge(due) is not { } reason) continue;
+                _ending = (seconds, counts);
+                return reason;
             }
         }
+        Show(watch, reports, now, isDue: false);
         if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
         return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;
+    }
+
+    private static ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => Snapshots.Select(answer, null))];
+
+    /// <summary>The measurements that are due, in order, with their counts and seconds: the snapshots that all members have, and then the present.</summary>
+    private IEnumerable<(Measurement, RunCounters, double)> MeasureDue(IReadOnlyList<ProcessReport> answers, Measurement now)
+    {
+        ProcessReport[] members = [.. answers.Where(answer => answer.Epoch == now.Epoch && !answer.Nodes.IsEmpty)];
+        IEnumerable<Snapshot> fresh = members.SelectMany(member => member.Snapshots ?? []).Where(snapshot => snapshot.Time > _points[^1].Time);
+        Snapshot[][] common = [.. fresh.GroupBy(snapshot => snapshot.Time).Select(all => all.ToArray()).Where(all => now.IsWhole && all.Length == members.Length)];
+        (double seconds, long began) = (Seconds, Stopwatch.GetTimestamp());
+        foreach (Snapshot[] snapshots in common)
+        {
+            // dear measurements must not fall ever further behind the run
+            if (snapshots != common[^1] && Stopwatch.GetElapsedTime(began) > Fresh) continue;
+            RunCounters counts = _counters.At(snapshots);
+            ProcessReport[] then = [.. members.Zip(snapshots, Snapshots.Select), .. answers.Except(members).Select(other => other with { Epoch = 0 })];
+            // a process that has lived through the whole run without a pause knows its seconds
+            double at = supervisor.FirstEnd is null && !_hasPaused ? snapshots.Max(snapshot => snapshot.Seconds) : seconds;
+            if (Accounted(meter.Measure(then, counts)) is { } reading) yield return (reading, counts, at);
+        }
+        if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return (now, _counters, seconds);
+    }
+
+    /// <summary>Whether nodes that gossip have yet to reach a snapshot, or the end, that others have passed.</summary>
+    private bool IsAwaited(ProcessReport[] members, Measurement now)
+    {
+        if (!_experiment.Profile.IsOnGraph || members.Length == 0) return false;
+        double reached = now.IsWhole ? members.SelectMany(member => member.Nodes).Min(node => node.Time) : _points[^1].Time;
+        // a run that has ended has no time in which the others could adapt to a loss
+        if (!now.IsWhole && supervisor.FirstEnd is not null) return false;
+        return reached < _agenda.End && _counters.Time >= (members[0].Snapshots is null ? _agenda.End : _agenda.SparseAfter(reached));
     }
 
     /// <summary>Whether an exception has ended a process for good. The others run the same code, so their result cannot be trusted.</summary>
@@ -247,7 +284,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private string? Stuck(IReadOnlyList<ProcessReport> reports)
     {
         if (!supervisor.HasHope && reports.Count == 0) return "all processes have ended";
-        if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
+        if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (Stopwatch.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");

@@ -112,7 +112,8 @@ internal sealed class ProcessSupervisor(ClusterLaunch launch, string file, strin
         IEnumerable<SupervisedProcess> known = supervised.Lives > 0 ? _supervised : _supervised.Take(1).Where(s => s != supervised);
         supervised.Lives++;
         Dictionary<string, string> variables = new(environment.Concat(_ofDevices)) { [Objectives.Programs.LocalRank.Variable] = $"{Array.IndexOf(_supervised, supervised)}" };
-        supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)])], variables, Tell);
+        string[] verbose = launch.IsVerbose ? ["--verbose"] : [];
+        supervised.Process = new(supervised.Name, [.. launch.Command, .. supervised.Arguments(file, checkpoints, events, [.. known.Select(s => s.Address)]), .. verbose], variables, Tell);
         supervised.IsMourned = false;
         launch.Told($"{supervised.Name}: process {supervised.Process.Id} with {(supervised.Nodes.Count == 1 ? "node" : "nodes")} {NodeList.Text(supervised.Nodes)}{(Restarts > 0 ? ", again" : "")}");
     }

@@ -10,8 +10,8 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Exchanges">Exchanges finished in the edge's present life.</param>
 /// <param name="Expected">How many were planned while somebody looked: with few, chance decides.</param>
 /// <param name="LatencySeconds">How long one takes, smoothed; NaN before it is timed.</param>
-/// <param name="DeadlineSeconds">How long an offer waits before it is sent again.</param>
-/// <param name="Backlog">Ticks of the clock that wait.</param>
+/// <param name="DeadlineSeconds">How long a message may be missing before it is sent again.</param>
+/// <param name="Backlog">1 while the first node waits at an exchange.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record EdgeStatus(int I, int J, double PlannedRate, double RealisedRate, long Exchanges, double Expected, double LatencySeconds, double DeadlineSeconds, int Backlog)
 {

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Outside;
 /// <param name="Process">The name of its process.</param>
 /// <param name="Gradients">Gradients applied.</param>
 /// <param name="Exchanges">Exchanges applied at its end.</param>
-/// <param name="Resends">Offers sent again.</param>
+/// <param name="Resends">Messages sent again.</param>
 /// <param name="GradientSeconds">How long a gradient takes, smoothed.</param>
 /// <param name="Staleness">Units of time since its last event.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]

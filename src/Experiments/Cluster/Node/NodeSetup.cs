@@ -276,7 +276,7 @@ public sealed class NodeSetup
             Rate = new EpochRates(experiment, rated, RateValidator.Kappa, double.PositiveInfinity).Of,
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             IsAccelerated = false,
-            IsExclusive = true,
+            Serves = true,
             NewcomersAdopt = true,
             Method = (_, _) => SharedWeights.Method(experiment.Method.Name),
             Dimension = own[0].Dimension,

@@ -238,13 +238,13 @@ internal sealed class SiteTraining : ISiteRun
         long began = Stopwatch.GetTimestamp();
         // Where units are long, as at rest, frequent looks would be most of what the process does.
         do await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Host.Clock.Unit / 4, s_glance.TotalSeconds, 0.25)), round.Over);
-        while (Host.Clock.Now < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
+        while (Host.Pacer.Time < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
     }
 
     /// <summary>Called by a timer, so that the clocks also stop while a sum waits for a member that has crashed.</summary>
     private void StopAtLimit()
     {
-        if (Host.Clock.Now >= Volatile.Read(ref _limit) && _site.State.Pause is null)
+        if (Host.Pacer.Time >= Volatile.Read(ref _limit) && _site.State.Pause is null)
             Pause(AtEnd);
     }
 

@@ -222,7 +222,8 @@ public sealed class GossipSetup : Setup
     internal override RunDescription Description => new GraphDescription(this);
 
     /// <inheritdoc/>
-    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) => time * nodes.Sum(node => Machines.Speeds[node]);
+    internal override double ExpectedGradients(double time, IEnumerable<int> nodes) =>
+        Options.Is(Traits.UsesBothChi) ? 0 : time * nodes.Sum(node => Machines.Speeds[node]);
 
     /// <summary>Adds to a summary what only nodes on a graph have.</summary>
     internal Summary Add(Summary summary, Outcome run, ModelMetrics score, IReadOnlyList<double> nodeErrors, StateVectors? state, IReadOnlyList<int>? nodes = null)

@@ -58,8 +58,6 @@ internal static class Theories
         if (setup.Experiment.Messages is not null && (setup.Options is Dadao || setup.Experiment.Messages is not Methods.Messages.SinglePrecision))
             yield return "messages are rounded: the error may level off above zero, or grow if they are too coarse, and no convergence proof applies";
         if (LongMessages(setup.Experiment, setup.Dimension) is { } longer) yield return longer;
-        if (setup is { Machines.Overlap: false, Experiment.Runtime.IsReal: false, Busiest.Load: var b } && setup.Options.Is(Traits.UsesBothChi) && setup.Machines.StableUnit(setup.Schedule) is var unit && unit > 1.1 * (1 + b))
-            yield return $"a unit of simulated time lasts 1 + B = {NumberFormat.Number(1 + b)} gradients; a real cluster takes {NumberFormat.Number(unit)} to keep {setup.Options.Name} stable";
         if (setup.Options is not Dadao dadao) yield break;
         string constants = dadao.IsCertified ? "certified constants" : "tuned constants";
         if (setup.Experiment.Exchange.Bits is not null) yield return "compressed exchanges: the convergence proof does not apply, but the method reaches the optimum in practice";

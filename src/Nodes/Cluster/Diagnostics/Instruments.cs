@@ -61,7 +61,7 @@ public sealed class Instruments : IDisposable
     {
         NodeCounter("gossip.node.gradients", null, "Gradients applied", n => n.Gradients);
         NodeCounter("gossip.node.exchanges", null, "Exchanges applied at the node's end", n => n.Exchanges);
-        NodeCounter("gossip.node.resends", null, "Offers sent again because no answer came in time", n => n.Resends);
+        NodeCounter("gossip.node.resends", null, "Messages sent again because they did not arrive in time", n => n.Resends);
         NodeGauge("gossip.node.gradient", "s", "The duration of a gradient, or of a client's local round, smoothed", n => n.GradientSeconds);
         NodeGauge("gossip.node.staleness", null, "Units of time since the node's last event", n => n.Staleness);
     }
@@ -72,8 +72,8 @@ public sealed class Instruments : IDisposable
         EdgeGauge("gossip.edge.realised_rate", null, "Exchanges per unit of time over the last half minute", (p, n, e) => p.Realised(n, e.Peer));
         _meter.CreateObservableCounter("gossip.edge.exchanges", () => Edges((_, _, e) => e.Exchanges).Select(m => new Measurement<long>((long)m.Value, m.Tags)), null, "Exchanges on the edge since members last changed");
         EdgeGauge("gossip.edge.latency", "s", "The duration of an exchange, smoothed", (_, _, e) => e.Exchanges > 0 ? e.RoundTrip : double.NaN);
-        EdgeGauge("gossip.edge.deadline", "s", "The time after which an unanswered offer is sent again", (_, _, e) => e.Deadline);
-        EdgeGauge("gossip.edge.backlog", null, "Ticks of the edge's clock that wait for the current exchange", (_, _, e) => e.Waiting);
+        EdgeGauge("gossip.edge.deadline", "s", "The time after which a missing message is sent again", (_, _, e) => e.Deadline);
+        EdgeGauge("gossip.edge.backlog", null, "1 while the node waits at an exchange on this edge", (_, _, e) => e.Waiting);
         EdgeGauge("gossip.edge.disagreement", null, "The distance between the two ends' messages at the last exchange; 0 at consensus", (_, _, e) => e.Disagreement);
     }
 

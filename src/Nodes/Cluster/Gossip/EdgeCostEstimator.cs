@@ -23,7 +23,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
     private const double PerMember = 0.02;
 
     private readonly Graph _graph = host.Planner.Graph;
-    private readonly PlanChooser _chooser = new(host.Planner, host.Units);
+    private readonly PlanChooser _chooser = new(host.Planner, host.Pacer);
     private readonly char[] _known = CostTable.Blank(host.Planner.Graph.Edges.Length);
     private (string Levels, Address? Leader, double At) _told = ("", null, 0);
     private double _measuredAt = double.NegativeInfinity;

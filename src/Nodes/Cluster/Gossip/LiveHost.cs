@@ -10,6 +10,7 @@ using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 
@@ -19,12 +20,15 @@ namespace Gossip.Nodes.Live;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class LiveHost : ProcessHost
 {
-    /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Offers that are repeated too early cost a copy each.</summary>
+    /// <summary>Numbers that an exchange is taken to carry in a second until one has been measured. Messages that are repeated too early cost a copy each.</summary>
     private const double NumbersPerSecond = 1e7;
+    /// <summary>An exchange of so many numbers, and a gradient over so many bytes of data, take some microseconds.</summary>
+    private const int SmallModel = 4096, SmallData = 1 << 18;
+
     private readonly LiveRun _definition;
     private readonly IObjective[] _objectives;
     private readonly LiveNode[] _nodes;
-    private readonly ClockWindow _window;
+    private readonly Snapshots? _snapshots;
     private MembershipView? _epoch;
     private long _epochs;
     private volatile bool _hasTakenUp;
@@ -34,26 +38,25 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
-        (Units.Overlap, Units.IsAccelerated) = (definition.Overlap, definition.IsAccelerated);
-        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod };
+        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod, Seed = definition.Seed };
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
-        Units.Delays = alone.Kernel.Method.Delays;
-        LiveOptions patience = new(Math.Max(0.02, definition.Dimension / NumbersPerSecond), SharesRoundTrips: !definition.Overlap || definition.IsAccelerated) { LongestGradient = Units.Delays.LongestGradient, IsExclusive = definition.IsExclusive };
+        double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
-        Units.Window = _window = new(Clock, _nodes, Post);
-        Clocks.Looked = next => _window.Look(next, Units.Asked);
+        Pacer = new(Clock, Clocks, _nodes, options) { AwaitsGradients = definition.IsAccelerated, Overlap = definition.Overlap, Serves = definition.Serves };
+        bool isSmall = Snapshots.LongestRows(AllNodes, definition.Dimension) > 0 && own[0].Objective is not IStatefulObjective;
+        _snapshots = isSmall && options.SnapshotAfter is { } after ? new(after, () => (Clock.Seconds, BytesSent)) : null;
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
             {
-                _nodes[k].Start(own[k].Start, 0);
-                if (own[k].IsResumed) _nodes[k].Resume(own[k].Start, 0, 0);
+                _nodes[k].Start(own[k].Start);
+                if (own[k].IsResumed) _nodes[k].Resume(own[k].Start, 0);
                 else if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
                 continue;
             }
             own[k].Objective.Recall(from.X);
-            _nodes[k].Resume(from.X, 0, from.Gradients);
+            _nodes[k].Resume(from.X, from.Gradients);
             Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
         Wire.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
@@ -63,12 +66,12 @@ public sealed class LiveHost : ProcessHost
                 Mean.Take(Wire, from, header, alone.Kernel.Method.Distrust is null ? vector : []); // a liar could move a plain mean anywhere
                 return;
             }
-            Units.Hear(header.Unit);
-            _window.Hear(header);
-            if (header.Kind != EdgeMessageKind.Clock) Post.Deliver(header, vector);
+            Post.Deliver(header, vector);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey) { Reached = TakeUp };
+        _ = new ReportHandler(Wire, Report, Stop, Obey, _snapshots) { Reached = TakeUp };
     }
+
+    internal override GraphPacer Pacer { get; }
 
     internal ViewPlanner Planner { get; }
 
@@ -88,8 +91,7 @@ public sealed class LiveHost : ProcessHost
         {
             _expectedSeconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count),
         };
-        foreach (int node in host.OwnNodes) host.Units.Learn(node, new NodeFigures(host.ExpectedSeconds(node), LinkFigures.Unmeasured));
-        host.Units.Announce();
+        foreach ((int place, int node) in host.OwnNodes.Index()) host.Pacer.Learn(node, new(Math.Max(GradientSpans.Cheap, host.ExpectedSeconds(place))));
         return Started(host);
     }
 
@@ -99,6 +101,8 @@ public sealed class LiveHost : ProcessHost
         IEnumerable<NodeReport> nodes = (await Ask(detail, _definition.Dimension).ConfigureAwait(false)).SelectMany(answer => answer.Nodes);
         return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
+            Underweighted = [.. Pacer.Underweighted],
+            IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,
             RowNames = _nodes[0].Epoch.Kernel.Method.Rows,
@@ -119,29 +123,28 @@ public sealed class LiveHost : ProcessHost
         for (int looks = 0; looks < 200 && !awaited.All(IsThere); looks++) await Task.Delay(5).ConfigureAwait(false);
         return epoch;
 
-        bool IsThere(Member owner) => Wire.Connect(MemberRoles.LaneOf(owner)) && Units.Paces.HasHeard(owner.Address);
+        bool IsThere(Member owner) => Wire.Connect(MemberRoles.LaneOf(owner)) && Pacer.Paces.HasHeard(owner.Address);
     }
 
-    /// <summary>Only a process that has just begun takes up the run's time. Later, it would lose its ticks by jumping after whoever is ahead.</summary>
+    /// <summary>Only a process that has just begun takes up the run's time. Later, each jump after whoever is ahead would begin an era.</summary>
     internal override void TakeUp(double time)
     {
-        if (_hasTakenUp || !Clock.IsRunning) return;
-        _hasTakenUp = true;
-        base.TakeUp(time);
+        if (_hasTakenUp) return;
+        _hasTakenUp = Clock.IsRunning;
+        // a process is always a little behind the one that is furthest
+        if (time > 2 * Pacer.Time) Tell(new ContinueAt(time));
     }
 
     /// <summary>Goes over to an epoch.</summary>
     internal void Enter(MembershipView epoch, ImmutableArray<Member?> owners)
     {
-        if (_epoch is { } before && (epoch.Incarnations.SequenceEqual(before.Incarnations) ? epoch.Rated.Graph.Edges.Except(before.Rated.Graph.Edges).Any()
-            : epoch.Incarnations.Where((life, node) => life != 0 && life != before.Incarnations[node]).Any())) Units.BeginAnew();
         _epoch = epoch;
         Interlocked.Increment(ref _epochs);
         Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.LaneOf(owner))]);
-        PeerAddress[] lanes = [.. owners.Select(owner => owner is null ? default : MemberRoles.LaneOf(owner))];
-        _window.Enter(epoch, lanes, lanes[OwnNodes[0]]);
         Tell(new SwitchTo(epoch));
-        Clocks.Set(_nodes.Zip(Actors, (node, actor) => PoissonClock.Of(node.Id, actor, epoch, _definition.Seed)).SelectMany(clocks => clocks), Actors);
+        Clocks.Set(Actors);
+        Options.Log?.Invoke(string.Create(CultureInfo.InvariantCulture, $"members {epoch.Id:x16}: nodes {string.Join(',', epoch.Members)}"));
+        Options.Log?.Invoke(string.Create(CultureInfo.InvariantCulture, $"rates: {epoch.Rated.Rates.Count(rate => rate > 0)} edges in use, chi1 {epoch.Chi1:G4}, costs of version {epoch.CostVersion}"));
         int nodes = epoch.Incarnations.Count(i => i != 0);
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit of time"));
         Resume();
@@ -155,25 +158,33 @@ public sealed class LiveHost : ProcessHost
 
     private protected override Props Populate(ActorSystem system)
     {
-        Spawn(system, _nodes.Zip(_objectives, PlanOf));
+        Spawn(system, _nodes.Select(PlanOf));
         return Props.Create(() => new MemberActor(this));
     }
 
-    private ActorPlan PlanOf(LiveNode node, IObjective objective)
+    private ActorPlan PlanOf(LiveNode node, int place)
     {
-        NodeEnvironment around = new(objective, Clock, new(1024), Options.Speeds.GetValueOrDefault(node.Id, 1), Roles.Incarnation, _definition.Digest, Checkpoints, Units, ExpectedSeconds(node.Id))
+        NodeEnvironment around = new(_objectives[place], Pacer, at => Clocks.SetAlarm(Actors[place], at))
         {
+            Speed = SpeedOf(place),
+            ExpectedSeconds = ExpectedSeconds(place),
+            Checkpoints = Checkpoints is null ? null : (Checkpoints, Roles.Incarnation, _definition.Digest),
+            Snapshots = _snapshots,
+            Log = Options.Log,
             CorrectsSpeed = _definition.CorrectsSpeed,
             Float32 = Options.Float32,
             Watch = Options.IsUnattended ? new(Options.Float32, how => Diverge($"the numbers of {Options.NameOf(node.Id)} {how}{Options.DivergenceAdvice}")) : null,
         };
-        return new(string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}"), [node.Id], around.Arrivals, compute => new PacedNode(node, around, compute));
+        return new(string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}"), [node.Id], around.Arrivals, compute => new PacedNode(node, around, compute))
+        {
+            IsSmall = _definition.Dimension <= SmallModel,
+            HasLightWork = IsLight(place),
+        };
     }
 
     private protected override void ReturnNodes()
     {
-        MembershipView alone = Alone();
-        foreach (LiveNode node in _nodes) node.Switch(alone, Clock.Now);
+        foreach (LiveNode node in _nodes) node.Leave();
         (_epoch, _hasTakenUp) = (null, false);
     }
 
@@ -183,7 +194,13 @@ public sealed class LiveHost : ProcessHost
     }
 
     /// <summary>How long a node's gradient is taken to last until it has timed one.</summary>
-    private double ExpectedSeconds(int node) => _expectedSeconds / Math.Min(1, Options.Speeds.GetValueOrDefault(node, 1));
+    private double ExpectedSeconds(int place) => IsLight(place) ? 0 : _expectedSeconds / Math.Min(1, SpeedOf(place));
+
+    /// <summary>Whether a node's gradient is one pass over a few rows in memory.</summary>
+    private bool IsLight(int place) => _definition.Dimension <= SmallModel && SpeedOf(place) >= 1
+        && Composite.SmoothOf(_objectives[place]) is var smooth && ((smooth as Minibatch)?.Full ?? smooth) is IPrefetchable { Data: (_, > 0 and <= SmallData) };
+
+    private double SpeedOf(int place) => Options.Speeds.GetValueOrDefault(OwnNodes[place], 1);
 
     /// <summary>Who is told of events: nobody, as a rule.</summary>
     private Action<LiveNode, Link?>? Applied(HostOptions options)
@@ -196,7 +213,7 @@ public sealed class LiveHost : ProcessHost
         return told;
     }
 
-    /// <summary>An exchange is recorded once, where it is accepted.</summary>
+    /// <summary>An exchange is recorded once, at the end with the higher number.</summary>
     private void Record(LiveNode node, Link? link)
     {
         if (link is null) Options.Record!(RecordedEvent.Gradient(node.Time, node.Id));
@@ -216,6 +233,7 @@ public sealed class LiveHost : ProcessHost
         Methods.Linear.LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
+        numbers = Math.Max(numbers, Snapshots.LongestRows(definition.Graph.Nodes, definition.Dimension));
         return Math.Max(Math.Max((int)numbers, definition.Dimension + TreeMean.Head), method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

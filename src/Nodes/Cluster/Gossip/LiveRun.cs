@@ -33,7 +33,7 @@ public sealed record LiveRun
     /// <summary>Whether exchanges take no time from gradients. Else a unit of time lasts a gradient and the exchanges of the busiest node.</summary>
     public bool Overlap { get; init; } = true;
 
-    /// <summary>Whether the method has momentum across edges, and so needs longer units where nodes have many busy links.</summary>
+    /// <summary>Whether the method has momentum across edges, and so must wait for a gradient that is late.</summary>
     public bool IsAccelerated { get; init; } = true;
 
     /// <summary>Whether steps are weighted so that slow nodes count as much as fast ones, and learners end together.</summary>
@@ -42,8 +42,8 @@ public sealed record LiveRun
     /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
     internal bool NewcomersAdopt { get; init; }
 
-    /// <inheritdoc cref="LiveOptions.IsExclusive"/>
-    internal bool IsExclusive { get; init; }
+    /// <inheritdoc cref="Cluster.Pacing.GraphPacer.Serves"/>
+    internal bool Serves { get; init; }
 
     /// <summary>d.</summary>
     public required int Dimension { get; init; }

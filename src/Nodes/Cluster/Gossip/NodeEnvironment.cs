@@ -1,21 +1,31 @@
 using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Objectives;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>What surrounds a node's actor in its process.</summary>
 /// <param name="Objective">The node's objective.</param>
-/// <param name="Clock">The process's clock.</param>
-/// <param name="Arrivals">Counts the messages that wait for the node.</param>
-/// <param name="Speed">1, or less for a node that is to be slower than its machine.</param>
-/// <param name="Incarnation">The node's present incarnation.</param>
-/// <param name="Digest">SHA-256 of the experiment.</param>
-/// <param name="Checkpoints">Has checkpoints written, or null.</param>
-/// <param name="Units">Learns how long things take.</param>
-/// <param name="ExpectedSeconds">How long a gradient is taken to last until one has been timed.</param>
-internal sealed record NodeEnvironment(IObjective Objective, MethodClock Clock, Inbox Arrivals, double Speed, uint Incarnation, ReadOnlyMemory<byte> Digest,
-    CheckpointWriter? Checkpoints, TimeScaleController Units, double ExpectedSeconds)
+/// <param name="Pacer">Learns how long things take, and has the process's clock.</param>
+/// <param name="SetAlarm">Has the node woken at some seconds of the wall clock.</param>
+internal sealed record NodeEnvironment(IObjective Objective, GraphPacer Pacer, Action<double> SetAlarm)
 {
+    /// <summary>Counts the messages that wait for the node.</summary>
+    public Inbox Arrivals { get; } = new(1024);
+
+    /// <summary>1, or less for a node that is to be slower than its machine.</summary>
+    public double Speed { get; init; } = 1;
+
+    /// <summary>How long a gradient is taken to last until one has been timed.</summary>
+    public double ExpectedSeconds { get; init; }
+
+    /// <summary>The span of each gradient, by its number, in the place of measured spans. Delays then change no bit of the run.</summary>
+    public Func<long, double>? FixedSpans { get; init; }
+
+    /// <summary>What writes the checkpoints, with the node's incarnation and the SHA-256 of the experiment; null where none are kept.</summary>
+    public (CheckpointWriter Writer, uint Incarnation, ReadOnlyMemory<byte> Digest)? Checkpoints { get; init; }
+
     /// <inheritdoc cref="LiveRun.CorrectsSpeed"/>
     public bool CorrectsSpeed { get; init; }
 
@@ -24,4 +34,10 @@ internal sealed record NodeEnvironment(IObjective Objective, MethodClock Clock, 
 
     /// <summary>Watches the node's rows where nobody measures the run; else null.</summary>
     public RowWatch? Watch { get; init; }
+
+    /// <summary>Takes the node's estimates at the times of measurements; null where nobody fetches them.</summary>
+    public Snapshots? Snapshots { get; init; }
+
+    /// <inheritdoc cref="HostOptions.Log"/>
+    public Action<string>? Log { get; init; }
 }

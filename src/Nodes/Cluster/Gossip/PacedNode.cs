@@ -1,234 +1,205 @@
 using Gossip.Core;
-using Gossip.Methods;
-using Gossip.Methods.Federated;
-using Gossip.Methods.Federated.Optimizers;
-using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Cluster.Node;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// The behaviour of a node that gossips. It drives the <see cref="LiveNode"/> by the clock of its process, hands out one gradient at a
-/// time, and tells the process how long things take.
+/// The behaviour of a node that gossips. After each message, it takes the events of its <see cref="LiveNode"/> in their order, until it must
+/// wait: for a neighbour, for its gradient, or for a limit of its speed. It never blocks, so it reports and saves while it waits.
 /// </summary>
-internal sealed class PacedNode : NodeBehaviour
+/// <param name="node">The node.</param>
+/// <param name="around">What its process gives it.</param>
+/// <param name="compute">Takes its gradients. Each is answered by a <see cref="WorkDone"/>.</param>
+internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Work> compute) : NodeBehaviour(around.Arrivals)
 {
-    /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
-    private const int MostGathered = 32;
+    /// <summary>Under a limit of speed, a node that has waited may catch up by so many units, and by the seconds that an alarm may be late.</summary>
+    private const double CatchUpUnits = 2;
+    private const double CatchUpSeconds = 2e-3;
 
-    private readonly LiveNode _node;
-    private readonly NodeEnvironment _around;
-    private readonly Action<Work> _compute;
-    private readonly DeviceSteps? _device;
-    private readonly LinkWatch _links;
-    private readonly LinkProbes _probes;
-    private readonly SpeedCorrection? _correction;
-    private readonly double[] _x;
-    private readonly double[] _gradient;
-    private readonly BusyShare _busy = new();
+    private readonly MethodClock _clock = around.Pacer.Clock;
+    private readonly LiveGradients _gradients = new(node, around, compute);
+    private readonly LinkProbes _probes = new(node);
+    private readonly WaitChain _waits = new(node);
+    private ulong _era;
+    private double _nextSnapshot;
 
-    /// <summary>The seconds from the point of a gradient to its result, with the wait for a thread.</summary>
-    private readonly TrimmedMean _age = new();
-
-    /// <summary>The seconds of a check in the mailbox.</summary>
-    private readonly TrimmedMean _lag = new();
-
-    /// <summary>The method's time and the wall's seconds when the present message was taken.</summary>
-    private (double Time, double Now) _at;
-
-    private (double At, int Steps, EraStart? Asker, bool IsIdle)? _computing;
-    private long _exchangesBefore;
-    private int _waiting;
-    private double _gradientSeconds;
-    private double _skipped;
-
-    /// <summary>A node whose gradients <paramref name="compute"/> takes. Each is answered by a <see cref="WorkDone"/>.</summary>
-    public PacedNode(LiveNode node, NodeEnvironment around, Action<Work> compute)
-        : base(around.Arrivals)
-    {
-        (_node, _around, _compute) = (node, around, compute);
-        (_links, _probes) = (new(node, around.Units.Delays), new(node));
-        _device = node.Term is null ? DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
-        _correction = around.CorrectsSpeed ? new(node.Memory) : null;
-        _x = new double[Padding.Of(node.Dimension)];
-        _gradient = new double[_x.Length];
-        _skipped = around.Clock.Read().Skipped;
-    }
-
-    private Slowest? Slowest => _around.Units.Paces.All.Slowest;
+    // Seconds of the wall clock: of the present message, at which the limit of speed allowed the node's time, and of its next alarm.
+    private double _now;
+    private double _allowedAt;
+    private double _alarmAt;
 
     /// <summary>What an objective remembers is whole only between two gradients.</summary>
-    protected override bool IsInFlux => _computing is not null && _around.Objective is IStatefulObjective;
+    protected override bool IsInFlux => _gradients.IsComputing && around.Objective is IStatefulObjective;
+
+    private bool IsAtRest => around.Watch?.IsAtRest == true;
+
+    private WaitKind OwnWait =>
+        !_clock.IsRunning ? WaitKind.Pause
+        : _gradients.IsComputing && (node.IsStarting ? !node.AskedPoint.IsEmpty : _gradients.Due <= node.Time) ? WaitKind.Gradient
+        : WaitKind.None;
 
     public override void Receive(object message)
     {
-        (double time, double now) = _at = (FollowClock(), _around.Clock.Wall.Seconds());
+        _now = _clock.Wall.Seconds();
         base.Receive(message);
-        if (_computing is not null || _waiting == 0 || !_node.WantsGradient)
-            return;
-        if (_device is null)
-            Compute(time, now);
-        else if (_node.Exchanges != _exchangesBefore || _waiting == MostGathered)
-            Step(_device, time, now);
+        while (_clock.IsRunning && TakeEvent()) { }
     }
 
     protected override void Hear(Arrival arrival)
     {
         if (arrival.Header.Kind is EdgeMessageKind.Probe or EdgeMessageKind.Echo)
-            _probes.Receive(arrival.Header, arrival.Vector, _at.Now);
+            _probes.Receive(arrival.Header, arrival.Vector, _now);
+        else if (arrival.Header.Kind == EdgeMessageKind.Waiting)
+            _waits.Hear(arrival.Header, _now);
         else
-            _node.Receive(arrival.Header, arrival.Vector, _at.Time, _at.Now);
+            node.Receive(arrival, _now);
     }
 
     protected override void Handle(object message)
     {
-        switch (message)
-        {
-            case EdgeTick tick:
-                _node.Tick(tick.Peer, _at.Time, _at.Now);
-                break;
-            case GradientTick when _node.WantsGradient:
-                _correction?.Count();
-                int room = _device is not null ? MostGathered : UnitRule.MostWaitingTicks + (_computing is null ? 1 : 0);
-                _waiting = Math.Min(room, _waiting + (_correction?.Due(_at.Time, _waiting, Slowest) ?? 1));
-                break;
-            case SwitchTo to:
-                _node.Switch(to.Epoch, _at.Time);
-                break;
-        }
+        if (message is SwitchTo to)
+            node.Switch(to.Epoch);
+        else if (message is ContinueAt at)
+            node.ContinueAt(at.Time);
     }
 
-    /// <summary>Returns the method's time, after telling the node of a jump of the clock.</summary>
-    private double FollowClock()
-    {
-        (double time, double skipped) = _around.Clock.Read();
-        if (skipped > _skipped)
-        {
-            _node.Skip(time, skipped - _skipped);
-            _skipped = skipped;
-        }
-        return time;
-    }
+    protected override void Finish(WorkDone done) => _gradients.Finish(done, _now);
 
-    private void Compute(double time, double now)
-    {
-        long draw = _node.Gradients;
-        _computing = (now, 1, _node.BeginGradient(time, _x), IsIdle: _node.Memory?.RoundsLeft == 0);
-        _waiting--;
-        Begin(() => _around.Objective.Gradient(_x, draw, _gradient));
-    }
-
-    private void Begin(Action gradient) => _compute(new(WorkKind.Gradient, _node.Id, gradient) { Speed = _around.Speed });
-
-    /// <summary>Takes the gathered ticks as steps on the device, with one upload and one download.</summary>
-    private void Step(DeviceSteps device, double time, double now)
-    {
-        double rate = DeviceSteps.RateOf(_node.Epoch.Kernel.Method, time);
-        StepPlan plan = new(new Sgd(), _node.Gradients, [.. Enumerable.Repeat(rate, _waiting)]);
-        (_computing, _waiting, _exchangesBefore) = ((now, _waiting, null, false), 0, _node.Exchanges);
-        _node.Estimate(time, _x);
-        Begin(() =>
-        {
-            // The sum of the steps' gradients is the way that the model has gone, over the step size.
-            _x.CopyTo(_gradient, 0);
-            device.Take(plan, _gradient);
-            Vectors.SubtractFrom(_x, _gradient);
-            Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
-        });
-    }
-
-    protected override void Finish(WorkDone done)
-    {
-        (double time, double now) = _at;
-        (double begunAt, int steps, EraStart? asker, bool isIdle) = _computing!.Value;
-        // A learner that has played all its rounds only keeps its point in the domain, which says nothing of its speed.
-        if (!isIdle)
-        {
-            if (_gradientSeconds == 0)
-                _gradientSeconds = _around.ExpectedSeconds;
-            _gradientSeconds += (done.Seconds / steps - _gradientSeconds) / (_node.Gradients < 8 ? 2 : 8);
-            _age.Add((now - begunAt) / steps);
-        }
-        _busy.Add(done.Seconds, now);
-        _node.Epoch.Pooling.Correct(_x, _gradient, steps);
-        double weight = isIdle ? 1 : _correction?.Weigh(steps, Slowest) ?? 1;
-        _node.ApplyGradient(time, _gradient.AsSpan(0, _node.Dimension), steps, asker, weight);
-        _computing = null;
-    }
-
-    /// <summary>Repeats what has had no answer, and tells the process what the node needs.</summary>
+    /// <summary>Asks again for what has not come, and tells the process how the node fares.</summary>
     protected override void Check(double lag)
     {
-        (double time, double now) = _at;
-        _lag.Add(lag);
-        _node.Unit = _around.Units.Asked;
-        _around.Watch?.Follow(_node);
-        bool isMember = _node.Epoch.Has(_node.Id);
-        double age = _age.Value > 0 ? _age.Value : _around.ExpectedSeconds;
-        NodeFigures figures = new(isMember ? age : 0, _links.Look(_around.Clock, time, now))
-        {
-            Lag = _lag.Value,
-            IsAtRest = _around.Watch?.IsAtRest == true,
-            Pace = isMember ? _correction?.Own(time, age / _around.Clock.Unit, Slowest) : null,
-            IsUnderweighted = _correction?.IsUnderweighted == true,
-        };
-        _around.Units.Learn(_node.Id, figures);
-        _node.Resend(time, now);
-        if (_around.Clock.IsRunning)
-            _probes.Look(time, now);
+        node.AskAgain(_now);
+        if (_clock.IsRunning)
+            _probes.SendDue(_now);
+        around.Pacer.Learn(node.Id, node.IsMember ? TakeFigures() : new(0));
     }
 
     protected override void Write(double[]? mean)
     {
-        _around.Watch?.Look(_node);
-        // a start that was saved would count as a model in the next life
-        if (_node.IsNewcomer || _around.Watch?.HasDiverged == true)
+        around.Watch?.Look(node);
+        // A start that was saved would count as a model in the next life.
+        if (node.IsNewcomer || around.Watch?.HasDiverged == true || around.Checkpoints is not var (writer, incarnation, digest))
             return;
-        _around.Checkpoints!.Write(
-            _node.Id,
-            (_around.Incarnation, _node.Gradients, _node.Exchanges, _node.Era, mean),
-            State,
-            _around.Digest
-        );
+        writer.Write(node.Id, (incarnation, node.Gradients, node.Exchanges, node.Era, mean), State, digest);
 
         NodeCheckpoint State()
         {
-            NodeCheckpoint state = NodeCheckpoint.Of(_node, _around.Objective, _around.Incarnation);
+            NodeCheckpoint state = NodeCheckpoint.Of(node, around.Objective, incarnation);
             mean?.CopyTo(state.X, 0);
             return state;
         }
     }
 
-    protected override NodesReport Report(Detail detail) => new([ReportAt(_at.Time, _at.Now, detail)]);
-
-    private NodeReport ReportAt(double time, double now, Detail detail)
+    protected override NodesReport Report(Detail detail)
     {
-        double[] rows = detail == Detail.AllRows ? _node.Rows() : LongVectors.New(detail == Detail.Counts ? 0 : _node.Dimension);
-        if (detail == Detail.Estimates)
-            _node.Estimate(_node.Time, rows);
-        EdgeReport[] edges = [.. _node.Links.Where(link => link.Initiates).Select(Edge)];
-        double[] state = detail == Detail.Counts ? rows : _around.Objective.Beside(rows);
-        return new(_node.Id, time, _node.Gradients, _node.Exchanges, _gradientSeconds, _node.TotalResends, edges, state)
+        double[] state = detail switch
         {
-            Staleness = Math.Max(0, time - _node.Time),
-            EarlierGradients = _node.EarlierGradients,
-            Busy = _busy.At(now),
+            Detail.AllRows => around.Objective.Beside(node.Rows.ToArray()),
+            Detail.Estimates => around.Objective.Beside(LongVectors.Copy(node.Rows.EstimateAt(node.Rows.Time))),
+            _ => [],
+        };
+        EdgeReport[] edges = [.. node.Links.Where(link => link.Initiates).Select(ReportOf)];
+        NodeReport report = new(node.Id, node.Time, node.Gradients, node.Exchanges, _gradients.Seconds, node.TotalResends, edges, state)
+        {
+            Staleness = node.Time - node.Rows.Time,
+            EarlierGradients = node.EarlierGradients,
+            Busy = _gradients.Busy.At(_now),
+        };
+        return new([report]);
+    }
+
+    /// <summary>Goes on to the node's next event; false where it must wait.</summary>
+    private bool TakeEvent()
+    {
+        _gradients.ApplyIfDue();
+        _gradients.BeginNext(_now);
+        if (!node.IsTicking || node.Awaited is not null)
+            return false;
+        if (_era != node.Era)
+            EnterEra();
+        if (_gradients.Due <= node.Time)
+            return TryExtendSpan();
+
+        double next = Math.Min(Math.Min(_gradients.Due, _nextSnapshot), node.NextTick.Time);
+        if (!TryMoveTo(next))
+            return false;
+        if (next == _nextSnapshot)
+            TakeSnapshot();
+        else if (next < _gradients.Due && node.TakeTick(_now))
+            _gradients.AddTick();
+        return true;
+    }
+
+    private void EnterEra()
+    {
+        (_era, _allowedAt) = (node.Era, _now);
+        _nextSnapshot = around.Snapshots?.After(node.Time) ?? double.PositiveInfinity;
+        around.Watch?.Follow(node);
+        around.Log?.Invoke(FormattableString.Invariant($"node {node.Id}: era {_era} begins at time {node.EraTime:0.###}"));
+    }
+
+    private bool TryExtendSpan()
+    {
+        if (_now >= _gradients.LateAt)
+            _gradients.Extend(_now);
+        if (_gradients.Due > node.Time)
+            return true;
+        WakeAt(_gradients.LateAt);
+        return false;
+    }
+
+    /// <summary>Lets the node's time pass towards an event, as far as the end of the run and the limits of speed allow.</summary>
+    private bool TryMoveTo(double next)
+    {
+        double unit = Math.Max(IsAtRest ? GraphPacer.AtRest : _gradients.SpeedLimit, around.Pacer.SpeedLimit);
+        double goal = Math.Clamp(_clock.Limit, node.Time, next);
+        double allowedAt = Math.Max(_allowedAt, _now - CatchUpUnits * unit - CatchUpSeconds) + (goal - node.Time) * unit;
+        _allowedAt = Math.Min(allowedAt, _now);
+        if (allowedAt > _now)
+        {
+            node.MoveTo(Math.Max(node.Time, goal - (allowedAt - _now) / unit));
+            WakeAt(allowedAt);
+            return false;
+        }
+        node.MoveTo(goal);
+        return goal == next;
+    }
+
+    private void WakeAt(double seconds)
+    {
+        // An earlier alarm wakes the node anyway.
+        if (double.IsFinite(seconds) && (_alarmAt <= _now || seconds < _alarmAt - 1e-6))
+            around.SetAlarm(_alarmAt = seconds);
+    }
+
+    private void TakeSnapshot()
+    {
+        // Like a simulation, it measures the rows of the last event, which lie in the node's set.
+        NodeSnapshot own = new(node.Gradients, node.Exchanges, [.. node.Rows.EstimateAt(node.Rows.Time)]);
+        around.Snapshots!.Add(node.Time, node.Epoch.Id, node.Id, own);
+        _nextSnapshot = around.Snapshots.After(node.Time);
+    }
+
+    private NodeFigures TakeFigures()
+    {
+        TimedLink[] links = [.. node.Links.Where(link => link.IsTimed).Select(link => new TimedLink(link.Peer, node.Rate(link), link.Typical))];
+        return _gradients.TakeFigures() with
+        {
+            Links = links,
+            Wait = _waits.PassOn(OwnWait, _now),
+            IsAtRest = IsAtRest,
         };
     }
 
-    private EdgeReport Edge(Link link)
-    {
-        long finished = link.Sequence - (link.IsInFlight ? 1 : 0);
-        return new(link.Peer, _node.Rate(link), finished, finished > 0 || link.IsTimed ? link.Typical : 0, link.Backlog)
+    private EdgeReport ReportOf(Link link) =>
+        new(link.Peer, node.Rate(link), link.Sequence, link.Sequence > 0 || link.IsTimed ? link.Typical : 0, link.IsInFlight ? 1 : 0)
         {
-            Deadline = link.RoundTrip.Deadline,
+            Deadline = link.Deadline,
             Ping = _probes.RoundTripOf(link) is > 0 and var ping ? ping : 0,
-            BitsPerSecond = _probes.BandwidthOf(link) is > 0 and var numbers ? numbers * (_around.Float32 ? 32 : 64) : 0,
-            Disagreement = finished > 0 ? link.SizeOfW(_node.Dimension) : double.NaN,
+            BitsPerSecond = _probes.BandwidthOf(link) is > 0 and var numbers ? numbers * (around.Float32 ? 32 : 64) : 0,
+            Disagreement = link.Sequence > 0 ? link.Disagreement : double.NaN,
         };
-    }
 }

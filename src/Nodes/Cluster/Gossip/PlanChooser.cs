@@ -1,4 +1,5 @@
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Timing;
 using Gossip.Topology;
 using static System.FormattableString;
 
@@ -6,13 +7,13 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>
 /// Chooses rates for measured links by the time of the run. All plans have the same χ₁χ₂, so they need about equally many units, and the
-/// plan with the shortest unit wins. That unit is predicted by the code that sets it. The slowest link in use counts most there, which no
-/// sum of costs expresses. So the candidates leave out the links beyond some limit, and the SDP rates the others.
+/// plan with the shortest unit wins. <see cref="OrderedTiming"/> predicts that unit. A slow exchange also holds up the events behind it,
+/// which no sum of costs expresses. So the candidates leave out the links beyond some limit, and the SDP rates the others.
 /// It owns no thread and no clock.
 /// </summary>
 /// <param name="planner">Rates the candidates.</param>
-/// <param name="units">Knows the rule of the unit, and the gradients of all nodes.</param>
-internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units)
+/// <param name="pacer">Knows the gradients of all nodes.</param>
+internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
 {
     /// <summary>A plan must be so many times as fast as the one in force. Two measurements of one link may be a letter apart.</summary>
     private const double ClearGain = 1.25;
@@ -26,7 +27,7 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
     private const double Later = 5;
 
     /// <summary>The first plan holds at once if it gains so much. Less may come from a process that is still compiling.</summary>
-    private const double GainAtOnce = 4;
+    private const double GainAtOnce = 2;
 
     /// <summary>Up to so many seconds, the times of links differ by how soon a busy machine wakes a thread.</summary>
     private const double Jitter = 0.02;
@@ -54,8 +55,8 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
         if (!levels.Any(CostTable.IsKnown) || (isFirst && !levels.All(CostTable.IsKnown) && now < _firstLook + Patience))
             return null;
         _hasChosen = true;
-        Situation links = new(planner, units, epoch, order, new(inForce.Version + 1, levels));
-        Candidate present = new(inForce, epoch.Rated, epoch.Chi1, planner.Admitted(epoch.Rated.Graph, inForce).Length);
+        Situation links = new(planner, pacer, epoch, order, new(inForce.Version + 1, levels));
+        Candidate present = new(inForce, epoch.Rated, planner.Admitted(epoch.Rated.Graph, inForce).Length);
         double before = links.UnitOf(present);
         if (_proposal is { } earlier && (epoch.Id != _searched.Epoch || !IsBetter(earlier.Plan)))
             (_proposal, _searched) = (null, (0, "", 0));
@@ -118,8 +119,8 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
         || Math.Max(least, _searched.Least) > LargeGain * Math.Min(least, _searched.Least)
         || !CostTable.AreNear(levels, _searched.Levels, CostTable.Level(least / 8));
 
-    /// <summary>A table with its rates, their χ₁, and the number of edges that it admits.</summary>
-    private sealed record Candidate(CostTable Table, RatedGraph Rated, double Chi1, int Edges)
+    /// <summary>A table with its rates, and the number of edges that it admits.</summary>
+    private sealed record Candidate(CostTable Table, RatedGraph Rated, int Edges)
     {
         public bool IsPlainerThan(Candidate other) =>
             Edges > other.Edges || (Edges == other.Edges && other.Table.IsWeighted && !Table.IsWeighted);
@@ -129,48 +130,51 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
     private sealed class Situation
     {
         private readonly ViewPlanner _planner;
-        private readonly TimeScaleController _units;
+        private readonly GraphPacer _pacer;
         private readonly MembershipView _epoch;
         private readonly RateOrder _order;
         private readonly CostTable _table;
         private readonly char[] _levels;
         private readonly char _bottleneck;
-        private readonly double _withoutLinks;
 
-        public Situation(ViewPlanner planner, TimeScaleController units, MembershipView epoch, RateOrder order, CostTable table)
+        public Situation(ViewPlanner planner, GraphPacer pacer, MembershipView epoch, RateOrder order, CostTable table)
         {
-            (_planner, _units, _epoch, _order) = (planner, units, epoch, order);
+            (_planner, _pacer, _epoch, _order) = (planner, pacer, epoch, order);
             _bottleneck = ViewPlanner.Bottleneck(Graph, planner.LevelsOf(Graph, table));
             _table = table with { Levels = string.Concat(table.Levels.Select(WithoutJitter)) };
             _levels = planner.LevelsOf(Graph, _table);
-            _withoutLinks = units.NeedWithoutLinks();
+            Least = pacer.UnitWithoutLinks;
         }
 
         /// <summary>The unit that no plan can beat, in seconds.</summary>
-        public double Least => LeastWith(_bottleneck);
+        public double Least { get; }
 
         private Graph Graph => _epoch.Rated.Graph;
 
         /// <summary>The predicted seconds of a unit.</summary>
-        public double UnitOf(Candidate plan) => Math.Max(_withoutLinks, _epoch.Members.Max(node => NeedOf(node, plan)));
+        public double UnitOf(Candidate plan)
+        {
+            double inOrder = OrderedTiming.UnitOf(plan.Rated, [.. _levels.Select(level => CostTable.Seconds(level) / 2)], Least);
+            return Math.Max(inOrder, _epoch.Members.Max(node => NeedOf(node, plan)));
+        }
 
         /// <summary>The fastest of some plans. Of equally fast ones, it is the first that was tried.</summary>
         public Candidate Best()
         {
-            // The first limit admits all links that cost nothing beside the slowest that is needed.
-            char needed = (char)Math.Min(CostTable.Highest, _bottleneck + 1);
-            char free = _levels.Where(level => LeastWith(level) <= LeastWith(needed)).Max();
+            // The first limit admits all links that cost nothing beside the gradients, or beside the slowest link that is needed.
+            int needed = _bottleneck + 1;
+            int free = Math.Max(needed, CostTable.Level(Math.Max(Jitter, Least / 2)));
             int[] limits = [free, needed, free + CostTable.Doubling, free + 2 * CostTable.Doubling, CostTable.Highest];
             (Candidate? best, double shortest) = (null, double.PositiveInfinity);
             foreach (char limit in limits.Select(limit => _levels.Where(level => level <= limit).Max()).Distinct())
             {
                 foreach (bool isWeighted in (bool[])[false, true])
                 {
-                    if (Equal * LeastWith(limit) >= shortest)
-                        continue;
                     Candidate plan = Plan(limit, isWeighted);
                     if (UnitOf(plan) is var unit && Equal * unit < shortest)
                         (best, shortest) = (plan, unit);
+                    if (shortest <= Equal * Least)
+                        return best!;
                 }
             }
             return best!;
@@ -183,22 +187,16 @@ internal sealed class PlanChooser(ViewPlanner planner, TimeScaleController units
         private Candidate Plan(char limit, bool isWeighted)
         {
             CostTable table = _table with { Limit = limit, IsWeighted = isWeighted };
-            (RatedGraph rated, Spectrum spectrum) = _planner.Rate(Graph, _epoch.Members, table, _order);
-            return new(table, rated, spectrum.Chi1, _planner.Admitted(Graph, table).Length);
+            RatedGraph rated = _planner.Rate(Graph, _epoch.Members, table, _order).Rated;
+            return new(table, rated, _planner.Admitted(Graph, table).Length);
         }
-
-        /// <summary>The least unit of any plan that uses a link with this letter.</summary>
-        private double LeastWith(char level) =>
-            Math.Max(_withoutLinks, _units.Overlap ? LinkWatch.OfLink(CostTable.Seconds(level), 0, _units.Delays) : 0);
 
         private double NeedOf(int node, Candidate plan)
         {
-            List<LinkUse> links = [];
-            foreach (Neighbour other in Graph.NeighboursOf(node))
-                links.Add(new(other.Node, plan.Rated.Rates[other.Edge], CostTable.Seconds(_levels[other.Edge]), node < other.Node));
-            links.RemoveAll(link => link.Rate < LinkWatch.Negligible);
-            double gradient = _units.Paces.All.Gradients.GetValueOrDefault(node);
-            return _units.NeedOf(new(gradient, LinkWatch.FiguresOf(links, plan.Chi1, _units.Delays)));
+            TimedLink[] links = [.. Graph.NeighboursOf(node).ToArray().Select(LinkTo)];
+            return _pacer.NeedOf(new(_pacer.Paces.All.Gradients.GetValueOrDefault(node)) { Links = links });
+
+            TimedLink LinkTo(Neighbour other) => new(other.Node, plan.Rated.Rates[other.Edge], CostTable.Seconds(_levels[other.Edge]));
         }
     }
 }

@@ -32,6 +32,9 @@ internal sealed class ViewPlanner
     /// <inheritdoc cref="LiveRun.PooledMethod"/>
     public Func<Pooling, double, double, LinearMethod>? PooledMethod { get; init; }
 
+    /// <inheritdoc cref="MembershipView.Seed"/>
+    public ulong Seed { get; init; }
+
     /// <summary>Number of nodes n of the whole graph.</summary>
     public int Nodes => _graph.Nodes;
 
@@ -48,10 +51,10 @@ internal sealed class ViewPlanner
         Graph whole = SurvivingSubgraph.Of(order.LinksOn(_graph), i => incarnations[i] != 0);
         Pooling pooling = PoolingOf(members);
         Func<double, double, LinearMethod> method = pooling == Pooling.None ? _method : (chi1, chi2) => PooledMethod!(pooling, chi1, chi2);
-        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling };
+        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling, Seed = Seed };
 
         (RatedGraph rated, Spectrum spectrum) = Rate(whole, members, table, order);
-        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, CostVersion = table.Version, Pooling = pooling };
+        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, CostVersion = table.Version, Pooling = pooling, Seed = Seed };
     }
 
     /// <summary>Whether measured costs count under an order. Given rates and links stay as they are given.</summary>

@@ -78,6 +78,11 @@ internal static class ClusterConfig
           throughput = 5
           thread-count = 2
         }
+        nodes {
+          executor = "{{Threads}}"
+          throughput = 30
+          thread-count = 1
+        }
         gradients {
           executor = "{{Threads}}"
           throughput = 1

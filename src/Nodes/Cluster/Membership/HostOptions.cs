@@ -102,7 +102,7 @@ public sealed record HostOptions
     /// <summary>What may help if the run diverges, as the end of a sentence.</summary>
     internal string DivergenceAdvice { get; init; } = "";
 
-    /// <summary>The clock of the Poisson ticks, the checkpoints and the waits of a host of nodes.</summary>
+    /// <summary>The clock of the limits of speed, the checkpoints and the waits of a host of nodes.</summary>
     internal TimeProvider Wall { get; init; } = TimeProvider.System;
 
     /// <summary>Told every gradient of this process's nodes, and every exchange that they accept; by several threads. Null records nothing.</summary>
@@ -122,6 +122,12 @@ public sealed record HostOptions
 
     /// <summary>Told the notices of a kind, instead of <see cref="Notice"/>; null passes them on to that.</summary>
     internal Action<NoticeKind, string>? NoticeOfKind { get; init; }
+
+    /// <summary>Told the changes of members, eras, terms, rates and spans, for whoever follows the protocol; null tells nobody.</summary>
+    internal Action<string>? Log { get; init; }
+
+    /// <summary>The first time after a given one at which nodes keep their estimates for a launcher; null keeps none.</summary>
+    internal Func<double, double>? SnapshotAfter { get; init; }
 
     /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
     internal TransportOptions Visitor(string identity) =>

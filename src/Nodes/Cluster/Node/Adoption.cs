@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Cluster.Node;
 /// <param name="firstPatience">Seconds after which the first question is repeated. The pause doubles, since an answer may be long.</param>
 internal sealed class Adoption(double firstPatience)
 {
-    /// <summary>Seconds after which a node keeps its start. Processes of earlier releases never answer.</summary>
+    /// <summary>Seconds after which a node keeps its start.</summary>
     private const double Longest = 60;
 
     private const int MostDoublings = 4;

@@ -21,8 +21,9 @@ internal enum EstimateSource
 }
 
 /// <summary>
-/// How the members of an era find the rows that a method with dual rows starts from (docs/adr/0012-eras.md). They agree on a point: the
-/// mean of their estimates. Each takes a gradient there, and one sum tells each how far its gradient deviates from the mean gradient.
+/// How the members start an era (docs/adr/0012-eras.md). They agree on its logical time: the latest that one of them has reached.
+/// For a method with dual rows, they also agree on a point: the mean of their estimates.
+/// Each takes a gradient there, and one sum tells each how far its gradient deviates from the mean gradient.
 /// <para>
 /// If the same members have run together before, the mean of their estimates at that time is a second point; or else that of the
 /// checkpoints which members bring. The others may have moved far from it meanwhile, towards their own optimum. The members start from it
@@ -47,22 +48,29 @@ internal sealed class EraStart
     /// <summary>A node's part. Nothing is sent before <see cref="Begin"/>.</summary>
     /// <param name="node">The node.</param>
     /// <param name="epoch">The members, and the graph between them.</param>
-    /// <param name="header">The header of the node's messages in this era.</param>
+    /// <param name="header">The header of the node's messages in this era, with the time that it has reached.</param>
     /// <param name="post">Takes the messages.</param>
-    /// <param name="options">How soon messages are repeated.</param>
+    /// <param name="firstRoundTrip">The seconds that a round trip is taken to last.</param>
     /// <param name="term">The node's penalty or set; null for none.</param>
-    public EraStart(int node, MembershipView epoch, EdgeHeader header, IMessageSender post, LiveOptions options, IProximal? term)
+    public EraStart(int node, MembershipView epoch, EdgeHeader header, IMessageSender post, double firstRoundTrip, IProximal? term)
     {
         int place = epoch.Members.IndexOf(node);
         int? parent = place == MemberTree.Root ? null : epoch.Members[epoch.Tree.ParentOf(place)];
         int[] children = [.. epoch.Tree.ChildrenOf(place).Select(child => epoch.Members[child])];
         _means = [.. Enumerable.Range(0, Vote + 1).Select(number => new TreeMean(parent, children, SenderOf(number), post))];
-        _patience = new(options.FirstRoundTrip, options.LeastDeadline);
+        _patience = new(firstRoundTrip, Link.LeastDeadline);
+        Time = header.Time;
         (_term, _γ) = (term, -epoch.Kernel.Method.GradientGain[0]);
 
         Action<EdgeMessageKind, int, double[]> SenderOf(int number) =>
-            (kind, to, message) => post.Send(header with { Kind = kind, To = to, Sequence = number }, message);
+            (kind, to, message) => post.Send(header with { Kind = kind, To = to, Sequence = number, Time = Time }, message);
     }
+
+    /// <summary>The latest time that the node has heard of. Every message carries it, so it is the same at all nodes once a mean is known.</summary>
+    public double Time { get; private set; }
+
+    /// <summary>A node whose message is missing; null for none.</summary>
+    public int? Awaited => _means.Select(mean => mean.Awaited).FirstOrDefault(node => node is not null);
 
     /// <summary>The mean of the members' estimates; empty until it is known, and where nobody has learned.</summary>
     public ReadOnlySpan<double> PresentMean => _means[Present].IsKnown ? _means[Present].Mean : [];
@@ -87,6 +95,7 @@ internal sealed class EraStart
         _means[Earlier].Give(earlier, (int)ofEarlier);
         // The question also tells a child of this era.
         _means[Present].AskChildren();
+        _means[Earlier].AskChildren();
     }
 
     /// <summary>Gives the node's gradient at <see cref="NextPoint"/>.</summary>
@@ -99,8 +108,9 @@ internal sealed class EraStart
     /// <summary>Takes a subtotal or a total of this era.</summary>
     public void Receive(in EdgeHeader header, ReadOnlySpan<double> message)
     {
-        if (header.Sequence is < 0 or > Vote)
+        if (header.Sequence is < 0 or > Vote || !double.IsFinite(header.Time))
             return;
+        Time = Math.Max(Time, header.Time);
         _means[header.Sequence].Receive(header.Kind, header.From, message);
         CastVote();
     }

@@ -1,119 +1,191 @@
 using Gossip.Core;
-using Gossip.Methods.Messages;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Wire;
+using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>
-/// One node's end of an edge: where the exchanges stand. The lower-numbered node initiates.
+/// One node's end of an edge in real time: it carries the messages of the exchanges, and times them. Times are seconds of the wall clock.
+/// <para>
+/// An end's lead is the time from sending its message to the arrival of the other's. It is negative at an end that comes late. The two leads
+/// of an exchange add up to the round trip, whoever came first. So each message carries its sender's lead in the exchange before.
+/// </para>
 /// </summary>
-internal sealed unsafe class Link : IDisposable
+/// <param name="node">The node at this end.</param>
+/// <param name="peer">The node at the other end.</param>
+/// <param name="messageLength">The doubles of a message.</param>
+/// <param name="post">Takes the messages.</param>
+/// <param name="firstRoundTrip">What a round trip is taken to last until one is measured.</param>
+internal sealed class Link(int node, int peer, int messageLength, IMessageSender post, double firstRoundTrip) : ExchangeChannel, IDisposable
 {
-    private readonly AlignedBuffer _memory;
+    /// <summary>Nothing is asked for or repeated sooner than this.</summary>
+    public const double LeastDeadline = 0.02;
+
+    /// <summary>A question is small, while a loss that nobody notices holds all nodes up.</summary>
+    private const double LongestPause = 0.5;
+
     private readonly TrimmedMean _durations = new();
-    private double _last, _before;
+    private RoundTrip _roundTrip = new(firstRoundTrip, LeastDeadline);
+    private (double Last, double Before) _timings;
+    private EdgeHeader _header;
 
-    public Link(int node, int peer, int dimension, double firstRoundTrip, double leastDeadline, Compression? compression = null)
-    {
-        (Node, Peer) = (node, peer);
-        _memory = new AlignedBuffer(Padding.Of(dimension));
-        W = _memory.Pointer;
-        RoundTrip = new(firstRoundTrip, leastDeadline);
-        Coded = compression is null ? null : new(compression, (long)Math.Min(node, peer) << 32 | (uint)Math.Max(node, peer), dimension);
-        MessageLength = Coded?.Sent.Length ?? dimension;
-    }
+    /// <summary>The own message of the last exchange, which the peer may lack, and that of the exchange under way.</summary>
+    private AlignedBuffer _kept = new(Padding.Of(messageLength));
+    private AlignedBuffer? _open;
+    private (double Kept, double Open) _postedAt;
 
-    public int Node { get; }
+    /// <summary>The peer's message after the next, if it has overtaken that one, and when it came.</summary>
+    private (Arrival Message, double At)? _ahead;
+    private double _arrivedAt;
+    private double _askedAt;
+    private double _lead;
+    private long _peerLacks = -1;
 
-    public int Peer { get; }
+    public int Node => node;
 
-    /// <summary>Null where messages travel whole.</summary>
-    public CodedLink? Coded { get; }
+    public int Peer => peer;
 
-    /// <summary>The doubles of an offer or an answer.</summary>
-    public int MessageLength { get; }
+    public int MessageLength => messageLength;
 
-    /// <summary>Whether the edge's clock lives at this end.</summary>
-    public bool Initiates => Node < Peer;
+    /// <summary>Whether this is the end with the lower number, which reports on the edge and sends first where messages take turns.</summary>
+    public bool Initiates => node < peer;
 
-    /// <summary>Number of the exchange that is under way at the initiator, or was applied last.</summary>
-    public long Sequence { get; set; }
+    /// <summary>The exchanges that this end has applied in the present era.</summary>
+    public long Sequence { get; private set; }
 
-    /// <summary>Whether the initiator waits for an answer.</summary>
-    public bool IsInFlight { get; set; }
+    public override long Sent => Sequence + (IsInFlight ? 1 : 0);
 
-    /// <summary>Ticks of the clock that came while an exchange was under way and wait for their turn.</summary>
-    public int Backlog { get; set; }
+    public override long Received => Sequence + (Theirs is null ? 0 : 1);
 
-    /// <summary>About the time of the oldest tick whose exchange has not ended; infinite where there is none.</summary>
-    public double OpenSince { get; set; } = double.PositiveInfinity;
+    /// <summary>Whether this end has sent its message of an exchange that it has not applied yet.</summary>
+    public bool IsInFlight => _open is not null;
 
-    /// <summary>When the offer under way was first sent, and how often since, in seconds of the wall clock.</summary>
-    public double SentAt { get; set; }
+    /// <summary>The peer's message of the next exchange; null until it has come.</summary>
+    public Arrival? Theirs { get; private set; }
 
-    public double ResendAt { get; set; }
+    /// <summary>Whether the peer has asked for the message of an exchange that this end has not reached.</summary>
+    public bool IsAwaited => _peerLacks >= Sent;
 
-    public int Resends { get; set; }
+    /// <summary>The reference r of compressed exchanges, padded, which is equal at both ends; empty where messages travel whole.</summary>
+    public double[] Reference { get; init; } = [];
 
-    /// <summary>When the link was made, or this end last applied an exchange, in units of time.</summary>
-    public double UsedAt { get; set; }
+    /// <summary>|w| of the last exchange: how far apart the messages of the two ends were.</summary>
+    public double Disagreement { get; set; }
 
-    public RoundTrip RoundTrip;
+    /// <summary>When this end first sent its last message.</summary>
+    public double SentAt { get; private set; }
 
-    /// <summary>
-    /// At the initiator: the seconds of a typical exchange, from its first offer to the answer; 0 before one is timed. Deadlines must allow
-    /// for a hiccup, but the unit of time need not. Two exchanges in a row suffice to show that the link has slowed or healed.
-    /// </summary>
-    public double Typical => _before == 0 ? _last : Math.Clamp(_durations.Value, Math.Min(_last, _before), 2 * Math.Max(_last, _before));
+    /// <summary>How often a message was sent again since then.</summary>
+    public int Resends { get; private set; }
+
+    /// <summary>How long a message may be under way before it counts as lost.</summary>
+    public double Deadline => _roundTrip.Deadline;
+
+    /// <summary>A typical round trip; 0 before one is timed. Two timings in a row suffice to show that the link has slowed or healed.</summary>
+    public double Typical =>
+        _timings is (var last, > 0 and var before)
+            ? Math.Clamp(_durations.Value, Math.Min(last, before), 2 * Math.Max(last, before))
+            : _timings.Last;
 
     /// <summary>Whether <see cref="Typical"/> rests on two timings or more. The first may have waited for a connection or the compiler.</summary>
-    public bool IsTimed => _before > 0;
+    public bool IsTimed => _timings.Before > 0;
 
-    /// <summary>At the initiator: when it tells its peer the round trip again, in seconds of the wall clock.</summary>
-    public double ShareAt { get; set; }
+    public double TimedAt { get; private set; }
 
-    /// <summary>At its peer: the round trip that it was told, in seconds; 0 before.</summary>
-    public double Shared { get; set; }
-
-    /// <summary>The w that was applied last; the peer of the initiator answers it again to whoever repeats the offer.</summary>
-    public double* W { get; }
-
-    /// <summary>|w|: how far apart the messages of the two ends were at the last exchange.</summary>
-    public double SizeOfW(int dimension)
+    /// <summary>Forgets all exchanges.</summary>
+    public void BeginEra(ulong epoch, ulong era)
     {
-        double sum = 0;
-        for (int c = 0; c < dimension; c++) sum += W[c] * W[c];
-        return Math.Sqrt(sum);
+        _header = new(EdgeMessageKind.Message, node, peer, epoch, era, 0, 0, 0);
+        (Sequence, Theirs, _ahead, _open, _peerLacks) = (0, null, null, null, -1);
+        Array.Clear(Reference);
     }
 
-    /// <summary>At the peer of the initiator: the epoch in which w was applied.</summary>
-    public ulong EpochOfW { get; set; }
-
-    /// <summary>The offer under way has been answered, so many seconds after it was first sent.</summary>
-    public void Learn(double seconds)
+    /// <summary>Sends the own message of the next exchange. It must stay as it is until <see cref="Complete"/>.</summary>
+    public void Send(AlignedBuffer message, double now)
     {
-        // a first offer that had to be repeated may have waited for the connection
-        if (Resends > 0 && _last == 0)
-        {
-            RoundTrip.Answered(seconds);
+        Invariants.Assert(!IsInFlight, "a link has one exchange under way at most");
+        (_open, SentAt, _postedAt.Open, Resends) = (message, now, now, 0);
+        post.Send((_header with { Sequence = Sequence }).WithLead(_lead), message.Slice(0, messageLength));
+    }
+
+    /// <summary>Keeps a message of the peer, unless it is a duplicate.</summary>
+    public void Receive(Arrival arrival, double now)
+    {
+        if (IsInFlight && arrival.Header.Sequence == Sent)
+            _ahead ??= (arrival.Retain(), now);
+        if (arrival.Vector.Length != messageLength || !Accepts(arrival.Header.Sequence))
             return;
-        }
-        RoundTrip.Take(seconds, isRepeated: Resends > 0);
-        Time(seconds);
+        Invariants.Assert(Theirs is null, "a neighbour is one exchange ahead at most");
+        // A copy that replaces a lost message says nothing of the link's speed.
+        (Theirs, _arrivedAt) = (arrival.Retain(), arrival.Header.IsRepeated ? double.NaN : now);
+        if (Sequence > 0 && _lead + arrival.Header.Lead is > 0 and < double.MaxValue and var seconds)
+            Time(seconds, now);
+        else if (Sequence > 0)
+            _roundTrip.Answered();
     }
 
-    /// <summary>An exchange has taken so many seconds, or a probe says that it would.</summary>
-    public void Time(double seconds)
+    /// <summary>Ends the exchange under way. The link keeps its message, and gives the memory of the one before in return.</summary>
+    public AlignedBuffer Complete()
+    {
+        Invariants.Assert(IsInFlight && Theirs is not null, "an exchange has a message of each end");
+        Theirs!.Return();
+        (AlignedBuffer free, _kept, _open, Theirs) = (_kept, _open!, null, null);
+        (_lead, _postedAt.Kept) = (_arrivedAt - SentAt, _postedAt.Open);
+        Sequence++;
+        if (_ahead is var (message, at))
+        {
+            _ahead = null;
+            Receive(message, at);
+            message.Return();
+        }
+        return free;
+    }
+
+    /// <summary>Asks for the peer's message if it is overdue, after pauses that double.</summary>
+    public void AskIfOverdue(double waitingSince, double now)
+    {
+        double pause = Math.Min(LongestPause, Math.Max(Deadline, _askedAt - waitingSince));
+        if (now < Math.Max(waitingSince, _askedAt) + pause)
+            return;
+        _askedAt = now;
+        post.Send(_header with { Sequence = Received }, []);
+    }
+
+    /// <summary>Answers the peer's question with the messages that cannot still be on their way, and returns how many these are.</summary>
+    public int Repeat(long asked, double now)
+    {
+        _peerLacks = Math.Max(_peerLacks, asked);
+        int repeated = 0;
+        foreach (long number in Missed(asked))
+        {
+            ref double postedAt = ref number < Sequence ? ref _postedAt.Kept : ref _postedAt.Open;
+            if (now < postedAt + Deadline)
+                continue;
+            (postedAt, repeated) = (now, repeated + 1);
+            EdgeHeader header = _header.WithLead(double.NaN) with { Sequence = number, IsRepeated = true };
+            post.Send(header, (number < Sequence ? _kept : _open!).Slice(0, messageLength));
+        }
+        if (repeated > 0)
+            _roundTrip.Missed();
+        Resends += repeated;
+        return repeated;
+    }
+
+    /// <summary>A round trip has taken so many seconds.</summary>
+    public void Time(double seconds, double now)
+    {
+        _roundTrip.Learn(seconds);
+        TimedAt = now;
+        AddDuration(seconds);
+    }
+
+    /// <summary>Counts so many seconds for <see cref="Typical"/> alone, as those of a silence.</summary>
+    public void AddDuration(double seconds)
     {
         _durations.Add(seconds);
-        (_before, _last) = (_last, seconds);
+        _timings = (seconds, _timings.Last);
     }
 
-    /// <summary>An era begins: no exchange has been made in it.</summary>
-    public void Begin()
-    {
-        (Sequence, IsInFlight, Backlog, OpenSince) = (0, false, 0, double.PositiveInfinity);
-        if (Coded is not null) Array.Clear(Coded.Reference);
-    }
-
-    public void Dispose() => _memory.Dispose();
+    public void Dispose() => _kept.Dispose();
 }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
@@ -36,8 +37,14 @@ internal sealed class MembershipView
     /// <summary>The nodes that take part, in order.</summary>
     public ImmutableArray<int> Members { get; }
 
-    /// <summary>A spanning tree along the edges in force, by places in <see cref="Members"/>.</summary>
-    public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Rated.Graph);
+    /// <summary>A spanning tree along the edges that have a rate, by places in <see cref="Members"/>.</summary>
+    public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Used);
+
+    /// <summary>The root seed of the Poisson clocks.</summary>
+    public ulong Seed { get; init; }
+
+    /// <summary>The Poisson clocks. With all nodes and the experiment's rates, they are those of its simulation.</summary>
+    public ClockTable Clocks => field ??= new(TimeVaryingGraph.Constant(Rated), Seed);
 
     /// <summary>The edges in force and their rates.</summary>
     public RatedGraph Rated { get; }
@@ -53,6 +60,12 @@ internal sealed class MembershipView
 
     /// <summary>The method, compiled.</summary>
     public LinearKernel Kernel { get; }
+
+    private Graph Used => new(Rated.Graph.Nodes, Rated.Graph.Edges.Where((_, e) => Rated.Rates[e] > 0), Rated.Graph.Name);
+
+    /// <summary>The ticks of a node's gradient clock and of its edges, counted from the start of an era.</summary>
+    public PoissonSource TicksOf(int node) =>
+        new(Clocks, [node, .. Rated.Graph.NeighboursOf(node).ToArray().Select(peer => Clocks.Nodes + peer.Edge).Order()]);
 
     /// <summary>Whether a node takes part.</summary>
     public bool Has(int node) => Incarnations[node] != 0;

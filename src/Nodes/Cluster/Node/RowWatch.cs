@@ -21,7 +21,7 @@ internal sealed class RowWatch(bool isFloat32, Action<string> diverged)
     private double[] _lengths = [];
     private double[] _largest = [];
     private double _usual;
-    private (ulong Epoch, ulong Era) _run;
+    private ulong? _era;
     private long _beganAt;
     private long _wokeAt;
     private long _movedAt;
@@ -35,17 +35,17 @@ internal sealed class RowWatch(bool isFloat32, Action<string> diverged)
     /// <summary>Looks at the rows if that is due. A change of members or of rates ends a rest at once.</summary>
     public void Follow(LiveNode node)
     {
-        if (IsAtRest || node.Gradients >= _lookedAt + Every || _run != (node.Epoch.Id, node.Era))
+        if (IsAtRest || node.Gradients >= _lookedAt + Every || _era != node.Era)
             Look(node);
     }
 
     /// <summary>Looks at the rows now.</summary>
     public void Look(LiveNode node)
     {
-        double[] lengths = [.. Enumerable.Range(0, node.Epoch.Kernel.Method.Rows.Length).Select(row => LengthOf(node.Row(row)))];
+        double[] lengths = [.. Enumerable.Range(0, node.Epoch.Kernel.Method.Rows.Length).Select(row => LengthOf(node.Rows[row]))];
         long now = node.Gradients;
-        if (_run != (node.Epoch.Id, node.Era))
-            (_run, _beganAt, _wokeAt, _movedAt, _lengths, _largest) = ((node.Epoch.Id, node.Era), now, now, now, lengths, lengths);
+        if (_era != node.Era)
+            (_era, _beganAt, _wokeAt, _movedAt, _lengths, _largest) = (node.Era, now, now, now, lengths, lengths);
         _largest = [.. _largest.Zip(lengths, Math.Max)];
         if (Enumerable.Range(0, lengths.Length).Any(row => Math.Abs(lengths[row] - _lengths[row]) > _calm * _largest[row]))
             (_wokeAt, _movedAt, _lengths) = (IsAtRest ? now : _wokeAt, now, lengths);

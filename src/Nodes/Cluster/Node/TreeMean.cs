@@ -31,6 +31,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// <summary>Whether the mean has arrived.</summary>
     public bool IsKnown => _total is not null;
 
+    /// <summary>The child or the parent whose message is missing; null before the own vector is given, and once the mean is known.</summary>
+    public int? Awaited => !HasOwn || IsKnown ? null : children.Except(_below.Keys).Cast<int?>().FirstOrDefault() ?? parent;
+
     /// <summary>The mean; empty where no node had a vector.</summary>
     public ReadOnlySpan<double> Mean => _total.AsSpan(Head);
 

@@ -1,9 +1,10 @@
+using Gossip.Core;
 using Gossip.Methods;
 using Gossip.Methods.Trust;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>What a live node does with w = mᵢ − mⱼ besides applying it: it screens and clips, and lies if it is told to. Vectors are padded.</summary>
+/// <summary>What a live node does with w = own − theirs besides applying it: it screens and clips, and lies if it is told to. Vectors are padded.</summary>
 internal sealed class Wariness(int node, Distrust? distrust, Screen? screen, int dimension)
 {
     private readonly ClippedGossip? _gossip = distrust is null ? null : new(distrust, dimension);
@@ -11,32 +12,25 @@ internal sealed class Wariness(int node, Distrust? distrust, Screen? screen, int
     /// <summary>Whether this end tells the other something else than it applies.</summary>
     public bool Lies { get; } = distrust?.Lies(node) == true;
 
-    /// <summary>Whether w needs a second look, by <see cref="Blame"/>.</summary>
-    public bool Suspects(Link link, ReadOnlySpan<double> w) => !Lies && screen?.Suspects(link.Peer, Vectors.Norm(w)) == true;
+    /// <summary>Whether a w of this length needs a second look, by <see cref="Blame"/>.</summary>
+    public bool Suspects(int peer, double length) => !Lies && screen?.Suspects(peer, length) == true;
 
     /// <summary>Both ends see the same w, so it is the fault of the one with the longer message. Overwrites <paramref name="own"/>.</summary>
-    public void Blame(Link link, Span<double> own, Span<double> w)
+    public void Blame(int peer, Span<double> own, Span<double> w)
     {
         double mine = Vectors.Norm(own);
-        Vectors.Add(link.Initiates ? -1 : 1, w, own);
-        if (double.IsFinite(mine) && !(Vectors.Norm(own) <= mine) && screen!.Drops(link.Peer, Vectors.Norm(w))) w.Clear();
+        Vectors.Add(-1, w, own);
+        if (double.IsFinite(mine) && !(Vectors.Norm(own) <= mine) && screen!.Drops(peer, Vectors.Norm(w))) w.Clear();
     }
 
     public void Clip(Span<double> w) => _gossip?.Clip(w);
 
-    /// <summary>Falsifies an answer.</summary>
-    public void Answer(Link link, Span<double> w)
+    /// <summary>Falsifies a message m. A liar that does not know the other message yet takes it for equal to its own.</summary>
+    public void Falsify(int peer, Span<double> m, ReadOnlySpan<double> theirs)
     {
-        Vectors.Scale(-1, w);
-        _gossip!.Tell(node, link.Peer, w);
-        Vectors.Scale(-1, w);
-    }
-
-    /// <summary>Falsifies an offer. The other message is not known yet, so the liar takes it for equal to its own.</summary>
-    public void Offer(Link link, Span<double> m)
-    {
-        double[] told = new double[m.Length];
-        _gossip!.Tell(node, link.Peer, told);
-        Vectors.Add(1, told, m);
+        double[] known = Padding.Copy(theirs.IsEmpty ? m : theirs);
+        Vectors.Add(-1, known, m);
+        _gossip!.Tell(node, peer, m);
+        Vectors.Add(1, known, m);
     }
 }

@@ -1,16 +1,11 @@
-using Gossip.Nodes.Actors;
-
 namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>The one thread of a process that sleeps until the <see cref="Ticker"/> has something to tell.</summary>
 internal sealed class ClockThread : IDisposable
 {
-    /// <summary>A wait that can be interrupted counts whole milliseconds, which is too coarse for shorter sleeps than this.</summary>
-    private const double Coarse = 0.015;
-
     private readonly Ticker _ticker;
     private readonly Thread _thread;
-    private readonly AutoResetEvent _wake = new(false);
+    private readonly ManualResetEventSlim _wake = new(false, spinCount: 0);
     private volatile bool _isStopped;
 
     public ClockThread(Ticker ticker)
@@ -40,12 +35,9 @@ internal sealed class ClockThread : IDisposable
     {
         while (!_isStopped)
         {
-            double seconds = _ticker.UntilDue();
-            if (seconds < Coarse)
-                FineSleep.For(seconds);
-            else
-                _wake.WaitOne((int)Math.Ceiling(1e3 * seconds));
-            _ticker.Look();
+            _wake.Wait((int)Math.Round(1e3 * _ticker.UntilDue()));
+            _wake.Reset();
+            _ticker.TellDue();
         }
     }
 }

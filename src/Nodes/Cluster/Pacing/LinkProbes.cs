@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Cluster.Pacing;
 /// A measurement is a chain of probes, each sent when the last has come back. Two short ones give the round trip.
 /// For a large model, two long ones follow, from which the time of a whole exchange is extrapolated.
 /// </summary>
-/// <param name="node">The node. It probes the links whose clocks it has, and echoes the probes of others.</param>
+/// <param name="node">The node. It probes the links to higher numbers, and echoes the probes of others.</param>
 internal sealed class LinkProbes(LiveNode node)
 {
     /// <summary>Probes take at most this share of the bytes of all exchanges, beyond <see cref="FirstMeasurements"/>.</summary>
@@ -24,8 +24,8 @@ internal sealed class LinkProbes(LiveNode node)
     /// <summary>From so many numbers in a message on, bandwidth counts. A long probe has half as many, or an eighth of a message.</summary>
     private const int Large = 4096;
 
-    /// <summary>A link in use is probed when it has had no exchange for so many units.</summary>
-    private const double IdleUnits = 20;
+    /// <summary>A link in use is probed when no exchange has timed it for so many seconds, and four round trips.</summary>
+    private const double Idle = 3;
 
     /// <summary>The least seconds between two measurements of a link.</summary>
     private const double Pause = 1;
@@ -49,9 +49,8 @@ internal sealed class LinkProbes(LiveNode node)
         link.IsTimed && link.Typical - RoundTripOf(link) is > 0 and var seconds ? 2 * link.MessageLength / seconds : double.NaN;
 
     /// <summary>Begins the measurements that are due and that there is credit for, the longest overdue first.</summary>
-    /// <param name="time">The method's time.</param>
     /// <param name="now">Seconds of the wall clock.</param>
-    public void Look(double time, double now)
+    public void SendDue(double now)
     {
         if (node.Links.FirstOrDefault() is not { } any)
             return;
@@ -59,14 +58,14 @@ internal sealed class LinkProbes(LiveNode node)
         double earned = Share / 2 * (node.Exchanges - _creditedExchanges) * (Headers + any.MessageLength);
         _credit = Math.Min(_credit + earned, FirstMeasurements * CostOf(any, isWhole: true));
         _creditedExchanges = node.Exchanges;
-        while (_credit >= CostOf(any, isWhole: true) && Next(time, now) is { } link)
+        while (_credit >= CostOf(any, isWhole: true) && Next(now) is { } link)
         {
             State state = StateOf(link);
-            // An unused link that stays silent must not look as good as it was.
-            if (state.Misses > 1 && node.Rate(link) == 0)
-                link.Time(Math.Max(link.Typical, Math.Min(MostPatience, now - state.SentAt)));
+            // A link that stays silent must not look as good as it was.
+            if (state.Misses > 1)
+                link.AddDuration(Math.Max(link.Typical, Math.Min(MostPatience, now - state.SentAt)));
             state.Misses++;
-            bool isWhole = link.MessageLength >= Large && NeedsTiming(link, time, now);
+            bool isWhole = link.MessageLength >= Large && NeedsTiming(link, now);
             _credit -= CostOf(link, isWhole);
             Send(link, following: isWhole ? 3UL : 1, length: 0, now);
         }
@@ -80,8 +79,6 @@ internal sealed class LinkProbes(LiveNode node)
         if (header.Kind == EdgeMessageKind.Probe)
         {
             node.Post.Send(header with { Kind = EdgeMessageKind.Echo, From = node.Id, To = peer }, vector);
-            if (link is not null && header.Era > 0)
-                link.Shared = header.Era * Microsecond;
             return;
         }
         double seconds = now - header.Sequence * Microsecond;
@@ -91,23 +88,12 @@ internal sealed class LinkProbes(LiveNode node)
         (state.Misses, state.DueAt) = (0, now + Pause);
         if (vector.IsEmpty)
             state.Take(seconds);
-        if (link.MessageLength < Large)
-            Time(link, seconds);
+        if (link.MessageLength < Large || (!vector.IsEmpty && state.IsBehindExchange))
+            link.Time(seconds, now);
         else if (!vector.IsEmpty && state.RoundTrip is >= 0 and var trip)
-            Time(
-                link,
-                state.IsBehindExchange
-                    ? seconds
-                    : seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length
-            );
+            link.Time(seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length, now);
         if (header.Epoch > 0)
             Send(link, header.Epoch - 1, header.Epoch == 2 || !vector.IsEmpty ? LongLength(link) : 0, now);
-    }
-
-    private static void Time(Link link, double seconds)
-    {
-        link.Time(seconds);
-        link.RoundTrip.Learn(seconds);
     }
 
     private static int LongLength(Link link) => link.MessageLength < Large ? 0 : Math.Max(Large / 2, link.MessageLength / 8);
@@ -117,31 +103,30 @@ internal sealed class LinkProbes(LiveNode node)
 
     private State StateOf(Link link) => _states.GetOrCreateValue(link);
 
-    private bool NeedsTiming(Link link, double time, double now) =>
-        !link.IsTimed || (!link.IsInFlight && now - link.SentAt > Pause && (node.Rate(link) == 0 || time - link.UsedAt > IdleUnits));
+    private bool NeedsTiming(Link link, double now) =>
+        !link.IsTimed || now - link.TimedAt > (node.Rate(link) == 0 ? Pause : Idle + 4 * link.Typical);
 
-    private Link? Next(double time, double now)
+    private Link? Next(double now)
     {
         (Link? next, double dueAt) = (null, now);
         foreach (Link link in node.Links)
         {
             // Exchanges of a large model do not tell the round trip from the bandwidth.
-            bool isWanted = link.Initiates && (link.MessageLength >= Large || NeedsTiming(link, time, now));
+            bool isWanted = link.Initiates && (link.MessageLength >= Large || NeedsTiming(link, now));
             if (isWanted && StateOf(link).DueAt < dueAt)
                 (next, dueAt) = (link, StateOf(link).DueAt);
         }
         return next;
     }
 
-    /// <summary>The header has the probes that follow as its epoch, and the link's time so far as its era. Clocks ignore it.</summary>
+    /// <summary>The header has the probes that follow as its epoch.</summary>
     private void Send(Link link, ulong following, int length, double now)
     {
         State state = StateOf(link);
         double patience = Math.Max(LeastPatience, 4 * link.Typical) * (length > 0 ? 8 : Math.Pow(2, Math.Max(0, state.Misses - 1)));
         (state.SentAt, state.DueAt) = (now, now + Math.Min(MostPatience, patience));
         state.IsBehindExchange = link.IsInFlight;
-        ulong known = link.IsTimed ? (ulong)(link.Typical / Microsecond) : 0;
-        EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, following, known, (long)(now / Microsecond), double.NaN, 0);
+        EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, following, 0, (long)(now / Microsecond), double.NaN, 0);
         node.Post.Send(header, length == 0 ? [] : new double[length]);
     }
 

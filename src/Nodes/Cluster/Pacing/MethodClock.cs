@@ -5,6 +5,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>
 /// The time of the method, in units of one expected gradient per node, as a process reads it from its wall clock. The
 /// unit can change and the clock can be stopped; it never runs backwards. For several threads.
+/// Nodes that gossip keep logical times of their own, and obey only its stops and its limit.
 /// </summary>
 internal sealed class MethodClock(double unit, TimeProvider wall)
 {
@@ -28,8 +29,8 @@ internal sealed class MethodClock(double unit, TimeProvider wall)
     /// <summary>Whether time goes on.</summary>
     public bool IsRunning => Volatile.Read(ref _segment).IsRunning;
 
-    /// <summary>Whether it has come to the time of <see cref="WaitAt"/>.</summary>
-    public bool IsWaiting => IsRunning && Now >= Volatile.Read(ref _segment).WaitsAt;
+    /// <summary>The time at which it waits.</summary>
+    public double Limit => Volatile.Read(ref _segment).Limit;
 
     /// <summary>Changes the unit from now on.</summary>
     public void SetUnit(double unit) => Change(s => s with { Unit = unit });
@@ -51,19 +52,7 @@ internal sealed class MethodClock(double unit, TimeProvider wall)
     {
         if (!double.IsFinite(time) || !IsRunning) return;
         if (time - Now <= Apart) AtomicMax.To(ref _behind, time - Now);
-        else Follow(time, Apart);
-    }
-
-    /// <summary>Sets a running clock on to another process's time, if it is more than <paramref name="apart"/> behind.</summary>
-    public void Follow(double time, double apart)
-    {
-        if (IsRunning && time - Now > apart) Change(s => s with { Time = Math.Max(s.Time, time), Skipped = s.Skipped + Math.Max(0, time - s.Time) });
-    }
-
-    /// <summary>Lets the clock wait at a time for other processes, until it is given a later one.</summary>
-    public void WaitAt(double time)
-    {
-        if (time != Volatile.Read(ref _segment).WaitsAt) Change(s => s with { WaitsAt = time });
+        else Change(s => s with { Time = Math.Max(s.Time, time), Skipped = s.Skipped + Math.Max(0, time - s.Time) });
     }
 
     /// <summary>Sets the speed for the next <paramref name="seconds"/>: half of what others were found ahead is made good, a quarter faster at most.</summary>
@@ -96,14 +85,12 @@ internal sealed class MethodClock(double unit, TimeProvider wall)
     {
         public double Limit { get; init; } = double.PositiveInfinity;
 
-        public double WaitsAt { get; init; } = double.PositiveInfinity;
-
         public double Seconds { get; init; }
 
         public double Skipped { get; init; }
 
         public double SecondsAt(double now) => IsRunning ? Seconds + (now - From) : Seconds;
 
-        public double At(double now) => Math.Min(Limit, IsRunning ? Math.Clamp(WaitsAt, Time, Time + Speed * Math.Max(0, now - From) / Unit) : Time);
+        public double At(double now) => Math.Min(Limit, IsRunning ? Time + Speed * Math.Max(0, now - From) / Unit : Time);
     }
 }

@@ -5,7 +5,7 @@ using Akka.Actor;
 namespace Gossip.Nodes.Cluster.Pacing;
 
 /// <summary>What a process tells the others, so that all compute the same unit of time.</summary>
-/// <param name="Need">The unit that its exchanges, clocks and mailboxes need, in seconds.</param>
+/// <param name="Need">The unit that its exchanges or its local rounds need, in seconds.</param>
 /// <param name="Gradients">The seconds of a gradient, by node.</param>
 internal sealed record Pace(double Need, ImmutableSortedDictionary<int, double> Gradients)
 {

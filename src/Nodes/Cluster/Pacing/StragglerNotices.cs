@@ -4,35 +4,36 @@ using static System.FormattableString;
 
 namespace Gossip.Nodes.Cluster.Pacing;
 
-/// <summary>Names slow nodes and slow links once, when they have lengthened the unit of time for some seconds.</summary>
+/// <summary>Names slow nodes, slow links and the roots of waits once, when they have held the run back for some seconds.</summary>
 internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> notice)
 {
     /// <summary>Seconds for which a node or a link must have been so slow.</summary>
     private const double Lasting = 3;
 
-    /// <summary>A link is slow if the unit is so many times as long for its sake.</summary>
-    private const double SlowLinkFactor = 4;
+    /// <summary>A link is slow if its round trips in a unit take so many times as long as all else.</summary>
+    private const double SlowLinkFactor = 2;
 
     /// <summary>A node that takes a smaller share of its ticks shortens the others' steps noticeably.</summary>
     private const double FairShare = 0.8;
 
+    /// <summary>A cause is named again when it has been gone for so many seconds in between.</summary>
+    private const double Forgotten = 60;
+
     private readonly Condition _nodes = new();
     private readonly Condition _steps = new();
     private readonly Condition _links = new();
-    private bool _isWaiting;
+    private readonly Dictionary<WaitCause, double> _namedAt = [];
 
-    /// <summary>The delays that the method bears.</summary>
-    public DelayTolerance Delays { get; set; } = DelayTolerance.Usual;
-
-    /// <summary>The slow link that holds the run back now, in words; null where none does.</summary>
+    /// <summary>What holds the run back now, in words; null where nothing does.</summary>
     public string? Trouble { get; private set; }
 
-    /// <summary>Looks at the seconds of all nodes' gradients.</summary>
+    /// <summary>Names the nodes whose gradients slow the others.</summary>
     /// <param name="gradients">The seconds, by node.</param>
     /// <param name="unit">The unit in force, in seconds.</param>
+    /// <param name="delays">The spans that the method bears.</param>
     /// <param name="shortensSteps">Whether all steps are shortened to the slowest node's share of its ticks.</param>
     /// <param name="now">Seconds of the wall clock.</param>
-    public void Look(IReadOnlyDictionary<int, double> gradients, double unit, bool shortensSteps, double now)
+    public void NameNodes(IReadOnlyDictionary<int, double> gradients, double unit, DelayTolerance delays, bool shortensSteps, double now)
     {
         if (gradients.Count == 0)
             return;
@@ -44,54 +45,54 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
                     )
             );
         double typical = UnitRule.Typical(gradients.Values);
-        double tooSlow = Delays.LongestGradient * Math.Max(1.1 * UnitRule.TypicalGradients * typical, 0.9 * unit);
+        double tooSlow = delays.LongestGradient * Math.Max(1.1 * typical / delays.TypicalGradient, 0.9 * unit);
         if (_nodes.News(gradients, tooSlow, now) is not { } node)
             return;
-        string share = Delays.LongestGradient == 4 ? "a quarter" : Invariant($"1/{Delays.LongestGradient}");
+        string share = delays.LongestGradient == 4 ? "a quarter" : Invariant($"1/{delays.LongestGradient}");
         notice(
             Invariant($"{nameOf(node)} is {gradients[node] / typical:0} times slower than a typical node, and slows all: ")
                 + Invariant($"its gradient takes {1e3 * gradients[node]:0.#} ms, and a unit of time at least {share} of that")
         );
     }
 
-    /// <summary>Looks at the links of this process's nodes.</summary>
-    /// <param name="links">The figures, by node.</param>
-    /// <param name="otherwise">The unit that all else would ask for, in seconds.</param>
-    /// <param name="awaited">The node whose process the clock waits for, with the seconds so far; null for none.</param>
+    /// <summary>Names the root of the longest wait of this process's nodes, or else their slowest link.</summary>
+    /// <param name="nodes">The figures, by node.</param>
+    /// <param name="unit">The observed unit, in seconds.</param>
+    /// <param name="otherwise">The unit that all but the links would ask for, in seconds.</param>
     /// <param name="now">Seconds of the wall clock.</param>
-    public void Look(IReadOnlyDictionary<int, LinkFigures> links, double otherwise, (int Node, double Seconds)? awaited, double now)
+    public void NameWaits(IReadOnlyDictionary<int, NodeFigures> nodes, double unit, double otherwise, double now)
     {
-        bool wasWaiting = _isWaiting;
-        _isWaiting = awaited?.Seconds >= Lasting;
-        if (_isWaiting)
+        if (nodes.Values.MaxBy(node => node.Wait?.Seconds)?.Wait is (var cause, >= Lasting and var seconds))
         {
-            Trouble = Invariant(
-                $"the clocks wait for {nameOf(awaited!.Value.Node)}: it has held them back for {awaited.Value.Seconds:0} s"
-            );
-            if (!wasWaiting)
+            Trouble = Invariant($"the clocks wait for {Describe(cause)}, and has held them back for {seconds:0} s");
+            if (!(now < _namedAt.GetValueOrDefault(cause, double.NaN) + Forgotten))
                 notice(Trouble);
+            _namedAt[cause] = now;
             return;
         }
-        Dictionary<int, double> needs = links.Where(node => node.Value.Slowest is not null).ToDictionary(n => n.Key, n => n.Value.Need);
-        if (_links.News(needs, SlowLinkFactor * otherwise, now) is { } node)
-            notice(Describe(node, links[node]));
-        int[] slow = [.. _links.Holding(now).OrderByDescending(each => needs[each])];
-        Trouble = slow is [var slowest, ..] ? Describe(slowest, links[slowest]) : null;
+        Dictionary<int, double> loads = nodes.Where(n => n.Value.Slowest?.Peer > n.Key).ToDictionary(n => n.Key, n => n.Value.Slowest!.Load);
+        if (_links.News(loads, SlowLinkFactor * otherwise, now) is { } node)
+            notice(Describe(node, nodes[node].Slowest!, unit));
+        int[] slow = [.. _links.Holding(now).OrderByDescending(each => loads[each])];
+        Trouble = slow is [var slowest, ..] ? Describe(slowest, nodes[slowest].Slowest!, unit) : null;
     }
 
-    private string Describe(int node, LinkFigures links)
-    {
-        (int peer, double seconds) = links.Slowest!;
-        string link = $"the link between {nameOf(Math.Min(node, peer))} and {nameOf(Math.Max(node, peer))}";
-        return Invariant($"{link} slows all: an exchange takes {1e3 * seconds:0.#} ms, and a unit of time {1e3 * links.Need:0} ms");
-    }
+    private string Describe(WaitCause cause) =>
+        cause.Kind switch
+        {
+            WaitKind.Gradient => $"{nameOf(cause.Node)}: its gradient is late",
+            WaitKind.Pause => $"{nameOf(cause.Node)}: its process is paused",
+            _ => $"{nameOf(cause.Peer)}: {LinkBetween(cause.Node, cause.Peer)} is silent",
+        };
+
+    private string Describe(int node, TimedLink link, double unit) =>
+        Invariant($"{LinkBetween(node, link.Peer)} slows all: an exchange takes {1e3 * link.Seconds:0.#} ms, and a unit of time {1e3 * unit:0} ms");
+
+    private string LinkBetween(int one, int other) => $"the link between {nameOf(Math.Min(one, other))} and {nameOf(Math.Max(one, other))}";
 
     /// <summary>Follows for how long a figure of each node has been above a limit.</summary>
     private sealed class Condition
     {
-        /// <summary>A node is named again when its figure has been below the limit for so many seconds in between.</summary>
-        private const double Forgotten = 60;
-
         private readonly Dictionary<int, double> _namedUntil = [];
         private Dictionary<int, double> _since = [];
 

@@ -12,7 +12,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     private readonly ConcurrentDictionary<int, long> _writtenAt = [];
     private readonly ConcurrentDictionary<int, object> _versions = [];
     private readonly Dictionary<int, string> _failed = [];
-    private long _failures, _ticksOfLast;
+    private long _failures, _endedAt;
     private int _writing;
 
     /// <summary>Where they go.</summary>
@@ -33,9 +33,9 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Seconds since the oldest of the given ones was written, or since the start where it was not.</summary>
     public double Age(IEnumerable<int> keys) => keys.Select(k => _writtenAt.GetValueOrDefault(k, _began)).DefaultIfEmpty(_began).Max(at => wall.GetElapsedTime(at).TotalSeconds);
 
-    /// <summary>Whether periodic checkpoints are to wait: a node does nothing else while it writes one, which may take a tenth of its time.</summary>
+    /// <summary>Whether periodic checkpoints are to wait: the run waits while its nodes write them, which may take a tenth of the time.</summary>
     /// <param name="askedAt">When the last ones were asked for.</param>
-    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || wall.GetTimestamp() - askedAt < 10 * Volatile.Read(ref _ticksOfLast);
+    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || wall.GetTimestamp() - askedAt < 10 * (Volatile.Read(ref _endedAt) - askedAt);
 
     /// <summary>Writes that of a node, unless the one on the disk has an equal <paramref name="version"/>.</summary>
     public void Write(int node, object version, Func<NodeCheckpoint> state, ReadOnlyMemory<byte> digest)
@@ -53,12 +53,11 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Writes one; false where that failed.</summary>
     public bool Write(int key, Action<string> write)
     {
-        long began = wall.GetTimestamp();
         Interlocked.Increment(ref _writing);
         try
         {
             write(folder);
-            Volatile.Write(ref _ticksOfLast, wall.GetTimestamp() - began);
+            Volatile.Write(ref _endedAt, wall.GetTimestamp());
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {

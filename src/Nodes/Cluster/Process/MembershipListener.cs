@@ -54,7 +54,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
                 Look();
                 break;
             case string text when NodeLine.In(text) is { } line:
-                if (Pace.Parse(line) is { } pace) _host.Units.Hear(Sender.Path.Address, pace);
+                if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(Sender.Path.Address, pace);
                 else if (!_orders.Heard(line)) _ = Heard(line);
                 break;
             case string line:
@@ -97,7 +97,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
     {
         (ActorSystem system, IActorRef self) = (Context.System, Self);
         UniqueAddress[] others = [.. Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Status == MemberStatus.Up).Select(m => m.UniqueAddress).Except([Cluster.SelfUniqueAddress])];
-        _host.Units.Paces.See(others, (to, line) => NodeLine.Send(system, to, line, self));
+        _host.Pacer.Paces.See(others, (to, line) => NodeLine.Send(system, to, line, self));
     }
 
     private void Look()

@@ -34,7 +34,6 @@ public abstract class ProcessHost : ClusterHost
         Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);
         _clockThread = new(Clocks);
-        Units = new(Clock, Clocks, options, Notice);
         Mean = new(options.Wall);
     }
 
@@ -70,7 +69,7 @@ public abstract class ProcessHost : ClusterHost
 
     internal Ticker Clocks { get; }
 
-    internal TimeScaleController Units { get; }
+    internal abstract Pacer Pacer { get; }
 
     /// <summary>Has checkpoints written; null where none are kept.</summary>
     internal CheckpointWriter? Checkpoints { get; set; }
@@ -93,7 +92,7 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Whether there is anything to let time go on for.</summary>
     private protected abstract bool IsReady { get; }
 
-    /// <summary>Stops this process's clocks until <see cref="Release"/>; it goes on answering its neighbours.</summary>
+    /// <summary>Stops this process's clocks until <see cref="Release"/>; its neighbours then wait for it.</summary>
     public void Hold(string why = "held")
     {
         if (_heldBecause != why) Notice(why);
@@ -175,8 +174,7 @@ public abstract class ProcessHost : ClusterHost
             return;
         }
         Clock.Run();
-        Clocks.Wake();
-        Units.Plan();
+        Clocks.CheckNow();
         if (PausedBecause?.Length > 0) Notice(NoticeKind.Pause, "continues");
         PausedBecause = null;
     }
@@ -184,6 +182,7 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static new async Task<THost> Started<THost>(THost host) where THost : ProcessHost
     {
+        host.Pacer.Beat();
         host.Options.Spending?.Host(host.OwnNodes, host.AllNodes);
         _ = host.Stopped.Register(() => host.Options.Spending?.Host([], host.AllNodes));
         await ClusterHost.Started(host).ConfigureAwait(false);
@@ -221,7 +220,7 @@ public abstract class ProcessHost : ClusterHost
         List<IActorRef> actors = [];
         foreach (ActorPlan plan in plans)
         {
-            actors.Add(system.ActorOf(Props.Create(() => new NodeActor(plan, Options.Wall)), plan.Name));
+            actors.Add(system.ActorOf(Props.Create(() => new NodeActor(plan, Options.Wall)).WithDispatcher(plan.IsSmall ? ActorPlan.SharedThread : Akka.Dispatch.Dispatchers.DefaultDispatcherId), plan.Name));
             foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
         }
         _actors = [.. actors];
@@ -272,17 +271,16 @@ public abstract class ProcessHost : ClusterHost
 
     private protected override void DisposeClocks()
     {
-        Units.Dispose();
+        Pacer.Dispose();
         _clockThread.Dispose();
     }
 
     /// <summary>What processes of all kinds say of themselves.</summary>
     private protected ProcessReport Reported(ulong epoch, int members, IEnumerable<NodeReport> nodes) =>
-        new(Name, Environment.ProcessId, epoch, members, PausedBecause ?? "", Clock.Now, Clock.Unit, Units.Margin, BytesSent, Others(), [.. nodes])
+        new(Name, Environment.ProcessId, epoch, members, PausedBecause ?? "", Pacer.Time, Clock.Unit, Pacer.Margin, BytesSent, Others(), [.. nodes])
         {
             Lane = Lane,
             Seconds = Clock.Seconds,
-            Underweighted = [.. Units.Underweighted],
             Standing = epoch == 0 ? Standing : "",
             AllNodes = AllNodes,
             IsHeld = IsHeld,
@@ -301,7 +299,7 @@ public abstract class ProcessHost : ClusterHost
     private IEnumerable<string> Troubles()
     {
         if (_divergence is not null) yield return _divergence;
-        if (Units.Trouble is { } slow) yield return slow;
+        if (Pacer.Trouble is { } slow) yield return slow;
         foreach (int node in _suspects.Keys.Except(Orders.Excluded).Order().Take(10)) yield return _suspects[node];
         if (Checkpoints?.Trouble is { Length: > 0 } trouble) yield return trouble;
         if (Options.Certificate?.TimeLeft is { } left && left < CertificateWarning)
@@ -319,7 +317,7 @@ public abstract class ProcessHost : ClusterHost
     private async Task SaveEvery(TimeSpan period)
     {
         using PeriodicTimer timer = new(period, Options.Wall);
-        long savedAt = 0;
+        long savedAt = Options.Wall.GetTimestamp();
         try
         {
             while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))

@@ -3,17 +3,17 @@ using System.Text.Json.Serialization;
 
 namespace Gossip.Nodes.Live;
 
-/// <summary>Where an edge stands, seen from the end where its clock lives.</summary>
+/// <summary>Where an edge stands, seen from the end with the lower number.</summary>
 /// <param name="Peer">The other end.</param>
 /// <param name="Rate">Planned exchanges per unit of time; 0 where the present epoch does not use the edge.</param>
 /// <param name="Exchanges">Exchanges finished in the edge's present life.</param>
 /// <param name="RoundTrip">How long one takes, smoothed, seconds. Probes time an edge that has none.</param>
-/// <param name="Waiting">Ticks of the clock that wait because an exchange is under way.</param>
+/// <param name="Waiting">1 while this end waits at an exchange, else 0.</param>
 [JsonConverter(typeof(EdgeReportJson))]
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct EdgeReport(int Peer, double Rate, long Exchanges, double RoundTrip, int Waiting)
 {
-    /// <summary>How long an offer waits for its answer before it is sent again, seconds.</summary>
+    /// <summary>How long a message may be under way before it counts as lost, seconds.</summary>
     public double Deadline { get; init; }
 
     /// <summary>|mᵢ − mⱼ|: how far apart the messages of the two ends were at the last exchange; NaN before the first.</summary>

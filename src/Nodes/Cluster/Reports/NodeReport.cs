@@ -5,12 +5,12 @@ namespace Gossip.Nodes.Live;
 
 /// <summary>Where a node stands.</summary>
 /// <param name="Node">Its number.</param>
-/// <param name="Time">The time its rows are valid at.</param>
+/// <param name="Time">The time that it has reached.</param>
 /// <param name="Gradients">Gradients applied, in all lives.</param>
 /// <param name="Exchanges">Exchanges applied at this end in this life.</param>
 /// <param name="GradientSeconds">How long a gradient takes, smoothed.</param>
-/// <param name="Resends">Offers that were sent again.</param>
-/// <param name="Edges">The edges whose clocks live at this node.</param>
+/// <param name="Resends">Messages that were sent again.</param>
+/// <param name="Edges">Its edges to nodes with higher numbers.</param>
 /// <param name="Rows">Its estimate x, or all its rows one after another, each of length d; behind them what its objective remembers.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record NodeReport(

@@ -9,7 +9,7 @@ namespace Gossip.Nodes.Cluster.Reports;
 /// Sends a process's reports. Long rows are copied once for each question, and held while the asker fetches their parts:
 /// all parts then belong to the same moment, and a repeated question costs no second copy.
 /// </summary>
-internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessReport>> report)
+internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessReport>> report, Snapshots? snapshots)
 {
     private static readonly TimeSpan s_abandonedAfter = TimeSpan.FromSeconds(20);
     private readonly ConcurrentDictionary<(PeerAddress Asker, long Query), Held> _held = [];
@@ -28,6 +28,8 @@ internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessRe
         {
             ProcessReport whole = await Take(asker, question, held).ConfigureAwait(false);
             whole = whole with { Relayed = (lane as Transport)?.Relayed };
+            if (snapshots is not null && question.SnapshotsAfter is { } fetched)
+                whole = snapshots.AddTo(whole, fetched);
             bool isInParts = question.PartLength > 0 && whole.Nodes.Sum(node => (long)node.Rows.Length) > question.PartLength;
             held.Report = isInParts ? whole : null;
             SendNodes(asker, question, whole, isInParts);

@@ -1,5 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
+using System.Text.Json.Serialization;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -84,7 +86,15 @@ public sealed record ProcessReport(
     /// <summary>What the members last measured of their common model, by the names of columns; null where they measure nothing.</summary>
     public IReadOnlyDictionary<string, double>? Measured { get; init; }
 
-    /// <summary>Its time as that of the run; 0 where all its nodes are excluded, since its clock then waits for nobody.</summary>
+    /// <summary>Earlier times at which its nodes have kept their estimates; null where they keep none, or nobody has asked.</summary>
+    [JsonInclude]
+    internal Snapshot[]? Snapshots { get; set; }
+
+    /// <summary>Whether its nodes stand still because a gradient is being computed.</summary>
+    [JsonInclude]
+    internal bool IsBehindGradient { get; set; }
+
+    /// <summary>Its time as that of the run; 0 where all its nodes are excluded.</summary>
     internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;
 
     /// <summary>The mean of the vectors that members report of their nodes; null where there is no node.</summary>

@@ -13,9 +13,9 @@ internal sealed class ReportHandler
     private readonly Func<Task> _stop;
     private readonly Action<OperatorCommand> _obey;
 
-    public ReportHandler(ITransport lane, Func<bool, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey)
+    public ReportHandler(ITransport lane, Func<bool, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey, Snapshots? snapshots = null)
     {
-        (_lane, _reports, _stop, _obey) = (lane, new(lane, report), stop, obey);
+        (_lane, _reports, _stop, _obey) = (lane, new(lane, report, snapshots), stop, obey);
         lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Take(from, bytes);
     }
 

@@ -45,7 +45,7 @@ public sealed class FederatedHost : ProcessHost
         if (Checkpoints is not null && all.Federation.Method.Privacy is not null) Process.Kept.IsSafe = WriteEachRound;
         Wire.Received = (PeerAddress _, in EdgeHeader header, ReadOnlySpan<double> vector) =>
         {
-            Units.Hear(header.Unit);
+            Pacer.Hear(header.Unit);
             if (header.Kind == EdgeMessageKind.Announce) Clock.Hear(header.Time);
             Post.Deliver(header, vector);
         };
@@ -61,6 +61,8 @@ public sealed class FederatedHost : ProcessHost
     /// <summary>Begins a local round of a client.</summary>
     internal Action<RoundTask> Compute { get; set; } = _ => { };
 
+    internal override TimeScaleController Pacer => field ??= new(Clock, Clocks, Options);
+
     internal override int AllNodes => All.Federation.Clients;
 
     private protected override bool IsReady => _hasServer;
@@ -75,7 +77,6 @@ public sealed class FederatedHost : ProcessHost
         double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
         FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
         host.Learn(seconds, 0);
-        host.Units.Announce();
         return await Started(host).ConfigureAwait(false);
     }
 
@@ -108,8 +109,8 @@ public sealed class FederatedHost : ProcessHost
     internal double Learn(double roundSeconds, double lag)
     {
         if (roundSeconds > 0) _roundSeconds = roundSeconds;
-        Units.Learn(_roundSeconds, lag);
-        return Units.Asked;
+        Pacer.Learn(_roundSeconds, lag);
+        return Pacer.Asked;
     }
 
     /// <summary>Writes down what the process keeps for whoever holds the server; false where that fails.</summary>
@@ -127,7 +128,7 @@ public sealed class FederatedHost : ProcessHost
     {
         Inbox inbox = new(Math.Max(1024, 8 * AllNodes));
         Spawn(system, [new("clients", OwnNodes, inbox, compute => new FederatedNodes(this, inbox, compute), Rounds.Workers)]);
-        Clocks.Set([], Actors);
+        Clocks.Set(Actors);
         Action<MemberList, IReadOnlyList<Member>> enter = Enter;
         return Props.Create(() => new FederatedWatch(this, enter));
     }

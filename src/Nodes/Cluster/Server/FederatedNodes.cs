@@ -15,6 +15,7 @@ internal sealed class FederatedNodes : NodeBehaviour
     private readonly Action<Work> _compute;
     private readonly Queue<RoundTask> _held = new();
     private (ulong Term, long Version) _saved;
+    private ulong _loggedTerm;
     private double _lag;
 
     public FederatedNodes(FederatedHost host, Inbox inbox, Action<Work> compute)
@@ -46,6 +47,8 @@ internal sealed class FederatedNodes : NodeBehaviour
         (_process.Unit, _process.Pace) = (_host.Learn(_process.Need(_host.Rounds.Seconds), _lag), _host.Clock.Unit);
         BeginHeld();
         _process.Beat(Time, Now);
+        if (_process.Term != _loggedTerm)
+            _host.Options.Log?.Invoke($"term {_loggedTerm = _process.Term} of the server begins");
         if (_process.Term > 0)
             _host.HasServer();
     }

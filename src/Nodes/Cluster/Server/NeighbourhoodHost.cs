@@ -70,6 +70,8 @@ internal sealed class NeighbourhoodHost : ProcessHost
     /// <summary>Begins a local round.</summary>
     public Action<RoundTask> Compute { get; set; } = _ => { };
 
+    internal override TimeScaleController Pacer => field ??= new(Clock, Clocks, Options);
+
     internal override int AllNodes => Federation.Clients;
 
     private protected override bool IsReady => _members.Id != 0;
@@ -105,7 +107,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
     {
         Inbox inbox = new(Math.Max(1024, 8 * Federation.Graph!.Edges.Length));
         Spawn(system, [new("servers", OwnNodes, inbox, compute => new NeighbourhoodNodes(this, inbox, compute), Rounds.Workers)]);
-        Clocks.Set([], Actors);
+        Clocks.Set(Actors);
         Action<MemberList, IReadOnlyList<Member>> enter = Enter;
         return Props.Create(() => new FederatedWatch(this, enter));
     }

@@ -1,14 +1,11 @@
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Virtual;
 
-/// <summary>
-/// An edge clock whose other node lives in another process. Message k of an end is sent once, when it is made. The lane may
-/// lose it, or bring it twice or late, so an end that has waited long asks for the message it lacks, with an empty one of
-/// that number; whoever is asked repeats what it has sent since. More than two messages of an end are never open, so its
-/// slots hold all that can be asked for.
-/// </summary>
+/// <summary>An edge clock whose other node lives in another process. The two slots of its end hold all that can be asked for.</summary>
 internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int clock, EdgeEnd here, EdgeEnd there, int from, int to, int dimension)
+    : ExchangeChannel
 {
     private const int MostDoublings = 4;
     private long _since;
@@ -20,6 +17,10 @@ internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int c
 
     /// <summary>The other node's number.</summary>
     public int To => to;
+
+    public override long Sent => here.Count;
+
+    public override long Received => there.Count;
 
     /// <summary>Whether the node here waits for a message.</summary>
     public bool Waits => here.Count > there.Count;
@@ -36,14 +37,11 @@ internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int c
     public void Take(in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         if (header.From != to || header.To != from) return;
-        (long number, long known) = (header.Sequence, there.Count);
         if (vector.IsEmpty)
         {
-            // whoever lacks message k has sent its own k and no later one; an older question has been answered
-            if (number < known - 1) return;
-            for (long k = number; k < here.Count; k++) Post(k);
+            foreach (long number in Missed(header.Sequence)) Post(number);
         }
-        else if (vector.Length == dimension && number == known && number <= here.Count)
+        else if (vector.Length == dimension && Accepts(header.Sequence))
         {
             if (Waits && _asked == 0) Process!.Learn(Environment.TickCount64 - Volatile.Read(ref _since));
             vector.CopyTo(new(there.Next, dimension));

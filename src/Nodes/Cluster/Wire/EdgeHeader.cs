@@ -28,6 +28,15 @@ public readonly record struct EdgeHeader(
     /// </summary>
     internal EdgeHeader Rough() => this with { Time = Cut(Time, 20), Unit = Cut(Unit, 12) };
 
+    /// <summary>Of an exchange in real time: the seconds that the sender waited in the exchange before; NaN after a loss.</summary>
+    internal double Lead => Time;
+
+    /// <summary>Of an exchange in real time: whether the message has been sent before.</summary>
+    internal bool IsRepeated { get => Unit != 0; init => Unit = value ? 2 : 0; }
+
+    /// <summary>The same header with a <see cref="Lead"/>, in 20 significant bits.</summary>
+    internal EdgeHeader WithLead(double seconds) => this with { Time = Cut(seconds, 20) };
+
     /// <summary>How many bytes <see cref="Write"/> writes.</summary>
     internal int Size(int count) => Write(stackalloc byte[MaxSize], count);
 
@@ -55,7 +64,7 @@ public readonly record struct EdgeHeader(
         foreach (ref ulong field in fields)
             for (int shift = 0; shift == 0 || bytes[at - 1] > 127; shift += 7)
                 field |= at < end ? (bytes[at++] & 127UL) << shift : throw WireException.Format("a header without an end");
-        if (fields[0] is < (ulong)EdgeMessageKind.Offer or > (ulong)EdgeMessageKind.Echo) throw WireException.Format($"message kind {fields[0]}");
+        if (fields[0] is < (ulong)EdgeMessageKind.Offer or > (ulong)EdgeMessageKind.Waiting) throw WireException.Format($"message kind {fields[0]}");
         count = fields[3] <= int.MaxValue ? (int)fields[3] : throw WireException.Format($"a count of {fields[3]} numbers");
         ulong epoch = BinaryPrimitives.ReadUInt64LittleEndian(bytes);
         bytes = bytes[Frame.Padded(at)..];

@@ -6,16 +6,16 @@ namespace Gossip.Nodes.Wire;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public enum EdgeMessageKind : byte
 {
-    /// <summary>The initiator's vector m of one exchange in real time.</summary>
+    /// <summary>Not sent on a graph, where an exchange is a <see cref="Message"/> each way.</summary>
     Offer = 1,
 
-    /// <summary>The answer to an offer: the difference w that both ends apply.</summary>
+    /// <summary>The answer to an offer; not sent on a graph.</summary>
     Answer = 2,
 
     /// <summary>An offer that is not taken (an old epoch, for one); usually without a vector.</summary>
     Refuse = 3,
 
-    /// <summary>A node's vector of one exchange in virtual time.</summary>
+    /// <summary>A node's vector of one exchange; without a vector, the question for it.</summary>
     Message = 4,
 
     /// <summary>Bytes between processes that the wire does not look into, at most 64 kB.</summary>
@@ -57,7 +57,7 @@ public enum EdgeMessageKind : byte
     /// <summary>A client's answer to it.</summary>
     SecureAnswer = 17,
 
-    /// <summary>How long the exchanges of an edge take, told by its initiator; the sequence is in microseconds.</summary>
+    /// <summary>Not sent; the number is reserved.</summary>
     RoundTrip = 18,
 
     /// <summary>At the start of an era: the sum of a node's subtree, to its parent. The sequence numbers the sums.</summary>
@@ -66,7 +66,7 @@ public enum EdgeMessageKind : byte
     /// <summary>The mean over all nodes, to a child; without a vector, the question for its subtotal.</summary>
     Total = 20,
 
-    /// <summary>The time that the sender's process has reached, and the unit that it needs; without a vector.</summary>
+    /// <summary>Not sent; the number is reserved.</summary>
     Clock = 21,
 
     /// <summary>A message that times a link, with a vector of zeros or none. The sequence is when it was sent, in microseconds.</summary>
@@ -74,4 +74,7 @@ public enum EdgeMessageKind : byte
 
     /// <summary>A probe on its way back.</summary>
     Echo = 23,
+
+    /// <summary>Why the sender has not reached an exchange that the receiver waits at; without a vector.</summary>
+    Waiting = 24,
 }

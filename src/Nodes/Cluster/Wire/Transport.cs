@@ -71,7 +71,7 @@ internal sealed class Transport : ITransport
     public bool TrySend(PeerAddress to, in EdgeHeader header, ReadOnlySpan<double> vector)
     {
         if (vector.Length > Options.MaxVector) throw new ArgumentException($"a vector of {vector.Length} numbers, above the limit of {Options.MaxVector}", nameof(vector));
-        if (header.Kind is < EdgeMessageKind.Offer or EdgeMessageKind.Control or > EdgeMessageKind.Echo) throw new ArgumentException($"kind {header.Kind} carries no vector", nameof(header));
+        if (header.Kind is < EdgeMessageKind.Offer or EdgeMessageKind.Control or > EdgeMessageKind.Waiting) throw new ArgumentException($"kind {header.Kind} carries no vector", nameof(header));
         if (Reach(to) is not { } peer || !peer.Queue.TryAdd(header, vector)) return false;
         peer.Current?.Wake();
         return true;

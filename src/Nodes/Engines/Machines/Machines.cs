@@ -119,10 +119,10 @@ public sealed record Machines
                 slowest = Math.Max(slowest, latency * Math.Min(1, rate));
             }
         double ofGradients = TimesGradients ? UnitRule.OfGradients(Speeds.Select(speed => 1 / speed), Delays) : Stretch;
-        return Math.Max(ofGradients / Presence, 2 * DelayTolerance.Usual.RoundTrips * slowest);
+        return Math.Max(ofGradients / Presence, 2 * UnitRule.RoundTrips * slowest);
     }
 
-    /// <summary>The shortest unit of time that a cluster of such machines gives an accelerated method, to keep it stable.</summary>
+    /// <summary>The shortest unit of time in which an accelerated method would be stable if the exchanges of a node overlapped. Clusters do not need it.</summary>
     public double StableUnit(TimeVaryingGraph schedule)
     {
         (RatedGraph rated, Graph graph) = (schedule.Graphs[0], schedule.Graphs[0].Graph);

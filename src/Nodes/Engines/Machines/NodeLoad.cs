@@ -11,7 +11,7 @@ internal readonly record struct NodeLoad(double Chi1, double Rate = 0, double Su
     /// The shortest unit in which an accelerated method is stable. Exchanges that are under way on different links of a node do not see each other,
     /// and its momentum amplifies that; s is the chance that two exchanges use different links. So each of the R exchanges adds a little energy.
     /// Only gradients take it out again, once in a unit, and the exchanges beyond the 2χ₁ that the proof needs. Tori and optimal rates have none to spare.
-    /// The numbers are fitted to simulations with up to 400 nodes and L/μ → ∞ (docs/how-to/cluster.md).
+    /// The numbers are fitted to simulations with up to 400 nodes and L/μ → ∞.
     /// </summary>
     public double Stable
     {

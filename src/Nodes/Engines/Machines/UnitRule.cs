@@ -2,11 +2,14 @@ using Gossip.Methods.Linear;
 
 namespace Gossip.Nodes.Engines.Machines;
 
-/// <summary>How long a unit of time lasts where gradients take time, on a real cluster and in virtual time.</summary>
+/// <summary>How long a unit of time lasts where gradients take time.</summary>
 internal static class UnitRule
 {
     /// <summary>A unit lasts so many typical gradients, so that a typical node has time for nearly all its ticks.</summary>
     public const double TypicalGradients = 1.25;
+
+    /// <summary>A unit of a simulation's estimated seconds, or of a service, lasts so many round trips of the slowest link.</summary>
+    public const double RoundTrips = 5;
 
     /// <summary>So many ticks wait while a node is busy; further ticks are dropped.</summary>
     public const int MostWaitingTicks = 4;

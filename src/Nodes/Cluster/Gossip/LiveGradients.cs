@@ -1,0 +1,171 @@
+using Gossip.Core;
+using Gossip.Methods;
+using Gossip.Methods.Federated;
+using Gossip.Methods.Federated.Optimizers;
+using Gossip.Methods.Linear;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Node;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Machines;
+
+namespace Gossip.Nodes.Live;
+
+/// <summary>
+/// The gradients of a live node. It queues the ticks, hands one gradient at a time to the worker, and says when the result is due.
+/// An accelerated method applies a result at the end of its span, and waits there if it is late. Other methods apply it when it comes.
+/// </summary>
+internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Action<Work> compute)
+{
+    /// <summary>A node on a device gathers its ticks until it has exchanged, or until there are so many.</summary>
+    private const int MostGathered = 32;
+
+    /// <summary>Any method takes a cheap gradient at its tick, unless the worker's thread needs more than so many seconds to answer.</summary>
+    private const double Waking = 0.05;
+
+    /// <summary>A gradient that is late by this factor is taken to last longer, and gets a longer span.</summary>
+    private const double Late = 1.25;
+
+    private readonly GraphPacer _pacer = around.Pacer;
+    private readonly GradientSpans _spans = new(around.Pacer.Delays, around.ExpectedSeconds);
+    private readonly DeviceSteps? _device = node.Term is null ? DeviceSteps.Of(around.Objective, node.Epoch.Kernel.Method) : null;
+    private readonly SpeedCorrection? _correction = around.CorrectsSpeed ? new(node.Memory) : null;
+    private readonly double[] _x = new double[Padding.Of(node.Dimension)];
+    private readonly double[] _gradient = new double[Padding.Of(node.Dimension)];
+    private Begun? _begun;
+
+    /// <summary>The seconds of the worker's computation, once it has answered.</summary>
+    private double? _computed;
+
+    /// <summary>The seconds from the point of the gradient to its result: expected until the worker has answered, and then measured.</summary>
+    private double _age;
+    private long _exchangesBefore;
+    private int _ticks;
+    private double _loggedSpan = double.NaN;
+
+    public BusyShare Busy { get; } = new();
+
+    /// <summary>The seconds of a gradient's computation, smoothed; 0 before the first.</summary>
+    public double Seconds { get; private set; }
+
+    public bool IsComputing => _begun is not null && _computed is null;
+
+    /// <summary>The logical time that the node does not pass without the result; +∞ where nothing holds it.</summary>
+    public double Due { get; private set; } = double.PositiveInfinity;
+
+    /// <summary>The seconds of the wall clock at which <see cref="Extend"/> may move <see cref="Due"/>; +∞ where it will not.</summary>
+    public double LateAt =>
+        !_pacer.AwaitsGradients ? _begun!.At + Waking
+        : around.FixedSpans is null && Due < _begun!.Time + _spans.Longest ? _begun.At + Late * _age
+        : double.PositiveInfinity;
+
+    /// <summary>The seconds of a unit below which a node that does not wait for its gradients would outrun them.</summary>
+    public double SpeedLimit => _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
+
+    private Slowest? Slowest => _pacer.Paces.All.Slowest;
+
+    /// <summary>The node's gradient clock has ticked.</summary>
+    public void AddTick()
+    {
+        _correction?.Count();
+        int room = _device is not null ? MostGathered : UnitRule.MostWaitingTicks + (_begun is null ? 1 : 0);
+        _ticks = Math.Min(room, _ticks + (_correction?.Due(node.Time, _ticks, Slowest) ?? 1));
+    }
+
+    /// <summary>Begins a gradient if the worker is free, and a tick or the start of the era asks for one.</summary>
+    public void BeginNext(double now)
+    {
+        if (_begun is not null)
+            return;
+        if (!node.AskedPoint.IsEmpty)
+            Begin(node.AskedPoint, steps: 1, now);
+        else if (_ticks > 0 && node.IsTicking && (_device is null || node.Exchanges != _exchangesBefore || _ticks == MostGathered))
+        {
+            int steps = _device is null ? 1 : _ticks;
+            (_ticks, _exchangesBefore) = (_ticks - steps, node.Exchanges);
+            Begin(node.Estimate(), steps, now);
+        }
+    }
+
+    /// <summary>Takes the worker's answer.</summary>
+    public void Finish(WorkDone done, double now)
+    {
+        (_computed, _age) = (done.Seconds, now - _begun!.At);
+        Busy.Add(done.Seconds, now);
+        Due = Math.Min(Due, EndOfSpan());
+        ApplyIfDue();
+    }
+
+    /// <summary>Applies a result that has come, unless its span is still running. A new era ends every span.</summary>
+    public void ApplyIfDue()
+    {
+        if (_computed is not { } seconds || _begun is not var (era, time, _, steps, isIdle))
+            return;
+        bool hasSpan = _pacer.AwaitsGradients && era == node.Era && node.IsTicking;
+        if (hasSpan && (node.Time < Due || node.Awaited is not null))
+            return;
+        double span = hasSpan ? node.Time - time : 0;
+        Invariants.Assert(!hasSpan || node.Time == Due, "a gradient is applied at the end of its span");
+        // A learner that has played all its rounds only keeps its point in the domain, which says nothing of its speed.
+        if (!isIdle)
+        {
+            double before = Seconds > 0 ? Seconds : around.ExpectedSeconds;
+            Seconds = before + (seconds / steps - before) / (node.Gradients < 8 ? 2 : 8);
+            _spans.Add(seconds / steps, _age / steps, span, _pacer.ShortestUnit);
+        }
+        node.Epoch.Pooling.Correct(_x, _gradient, steps);
+        double weight = isIdle ? 1 : _correction?.Weigh(steps, Slowest) ?? 1;
+        (_begun, _computed, Due) = (null, null, double.PositiveInfinity);
+        node.ApplyGradient(_gradient.AsSpan(0, node.Dimension), era, steps, weight);
+        around.Watch?.Follow(node);
+    }
+
+    /// <summary>Gives a late gradient more time, so that the neighbours go on.</summary>
+    public void Extend(double now)
+    {
+        _age = Late * (now - _begun!.At);
+        Due = _pacer.AwaitsGradients ? EndOfSpan() : double.PositiveInfinity;
+    }
+
+    /// <summary>Returns what the node tells its process about its gradients, and logs a span that has changed.</summary>
+    public NodeFigures TakeFigures()
+    {
+        double span = _spans.Of(_spans.Usual, _pacer.ShortestUnit);
+        if (_pacer.AwaitsGradients && !(Math.Abs(span - _loggedSpan) <= 0.1 + _loggedSpan / 4))
+            around.Log?.Invoke(FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units"));
+        return new(_spans.Usual) { Pace = _correction?.Own(node.Time, span, Slowest), IsUnderweighted = _correction?.IsUnderweighted == true };
+    }
+
+    private double EndOfSpan()
+    {
+        double span = around.FixedSpans?.Invoke(node.Gradients) ?? _spans.Of(_age, _pacer.ShortestUnit);
+        return Math.Max(node.Time, _begun!.Time + span);
+    }
+
+    private void Begin(ReadOnlySpan<double> x, int steps, double now)
+    {
+        x.CopyTo(_x);
+        (_begun, _age) = (new(node.Era, node.Time, now, steps, IsIdle: node.Memory?.RoundsLeft == 0), _spans.Last);
+        Due = _pacer.AwaitsGradients || _spans.IsCheap ? EndOfSpan() : double.PositiveInfinity;
+        long draw = node.Gradients;
+        Action work = _device is null ? () => around.Objective.Gradient(_x, draw, _gradient) : StepsOn(_device, steps);
+        compute(new(WorkKind.Gradient, node.Id, work) { Speed = around.Speed });
+    }
+
+    /// <summary>The work of several steps on the device, with one upload and one download.</summary>
+    private Action StepsOn(DeviceSteps device, int steps)
+    {
+        double rate = DeviceSteps.RateOf(node.Epoch.Kernel.Method, node.Time);
+        StepPlan plan = new(new Sgd(), node.Gradients, [.. Enumerable.Repeat(rate, steps)]);
+        return () =>
+        {
+            // The sum of the steps' gradients is the way that the model has gone, over the step size.
+            _x.CopyTo(_gradient, 0);
+            device.Take(plan, _gradient);
+            Vectors.SubtractFrom(_x, _gradient);
+            Vectors.Scale(rate == 0 ? 0 : 1 / rate, _gradient);
+        };
+    }
+
+    /// <summary>A gradient under way: the era and the logical time of its point, and the seconds of the wall clock then.</summary>
+    private sealed record Begun(ulong Era, double Time, double At, int Steps, bool IsIdle);
+}
