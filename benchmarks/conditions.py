@@ -1,6 +1,5 @@
 """Holds real processes against bad conditions: python benchmarks/conditions.py [--earlier PATH] [--runs 3] [FIGURE ...]
 
-idle     the quickstart on two and four processes, in units of its simulation
 learner  the accuracy of sea-omd on sorted digits beside a five times slower learner, and with equal speeds
 rest     the processor time of a node whose run has converged to rounding
 digits   three methods on sorted digits, while one node is five times slower and one link slows to 300 ms and heals
@@ -20,7 +19,7 @@ import sys
 import tempfile
 import time
 from asyncio.subprocess import Process
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -156,14 +155,15 @@ def only_tensor(path: Path) -> Vector:
 
 
 @contextlib.asynccontextmanager
-async def behind(relays: Relays, gossip: str, folder: str, nodes: int, writes_results: bool) -> AsyncIterator[list[Process]]:
-    """Runs the folder's run.yaml with a process for each node, each behind its relay."""
-    ports = [free_port() for _ in range(nodes)]
+async def behind(relays: Relays, gossip: str, folder: str, count: int, writes_results: bool, nodes_each: int = 1) -> AsyncIterator[list[Process]]:
+    """Runs the folder's run.yaml in so many processes, each behind its relay."""
+    ports = [free_port() for _ in range(count)]
     servers = [await asyncio.start_server(relays.serve, f"127.0.2.{node + 1}", port) for node, port in enumerate(ports)]
     processes = []
     try:
         for node, port in enumerate(ports):
-            command = [gossip, "node", "run.yaml", "--nodes", str(node), "--name", f"p{node}", "--port", str(port)]
+            nodes = f"{node * nodes_each}-{(node + 1) * nodes_each - 1}"
+            command = [gossip, "node", "run.yaml", "--nodes", nodes, "--name", f"p{node}", "--port", str(port)]
             command += ["--public-host", f"127.0.2.{node + 1}", *(["--seeds", f"127.0.2.1:{ports[0]}"] if node else [])]
             command += ["--out", f"out-{node}"] if writes_results else []
             with Path(folder, f"log-{node}").open("w") as log:
@@ -210,24 +210,6 @@ def accuracy(gossip: str, method: str, runs: int, has_slow_node: bool = False, h
     return statistics.median(values)
 
 
-def idle(gossip: str, runs: int) -> str:
-    quickstart = [str(ROOT / "examples/quickstart.yaml"), "--set", "method=dadao"]
-    with tempfile.TemporaryDirectory() as folder:
-        simulated = summary_of([gossip, "run", *quickstart], folder)["time"]
-    parts = []
-    for processes in (2, 4):
-        summaries = []
-        for _ in range(runs):
-            with tempfile.TemporaryDirectory() as folder:
-                summaries.append(summary_of([gossip, "cluster", *quickstart, "--processes", str(processes)], folder))
-        good = [summary for summary in summaries if summary["stop_reason"] == "error"]
-        parts.append(f"{len(good)} of {runs} converge on {processes} processes")
-        if good:
-            units, seconds = [summary["time"] / simulated for summary in good], statistics.median(summary["seconds"] for summary in good)
-            parts[-1] += f", in {min(units):.2f} to {max(units):.2f} times the simulated units and {seconds:.1f} s"
-    return "; ".join(parts)
-
-
 def learner(gossip: str, runs: int) -> str:
     equal, unequal = accuracy(gossip, "sea-omd", runs), accuracy(gossip, "sea-omd", runs, has_slow_node=True)
     return f"accuracy {unequal:.3f} beside a slow learner, {equal:.3f} with equal speeds: {unequal - equal:+.3f}"
@@ -259,26 +241,34 @@ def disturbed(gossip: str, runs: int) -> str:
     return "; ".join(f"{method} {bad:.3f}, undisturbed {calm:.3f}" for method, (bad, calm) in pairs.items())
 
 
-FIGURES = {"idle": idle, "learner": learner, "rest": rest, "digits": disturbed}
+FIGURES = {"learner": learner, "rest": rest, "digits": disturbed}
+
+
+def parse_figures(parser: argparse.ArgumentParser, figures: list[str], runs: int) -> argparse.Namespace:
+    parser.add_argument("figures", nargs="*", metavar="FIGURE", default=figures)
+    parser.add_argument("--runs", type=int, default=runs)
+    parser.add_argument("--gossip", default=str(ROOT / "gossip"))
+    parser.add_argument("--earlier", help="the gossip of another release")
+    return parser.parse_args()
+
+
+def print_figures(arguments: argparse.Namespace, figures: Mapping[str, Callable[[str, int], str]]) -> None:
+    builds = {"this build": arguments.gossip} | ({"earlier": arguments.earlier} if arguments.earlier else {})
+    for figure in arguments.figures:
+        for name, path in builds.items():
+            print(f"{figure}, {name}: {figures[figure](path, arguments.runs)}", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("figures", nargs="*", metavar="FIGURE", default=list(FIGURES))
-    parser.add_argument("--runs", type=int, default=3)
-    parser.add_argument("--gossip", default=str(ROOT / "gossip"))
-    parser.add_argument("--earlier", help="the gossip of another release")
     parser.add_argument("--serve", type=int, help=argparse.SUPPRESS)
-    arguments = parser.parse_args()
+    arguments = parse_figures(parser, list(FIGURES), runs=3)
     if arguments.serve is not None:
         import gossip
 
         gossip.serve(lambda node: Softmax(node, arguments.serve))
-        return
-    builds = {"this build": arguments.gossip} | ({"earlier": arguments.earlier} if arguments.earlier else {})
-    for figure in arguments.figures:
-        for name, path in builds.items():
-            print(f"{figure}, {name}: {FIGURES[figure](path, arguments.runs)}", flush=True)
+    else:
+        print_figures(arguments, FIGURES)
 
 
 if __name__ == "__main__":

@@ -17,24 +17,25 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 import numpy as np
-from conditions import ROOT, Relays, Vector, behind, summary_of
+from conditions import ROOT, Relays, Vector, behind, parse_figures, print_figures, summary_of
 
 GOAL, PATIENCE = 1e-6, 600
 
 
 @dataclass(frozen=True)
 class Scenario:
-    """A complete graph. `cable` gives the seconds of one way and of a byte between two nodes."""
+    """A graph of a family. `cable` gives the seconds of one way and of a byte between two nodes."""
 
     nodes: int
     cable: Callable[[set[int]], tuple[float, float]]
     numbers: int = 8
     condition: int = 20
-    measures_costs: bool = True
+    family: str = "complete"
+    rates: str | dict[str, str] = field(default_factory=lambda: {"kind": "optimal", "costs": "measured"})
 
 
 class Parabolas:
@@ -81,9 +82,9 @@ async def play(gossip: str, scenario: Scenario, folder: Path) -> float:
     shape = [scenario.nodes, scenario.numbers, scenario.condition]
     experiment = {
         "problem": {"loss": "process", "command": [sys.executable, str(Path(__file__).resolve()), "--serve", *map(str, shape)]},
-        "graph": f"complete:{scenario.nodes}",
+        "graph": f"{scenario.family}:{scenario.nodes}",
         "method": {"name": "dadao", "constants": "tuned"},
-        "edge-rates": {"kind": "optimal", "costs": "measured"} if scenario.measures_costs else "uniform",
+        "edge-rates": scenario.rates,
     }
     (folder / "run.yaml").write_text(json.dumps(experiment))
     deadline = time.monotonic() + PATIENCE
@@ -117,11 +118,11 @@ def slow(gossip: str, runs: int) -> str:
 
 def thin(gossip: str, runs: int) -> str:
     scenario = Scenario(4, lambda ends: (0, 8 / 10e6 * (ends == {1, 3})), numbers=20_000)
-    measured, equal = seconds(gossip, runs, scenario), seconds(gossip, runs, replace(scenario, measures_costs=False))
+    measured, equal = seconds(gossip, runs, scenario), seconds(gossip, runs, replace(scenario, rates="uniform"))
     return f"{measured:.1f} s with measured rates, {equal:.1f} s with equal ones: {measured / equal:.2f}"
 
 
-def constants(gossip: str) -> str:
+def constants(gossip: str, runs: int) -> str:
     units = {}
     for name in ("paper", "certified", "tuned"):
         with tempfile.TemporaryDirectory() as folder:
@@ -130,29 +131,19 @@ def constants(gossip: str) -> str:
     return f"{units}; paper over certified: {units['paper'] / units['certified']:.2f}"
 
 
-FIGURES = {"centres": centres, "slow": slow, "thin": thin}
+FIGURES = {"centres": centres, "slow": slow, "thin": thin, "constants": constants}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("figures", nargs="*", metavar="FIGURE", default=[*FIGURES, "constants"])
-    parser.add_argument("--runs", type=int, default=1)
-    parser.add_argument("--gossip", default=str(ROOT / "gossip"))
-    parser.add_argument("--earlier", help="the gossip of another release")
     parser.add_argument("--serve", type=int, nargs=3, help=argparse.SUPPRESS)
-    arguments = parser.parse_args()
+    arguments = parse_figures(parser, list(FIGURES), runs=1)
     if arguments.serve:
         import gossip
 
         gossip.serve(lambda node: Parabolas(node, *arguments.serve))
-        return
-    builds = {"this build": arguments.gossip} | ({"earlier": arguments.earlier} if arguments.earlier else {})
-    for figure in arguments.figures:
-        if figure == "constants":
-            print(f"constants, this build: {constants(arguments.gossip)}", flush=True)
-            continue
-        for name, path in builds.items():
-            print(f"{figure}, {name}: {FIGURES[figure](path, arguments.runs)}", flush=True)
+    else:
+        print_figures(arguments, FIGURES)
 
 
 if __name__ == "__main__":
