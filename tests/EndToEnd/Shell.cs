@@ -42,7 +42,8 @@ public sealed class Shell : IDisposable
     /// <summary>The same from a line of a shell, in which <c>"$@"</c> is the command.</summary>
     public Process StartIn(string line, params string[] arguments) => StartAs("sh", ["-c", line, "sh", "dotnet", Program, .. arguments]);
 
-    private Process StartAs(string program, IEnumerable<string> arguments)
+    /// <summary>Starts another program in this folder.</summary>
+    public Process StartAs(string program, IEnumerable<string> arguments)
     {
         ProcessStartInfo start = new(program, arguments)
         {

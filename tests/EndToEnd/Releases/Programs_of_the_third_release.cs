@@ -49,6 +49,7 @@ public sealed class Programs_of_the_third_release : IDisposable
     [Theory]
     [InlineData("c2a6ad55")]
     [InlineData("8b1b222a")]
+    [InlineData("2f12b770")]
     public void Commands_keep_their_options(string release)
     {
         string flags = Repository.Data("releases", release, "programs", "flags.txt");

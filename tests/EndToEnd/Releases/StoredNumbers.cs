@@ -24,8 +24,9 @@ internal static class StoredNumbers
         }
     }
 
-    public static void FileShouldStay(string then, string now) =>
-        Differences(Path.GetFileName(now), Read(then), FitWithAuc(then) is null ? WithoutHistogram(now) : Read(now)).ShouldBeEmpty();
+    public static void FileShouldStay(string then, string now, double relative = 1e-6, double absolute = 1e-12) =>
+        Differences(Path.GetFileName(now), Read(then), FitWithAuc(then) is null ? WithoutHistogram(now) : Read(now), (relative, absolute))
+            .ShouldBeEmpty();
 
     /// <summary>The closing pass of a logistic fit sends 1,024 numbers for the AUC, which the first three releases did not send.</summary>
     private static JsonNode WithoutHistogram(string path)
@@ -64,26 +65,26 @@ internal static class StoredNumbers
         JsonObject Row(string[] cells) => new(lines[0].Zip(cells, (head, cell) => KeyValuePair.Create(head, (JsonNode?)cell)));
     }
 
-    private static IEnumerable<string> Differences(string place, JsonNode? then, JsonNode? now) =>
+    private static IEnumerable<string> Differences(string place, JsonNode? then, JsonNode? now, (double, double) tolerance) =>
         (then, now) switch
         {
             (JsonObject keys, JsonObject present) => keys.SelectMany(pair =>
                 !present.ContainsKey(pair.Key) ? [$"{place}.{pair.Key} is gone"]
                 : Free.Contains(pair.Key) ? []
-                : Differences($"{place}.{pair.Key}", pair.Value, present[pair.Key])
+                : Differences($"{place}.{pair.Key}", pair.Value, present[pair.Key], tolerance)
             ),
             (JsonArray items, JsonArray present) when items.Count == present.Count => items.SelectMany(
-                (item, k) => Differences($"{place}[{k}]", item, present[k])
+                (item, k) => Differences($"{place}[{k}]", item, present[k], tolerance)
             ),
-            _ => Agree(then?.ToString() ?? "", now?.ToString() ?? "") ? [] : [$"{place} was {then}, and is {now}"],
+            _ => Agree(then?.ToString() ?? "", now?.ToString() ?? "", tolerance) ? [] : [$"{place} was {then}, and is {now}"],
         };
 
-    private static bool Agree(string then, string now)
+    private static bool Agree(string then, string now, (double Relative, double Absolute) tolerance)
     {
         if (then == "" || then == now)
             return true;
         return double.TryParse(then, CultureInfo.InvariantCulture, out double before)
             && double.TryParse(now, CultureInfo.InvariantCulture, out double after)
-            && Math.Abs(before - after) <= 1e-6 * Math.Abs(before) + 1e-12;
+            && Math.Abs(before - after) <= tolerance.Relative * Math.Abs(before) + tolerance.Absolute;
     }
 }

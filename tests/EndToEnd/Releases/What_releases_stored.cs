@@ -17,12 +17,12 @@ public sealed class What_releases_stored : IDisposable
 
     public static TheoryData<string, string> FinishedRuns =>
         Runs(name =>
-            !name.Contains('-') && name is not ("live" or "cluster" or "sweep")
+            !name.Contains('-') && name is not ("live" or "cluster" or "sweep" or "service")
             || name is "online-squares" or "private-clients" or "newton-poisson" or "sparse-lbfgs"
         );
 
     public static TheoryData<string, string> InterruptedRuns =>
-        Runs(name => name.EndsWith(Interrupted, StringComparison.Ordinal) && name.Split('-')[0] is not ("sweep" or "sites"));
+        Runs(name => name.EndsWith(Interrupted, StringComparison.Ordinal) && name.Split('-')[0] is not ("sweep" or "sites" or "csharp"));
 
     private static IEnumerable<string> AllReleases =>
         Directory.GetDirectories(Repository.Data("releases")).Select(folder => Path.GetFileName(folder)).Order();
@@ -153,7 +153,12 @@ public sealed class What_releases_stored : IDisposable
     private string ScoredTable(string release, string run)
     {
         string experiment = _shell.Read($"stored/{run}/experiment.yaml");
-        string usual = release is "c2a6ad55" or "8b1b222a" ? "sites/bern.csv" : "three.csv";
+        string usual = release switch
+        {
+            "c2a6ad55" or "8b1b222a" => "sites/bern.csv",
+            "2f12b770" => "sites/node-0.csv",
+            _ => "three.csv",
+        };
         return ((string[])["two.csv", "three.csv", "sparse.svm"]).FirstOrDefault(experiment.Contains, usual);
     }
 
