@@ -18,8 +18,8 @@ internal static class Effort
 
     public static T Of<T>(T usual, T most) => IsLong ? most : usual;
 
-    /// <summary>Every third row of a long table; all of them in full runs.</summary>
-    public static IEnumerable<T> Some<T>(this IEnumerable<T> rows) => IsFull ? rows : rows.Where((_, k) => k % 3 == 0);
+    /// <summary>The <see cref="TableSample"/> of a long table's rows; all of them in full runs.</summary>
+    public static IEnumerable<T> Some<T>(this IEnumerable<T> rows) => IsFull ? rows : TableSample.Of([.. rows]);
 
     /// <summary>How long a test waits for what takes so many seconds on a quiet machine, before it calls it a failure: others may have ten times as much to do.</summary>
     public static TimeSpan Patience(double seconds) => TimeSpan.FromSeconds(10 * seconds);
