@@ -23,10 +23,11 @@ internal static class App
         Recursive = true,
     };
 
-    public static int Run(string[] args)
+    /// <summary>Built once: a static option remembers each command that it is added to, which slows every later parse.</summary>
+    private static readonly Lazy<RootCommand> s_root = new(CreateRoot);
+
+    private static RootCommand CreateRoot()
     {
-        // opened while files can still be opened, for what is to be said when they cannot
-        _ = (Console.Out, Console.Error);
         RootCommand root = new("Decentralized optimization by actors on Poisson clocks, from one experiment file.")
         {
             NewCommand.Create(),
@@ -66,6 +67,14 @@ internal static class App
         };
         PluginOption.AddTo(root);
         ExampleHelp.Install(root);
+        return root;
+    }
+
+    public static int Run(string[] args)
+    {
+        // opened while files can still be opened, for what is to be said when they cannot
+        _ = (Console.Out, Console.Error);
+        RootCommand root = s_root.Value;
         ParseResult parsed = root.Parse(args switch { [] => ["--help"], ["help", .. var topic] => [.. topic, "--help"], _ => args });
         if (parsed.Action is ParseErrorAction) return Refuse(parsed);
         if (parsed.Action is not ExampleHelp && OpenFiles.Allowed() is { } allowed && allowed < OpenFiles.Needed)
