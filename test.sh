@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Builds everything and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
-#   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of every third
+#   ./test.sh --long PART     one part of that, with the usual cache: cluster, commands, experiments, kubernetes, methods or networks
+#   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of a third
 #   ./test.sh -class '*Name*' other arguments go to the test programs
 set -uo pipefail
 cd "$(dirname "$0")"
@@ -9,21 +10,44 @@ results=$(mktemp -d)
 export results
 trap 'rm -rf "$results"' EXIT
 
+projects_except() { ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE "$1"; }
+# three at a time, those first that take longest: some compute while others wait
+slowest="Cluster EndToEnd Deploy Nodes Experiments Conformance"
+projects="$slowest $(projects_except "${slowest// /|}")"
+at_once=3
+
 if [ "${1-}" = --full ]; then
   shift
   export GOSSIP_FULL=1
 elif [ "${1-}" = --long ]; then
   shift
-  export GOSSIP_LONG=1 NUGET_PACKAGES="$results/packages"
+  case ${1-} in
+    "" | -*) export NUGET_PACKAGES="$results/packages"; rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead ;;
+    cluster) projects="Nodes Cluster" at_once=1; shift ;;
+    commands) projects="EndToEnd Dashboard"; shift ;;
+    experiments) projects="Experiments Conformance Papers"; shift ;;
+    kubernetes) projects=Deploy; shift ;;
+    networks) projects=Torch; shift ;;
+    methods) projects=$(projects_except 'Nodes|Cluster|EndToEnd|Dashboard|Experiments|Conformance|Papers|Deploy|Torch'); shift ;;
+    *) echo "./test.sh --long: found '$1', expected cluster, commands, experiments, kubernetes, methods or networks" >&2; exit 2 ;;
+  esac
+  export GOSSIP_LONG=1
   export GOSSIP_PROPERTY_SEED=${GOSSIP_PROPERTY_SEED:-$RANDOM$RANDOM$RANDOM}
   echo "property tests draw from GOSSIP_PROPERTY_SEED=$GOSSIP_PROPERTY_SEED"
-  rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead
 fi
 dotnet build Gossip.sln -c Release --nologo -v q </dev/null || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
 
+# Runs a project, such as Core, or half of its classes, such as Cluster.1.
 run() {
-  local name=$1 began=$SECONDS; shift
-  "tests/$name/bin/Release/net10.0/Gossip.$name.Tests" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1
+  local name=$1 project=${1%.*} began=$SECONDS; shift
+  local program=tests/$project/bin/Release/net10.0/Gossip.$project.Tests
+  if [ "$name" != "$project" ]; then
+    # The second half is all that the first leaves out, so no test is lost.
+    local class filter=-class
+    [ "$name" = "$project.1" ] || filter=-class-
+    while read -r class; do set -- "$@" "$filter" "$class"; done <"$results/$project.half"
+  fi
+  "$program" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1
   local code=$?
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
   # A project that crashed, or failed outside its tests as in a fixture's cleanup, counts as one failure.
@@ -33,9 +57,17 @@ run() {
   echo "$name: $((SECONDS - began)) s"
 }
 export -f run
-# three at a time, those first that take longest: some compute while others wait
-others=$(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE 'EndToEnd|Cluster|Nodes|Experiments|Conformance')
-printf '%s\n' EndToEnd Cluster Nodes Experiments Conformance $others | xargs -P 3 -I{} bash -c 'run "$@"' run {} "$@"
+
+# Cluster and most of EndToEnd run one test at a time, so each gets two processes. Long runs, which compare with real clocks, keep one.
+queue=()
+for project in $projects; do
+  if [[ $project =~ ^(Cluster|EndToEnd)$ && $# -eq 0 && -z ${GOSSIP_LONG-} ]]; then
+    "tests/$project/bin/Release/net10.0/Gossip.$project.Tests" -noLogo -noColor -list classes </dev/null |
+      grep '^Gossip\.' | LC_ALL=C sort | awk 'NR % 2' >"$results/$project.half"
+  fi
+  if [ -s "$results/$project.half" ]; then queue+=("$project.1" "$project.2"); else queue+=("$project"); fi
+done
+printf '%s\n' "${queue[@]}" | xargs -P "$at_once" -I{} bash -c 'run "$@"' run {} "$@"
 
 awk -f tests/skips.awk "$results"/*.trx
 echo "slowest:"
