@@ -51,7 +51,7 @@ internal sealed class ClusterProcess(string kind, string programs) : IDisposable
             Assert.SkipWhen(Tool.Find(program) is null, $"no {program} here; .ci/run installs it");
         string[] answer = Answer().Split(' ', 2);
         Assert.SkipWhen(answer[0] == "refused", $"{refusal}: {answer[^1]}");
-        answer[0].ShouldBe("ready");
+        answer[0].ShouldBe("ready", answer[^1]);
         return ["--net", $"--target={answer[1]}"];
     }
 

@@ -4,7 +4,8 @@
 
 `kubelet` has one real machine. `idle` has four machines whose pods start no process, for what only the control plane does.
 STATE is a new folder. The program prints "ready" and the process whose network the cluster has, or "refused" and what this computer
-does not allow. When its input closes, it removes the cluster with its cgroups and its folder. The network has no route out.
+does not allow, or "failed" and why the kubelet did not start although it was allowed.
+When its input closes, it removes the cluster with its cgroups and its folder. The network has no route out.
 """
 
 import contextlib
@@ -35,7 +36,7 @@ def supervise(state: Path, is_real: bool) -> None:
             subprocess.run(["unshare", *NAMESPACES, "true"], check=True, capture_output=True)
             groups = cleanup.enter_context(cgroups.create(state)) if is_real else []
         except (OSError, subprocess.CalledProcessError) as error:
-            refuse(error)
+            report("refused", error)
             return
         init = ["catatonit", "--"] if is_real else []
         command = ["unshare", *NAMESPACES, *init, sys.executable, "-B", *sys.argv, "inside"]
@@ -61,7 +62,7 @@ def serve(state: Path, is_real: bool) -> None:
         if is_real:
             node.isolate(state)
     except (OSError, subprocess.CalledProcessError) as error:
-        refuse(error)
+        report("refused", error)
         return
     api = control_plane.start(state)
     storage.provision(api, state)
@@ -69,7 +70,7 @@ def serve(state: Path, is_real: bool) -> None:
         try:
             node.start(api, state)
         except (OSError, subprocess.CalledProcessError) as error:
-            refuse(error)
+            report("failed", error)
             return
     else:
         idle.start(api, state)
@@ -77,9 +78,9 @@ def serve(state: Path, is_real: bool) -> None:
     sys.stdin.read()
 
 
-def refuse(error: Exception) -> None:
+def report(verdict: str, error: Exception) -> None:
     details = getattr(error, "stderr", None) or b""
-    print("refused", error, *details.decode().split(), flush=True)
+    print(verdict, error, *details.decode().split(), flush=True)
 
 
 if sys.argv[-1] == "inside":
