@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
 
@@ -13,6 +14,7 @@ public static class Vectors
     public static ReadOnlySpan<Vector512<double>> Of(ReadOnlySpan<double> x) => MemoryMarshal.Cast<double, Vector512<double>>(x);
 
     /// <summary>y ← y + a·x.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void Add(double a, ReadOnlySpan<double> x, Span<double> y)
     {
         ReadOnlySpan<Vector512<double>> from = Of(x);
@@ -22,6 +24,7 @@ public static class Vectors
     }
 
     /// <summary>y ← x − y.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static void SubtractFrom(ReadOnlySpan<double> x, Span<double> y)
     {
         ReadOnlySpan<Vector512<double>> from = Of(x);
@@ -45,6 +48,7 @@ public static class Vectors
     }
 
     /// <summary>|x|.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public static double Norm(ReadOnlySpan<double> x)
     {
         Vector512<double> sum = default;
@@ -83,6 +87,7 @@ public static class Vectors
         for (int k = 0; k < to.Length; k++) to[k] = Vector512.FusedMultiplyAdd(factor, second[k], first[k]);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private static double Sum(Vector512<double> lanes)
     {
         double total = 0;

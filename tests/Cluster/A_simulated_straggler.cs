@@ -66,7 +66,7 @@ public sealed class A_simulated_straggler : IDisposable
             [.. (await visit.Ask(false, ended)).SelectMany(report => report.Nodes).OrderBy(node => node.Node)];
     }
 
-    /// <summary>Every fourth gradient of node 1 lasts 24 units. If the rows flowed on meanwhile, the error would grow without bound.</summary>
+    /// <summary>Every fourth gradient of node 1 lasts thirty times as long. If the nodes went on meanwhile, the error would grow without bound.</summary>
     [FullFact]
     public void That_hiccups_does_not_make_tuned_dadao_diverge()
     {

@@ -26,7 +26,7 @@ public sealed class Conditions_on_real_processes : IDisposable
         Running run = _lab.Start(["cluster", quickstart, "--processes", "2", "--out", "real", .. method]);
         run.Code().ShouldBe(0, run.Said);
         ((string)_lab.Summary("real")["stop_reason"]!).ShouldBe("error", run.Said);
-        ((double)_lab.Summary("real")["time"]!).ShouldBeLessThan(1.3 * (double)_lab.Summary("simulated")["time"]!);
+        ((double)_lab.Summary("real")["time"]!).ShouldBeLessThan(1.15 * (double)_lab.Summary("simulated")["time"]!);
     }
 
     [FullFact]

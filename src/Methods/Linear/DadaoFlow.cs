@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using static System.Runtime.Intrinsics.Vector512;
@@ -37,6 +38,7 @@ public sealed unsafe class DadaoFlow(DadaoConstants constants) : Flow
     ];
 
     /// <inheritdoc/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Evaluate(Vector512<double> spans, double* entries)
     {
         Vector512<double> one = Create(1.0), half = Create(0.5), third = Create(1.0 / 3), halfNu = Create(_halfNu);
@@ -76,5 +78,6 @@ public sealed unsafe class DadaoFlow(DadaoConstants constants) : Flow
         Store(entries, 19, third + third + e13);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static void Store(double* entries, int k, Vector512<double> value) => value.StoreAligned(entries + 8 * k);
 }

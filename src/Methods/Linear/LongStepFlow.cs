@@ -23,6 +23,7 @@ internal sealed unsafe class LongStepFlow(LongStepConstants k) : Flow
 
     public override ImmutableArray<(int Row, int Column)> Pattern => DadaoFlow.Entries;
 
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Evaluate(Vector512<double> spans, double* entries)
     {
         (Vector512<double> ex, Vector512<double> ey, Vector512<double> ez) = Decays(VectorMath.Exp(spans * _decay));

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using static System.Runtime.Intrinsics.Vector512;
@@ -12,6 +13,7 @@ public sealed unsafe class MixingFlow(double eta) : Flow
     public override ImmutableArray<(int Row, int Column)> Pattern { get; } = [(0, 0), (0, 1), (1, 0), (1, 1)];
 
     /// <inheritdoc/>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     public override void Evaluate(Vector512<double> spans, double* entries)
     {
         Vector512<double> half = Create(0.5) * VectorMath.Exp(spans * (-2 * eta));

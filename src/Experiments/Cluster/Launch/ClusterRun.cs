@@ -210,7 +210,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             _reading = now;
             Tell(now);
             _hasPaused |= _isPaused = now.State.Paused.Length > 0;
-            watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, 0.02, 0.5));
+            // snapshots wait to be fetched, and each question takes time from the nodes
+            double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
+            watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
             foreach ((Measurement due, RunCounters counts, double seconds) in MeasureDue(answers, now))
             {
                 Show(watch, reports, due, isDue: true);

@@ -110,7 +110,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         {
             double before = Seconds > 0 ? Seconds : around.ExpectedSeconds;
             Seconds = before + (seconds / steps - before) / (node.Gradients < 8 ? 2 : 8);
-            _spans.Add(seconds / steps, _age / steps, span, _pacer.ShortestUnit);
+            _spans.Add(around.IsLight ? 0 : seconds / steps, _age / steps, span, _pacer.ShortestUnit);
         }
         node.Epoch.Pooling.Correct(_x, _gradient, steps);
         double weight = isIdle ? 1 : _correction?.Weigh(steps, Slowest) ?? 1;

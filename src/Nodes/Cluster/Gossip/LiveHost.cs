@@ -167,6 +167,7 @@ public sealed class LiveHost : ProcessHost
         NodeEnvironment around = new(_objectives[place], Pacer, at => Clocks.SetAlarm(Actors[place], at))
         {
             Speed = SpeedOf(place),
+            IsLight = IsLight(place),
             ExpectedSeconds = ExpectedSeconds(place),
             Checkpoints = Checkpoints is null ? null : (Checkpoints, Roles.Incarnation, _definition.Digest),
             Snapshots = _snapshots,
@@ -178,7 +179,7 @@ public sealed class LiveHost : ProcessHost
         return new(string.Create(CultureInfo.InvariantCulture, $"node-{node.Id}"), [node.Id], around.Arrivals, compute => new PacedNode(node, around, compute))
         {
             IsSmall = _definition.Dimension <= SmallModel,
-            HasLightWork = IsLight(place),
+            HasLightWork = around.IsLight,
         };
     }
 

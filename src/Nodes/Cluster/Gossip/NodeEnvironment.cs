@@ -20,6 +20,9 @@ internal sealed record NodeEnvironment(IObjective Objective, GraphPacer Pacer, A
     /// <summary>How long a gradient is taken to last until one has been timed.</summary>
     public double ExpectedSeconds { get; init; }
 
+    /// <summary>Whether gradients run on the thread of the node, so that no exchange could go on during a span.</summary>
+    public bool IsLight { get; init; }
+
     /// <summary>The span of each gradient, by its number, in the place of measured spans. Delays then change no bit of the run.</summary>
     public Func<long, double>? FixedSpans { get; init; }
 

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
 using System.Runtime.Intrinsics;
 using Gossip.Core;
 using Gossip.Methods;
@@ -122,6 +123,7 @@ internal sealed unsafe class LiveRows : IDisposable
     private static AlignedBuffer EntriesOf(LinearKernel kernel) => new(8 * Math.Max(1, kernel.Method.Flow.Pattern.Length));
 
     /// <summary>Ends the stages that are over before a time, and returns the entries of the flow from there to that time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private double* FlowTo(double time)
     {
         Invariants.Assert(time >= Time, "a node takes its events in their order");

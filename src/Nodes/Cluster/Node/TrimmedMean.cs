@@ -7,12 +7,7 @@ internal sealed class TrimmedMean
     private long _added;
 
     /// <summary>The mean; the only duration where there is one, and 0 before.</summary>
-    public double Value { get; private set; }
+    public double Value => _added < 2 ? _last[0] : (_last.Sum() - _last.Max()) / (Math.Min(_added, _last.Length) - 1);
 
-    public void Add(double duration)
-    {
-        _last[_added++ % _last.Length] = duration;
-        long count = Math.Min(_added, _last.Length);
-        Value = count == 1 ? duration : (_last.Sum() - _last.Max()) / (count - 1);
-    }
+    public void Add(double duration) => _last[_added++ % _last.Length] = duration;
 }

@@ -29,6 +29,7 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
 
     private readonly TrimmedMean _ages = new();
     private int _dear = expected > DearRun * Cheap ? DearRun : 0;
+    private bool _isFirst = true;
     private (int Gradients, double Seconds) _slowFor;
 
     /// <summary>The units by which the last spans were longer than typical ones.</summary>
@@ -60,11 +61,16 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
     /// <param name="unit">The seconds of a unit.</param>
     public void Add(double computing, double age, double span, double unit)
     {
+        // All processes have heard the expected seconds before the start.
+        if (_isFirst && IsSlow(Last))
+            _slowFor = (NewsGradients, NewsSeconds);
+        _isFirst = false;
         _ages.Add(Last = age);
         _dear = computing > Cheap ? Math.Min(DearRun, _dear + 1) : 0;
         _debt = Math.Clamp(_debt + span - delays.TypicalGradient, 0, MostDebt);
+        _slowFor = IsSlow(age) ? (Math.Min(NewsGradients, _slowFor.Gradients + 1), _slowFor.Seconds + age) : default;
+
         // A node that is about as fast as the median must not count as slow when all slow down.
-        bool isSlow = age / unit > 1.2 * delays.TypicalGradient;
-        _slowFor = isSlow ? (Math.Min(NewsGradients, _slowFor.Gradients + 1), _slowFor.Seconds + age) : default;
+        bool IsSlow(double seconds) => seconds / unit > 1.2 * delays.TypicalGradient;
     }
 }

@@ -12,7 +12,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     private readonly ConcurrentDictionary<int, long> _writtenAt = [];
     private readonly ConcurrentDictionary<int, object> _versions = [];
     private readonly Dictionary<int, string> _failed = [];
-    private long _failures, _endedAt;
+    private long _failures, _roundAt, _ticksOfRound;
     private int _writing;
 
     /// <summary>Where they go.</summary>
@@ -33,9 +33,13 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Seconds since the oldest of the given ones was written, or since the start where it was not.</summary>
     public double Age(IEnumerable<int> keys) => keys.Select(k => _writtenAt.GetValueOrDefault(k, _began)).DefaultIfEmpty(_began).Max(at => wall.GetElapsedTime(at).TotalSeconds);
 
-    /// <summary>Whether periodic checkpoints are to wait: the run waits while its nodes write them, which may take a tenth of the time.</summary>
-    /// <param name="askedAt">When the last ones were asked for.</param>
-    public bool IsResting(long askedAt) => Volatile.Read(ref _writing) > 0 || wall.GetTimestamp() - askedAt < 10 * (Volatile.Read(ref _endedAt) - askedAt);
+    /// <summary>Begins a round of periodic checkpoints, unless the last has taken a tenth of the time since. The run waits while nodes write.</summary>
+    public bool TryBeginRound()
+    {
+        if (Volatile.Read(ref _writing) > 0 || wall.GetTimestamp() - _roundAt < 10 * Volatile.Read(ref _ticksOfRound)) return false;
+        (_roundAt, _ticksOfRound) = (wall.GetTimestamp(), 0);
+        return true;
+    }
 
     /// <summary>Writes that of a node, unless the one on the disk has an equal <paramref name="version"/>.</summary>
     public void Write(int node, object version, Func<NodeCheckpoint> state, ReadOnlyMemory<byte> digest)
@@ -53,11 +57,12 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
     /// <summary>Writes one; false where that failed.</summary>
     public bool Write(int key, Action<string> write)
     {
+        long began = wall.GetTimestamp();
         Interlocked.Increment(ref _writing);
         try
         {
             write(folder);
-            Volatile.Write(ref _endedAt, wall.GetTimestamp());
+            Interlocked.Add(ref _ticksOfRound, wall.GetTimestamp() - began);
         }
         catch (Exception cause) when (cause is IOException or UnauthorizedAccessException)
         {

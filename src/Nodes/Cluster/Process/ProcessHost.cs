@@ -317,13 +317,11 @@ public abstract class ProcessHost : ClusterHost
     private async Task SaveEvery(TimeSpan period)
     {
         using PeriodicTimer timer = new(period, Options.Wall);
-        long savedAt = Options.Wall.GetTimestamp();
         try
         {
             while (await timer.WaitForNextTickAsync(Stopped).ConfigureAwait(false))
             {
-                if (IsSpoilt || Checkpoints!.IsResting(savedAt)) continue;
-                savedAt = Options.Wall.GetTimestamp();
+                if (IsSpoilt || !Checkpoints!.TryBeginRound()) continue;
                 Tell(Mean.Order());
             }
         }
