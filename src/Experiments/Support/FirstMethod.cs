@@ -150,9 +150,9 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             [],
             [
                 s_weights,
-                ("method: { name: dadao, constants: tuned, falling-mu: true }", $"suits {why}, since no node waits for the others"),
+                ("method: { name: dadao, constants: tuned, falling-mu: true }", $"suits {why}, since it has no common rounds"),
                 s_privacy,
-                (Stop(time), "every node takes about one gradient in a time of 1"),
+                (Stop(time), "every node takes up to about one gradient in a time of 1"),
             ]
         );
 

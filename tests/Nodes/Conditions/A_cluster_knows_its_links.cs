@@ -96,12 +96,14 @@ public class A_cluster_knows_its_links
     [Fact]
     public void A_link_that_dies_while_its_ends_live_is_left_out()
     {
-        using SimulatedCluster run = Measuring(_rows.PlayersOf("dadao certified"));
+        (SortedRows rows, RatedGraph rated) = (new(20, 1), UniformRates.Smallest(GraphSpec.Parse("complete:20", 1)));
+        using SimulatedCluster run = new(rated, rows.PlayersOf("dadao certified"), 20, 1) { GradientSeconds = _ => 0.02 };
+        run.MeasureCosts();
         run.Run(2);
         run.Cables = (one, other) => new(Lost: (one, other) == (0, 4) ? 1 : 0);
         run.Run(40);
-        Rates(run).Rates[s_complete.Graph.IndexOf(0, 4)].ShouldBe(0);
-        run.Alive.ShouldAllBe(node => _rows.DistanceOf(SimulatedCluster.EstimateOf(node)) < 1e-4);
+        Rates(run).Rates[rated.Graph.IndexOf(0, 4)].ShouldBe(0);
+        run.Alive.ShouldAllBe(node => rows.DistanceOf(SimulatedCluster.EstimateOf(node)) < 1e-4);
     }
 
     [Theory]

@@ -89,6 +89,17 @@ public class Ordered_events
             }
         });
 
+    [Fact]
+    public void Stay_in_step_where_processes_plan_slightly_different_rates() =>
+        Effort.Seeds(10, seed =>
+        {
+            using Simulation run = Start("4 bits", seed, RandomWeather(seed, 1) with { RateError = 1e-3, GradientTime = 0.5 });
+            run.RunTo(200);
+            run.Settle();
+            run.BothEndsAgree();
+            run.Imbalance().ShouldBeLessThan(1e-12);
+        });
+
     private static Simulation Start(string name, ulong seed, Weather weather)
     {
         Graph graph = RandomGraph(seed);

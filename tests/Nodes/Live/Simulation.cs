@@ -24,6 +24,9 @@ internal sealed record Weather
     /// <summary>The share of the seconds in which an edge has no connection, and loses all.</summary>
     public double Disconnected { get; init; }
 
+    /// <summary>The share by which each node's own plan of the first rates lies above that of the node before.</summary>
+    public double RateError { get; init; }
+
     /// <summary>Gives other accidents with the same seed.</summary>
     public int Variant { get; init; }
 }
@@ -63,7 +66,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
         Incarnations = [.. Enumerable.Repeat(1u, Graph.Nodes)];
         MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
         Nodes = [.. Enumerable.Range(0, Graph.Nodes).Select(i => Make(i, epoch))];
-        foreach (LiveNode node in Alive) At(0, () => Tell(node, new SwitchTo(epoch)));
+        foreach (LiveNode node in Alive) At(0, () => Tell(node, new SwitchTo(AsPlannedAt(node.Id, epoch))));
         Every(0.05);
     }
 
@@ -199,6 +202,9 @@ internal sealed class Simulation : TimeProvider, IDisposable
     }
 
     public IEnumerable<LiveNode> Alive => Nodes.OfType<LiveNode>();
+
+    private MembershipView AsPlannedAt(int node, MembershipView epoch) => _weather.RateError == 0 ? epoch
+        : new(epoch.Id, epoch.Incarnations, epoch.Rated.Scale(1 + node * _weather.RateError), epoch.Kernel.Method, Dimension) { Seed = epoch.Seed };
 
     private LiveNode Make(int id, MembershipView epoch)
     {

@@ -118,7 +118,8 @@ internal sealed record ProcessPlan(
             Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
             // Ordered events need no limit of speed, unless the user sets one.
             LeastUnit = !HasServer && Experiment.Cluster.MinTimeScale == Settings.ClusterSettings.UsualMinTimeScale ? 0 : Experiment.Cluster.MinTimeScale,
-            SnapshotAfter = Options.WithParent ? Agenda.SparseAfter : null,
+            // Spent privacy is known only for the present.
+            SnapshotAfter = Options.WithParent && Experiment.Privacy is null ? Agenda.SparseAfter : null,
             IsUnattended = Options is { IsEndless: true, WithParent: false } && !Experiment.Serves,
             DivergenceAdvice = Families.Graphs.GraphDescription.CureOfDivergence(Experiment, problem: null),
             EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,

@@ -289,7 +289,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (Stopwatch.GetElapsedTime(_movedAt) < patience) return null;
-        string paused = reports.Select(r => r.Paused).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
+        string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
     }
 

@@ -195,6 +195,7 @@ public sealed class NodeSetup
             IsAccelerated = ((GossipOptions)experiment.Method).Is(Traits.UsesBothChi),
             MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
             CorrectsSpeed = experiment.CorrectsSpeed,
+            IsPrivate = experiment.Privacy is not null,
             NewcomersAdopt = NewcomersAdopt(experiment),
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             PoolingOf = parts.PoolingOf,

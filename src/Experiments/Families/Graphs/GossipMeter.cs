@@ -45,7 +45,7 @@ internal sealed class GossipMeter : ClusterMeter
     public override string Digest => _rows?.State.Digest() ?? "";
 
     public override (string RealTime, string Deaths, string Absence) Cautions => (
-        $"{(HasBound ? "the proven bound assumes exchanges without delay, and " : "")}results vary between runs",
+        $"{(HasBound ? "the proven bound assumes gradients without delay, and " : "")}results may vary between runs",
         HasBound ? "; the proven bound ends where the first node was missing" : "",
         _setup.KnowsOptimum ? "the error refers to the others and their own optimum" : "the loss refers to the others' models");
 

@@ -4,6 +4,7 @@ using System.Globalization;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Methods.Linear;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Cluster.Membership;
@@ -43,7 +44,14 @@ public sealed class LiveHost : ProcessHost
         MembershipView alone = Alone();
         double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
         _nodes = [.. own.Select(o => new LiveNode(o.Node, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
-        Pacer = new(Clock, Clocks, _nodes, options) { AwaitsGradients = definition.IsAccelerated, Overlap = definition.Overlap, Serves = definition.Serves };
+        DelayTolerance delays = alone.Kernel.Method.Delays;
+        Pacer = new(Clock, Clocks, _nodes, options)
+        {
+            AwaitsGradients = definition.IsAccelerated,
+            Overlap = definition.Overlap,
+            Serves = definition.Serves,
+            Delays = definition.IsPrivate ? delays with { TypicalGradient = DelayTolerance.Usual.TypicalGradient } : delays,
+        };
         bool isSmall = Snapshots.LongestRows(AllNodes, definition.Dimension) > 0 && own[0].Objective is not IStatefulObjective;
         _snapshots = isSmall && options.SnapshotAfter is { } after ? new(after, () => (Clock.Seconds, BytesSent)) : null;
         for (int k = 0; k < _nodes.Length; k++)
@@ -231,7 +239,7 @@ public sealed class LiveHost : ProcessHost
     /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so is its sum at the start of an era.</summary>
     private static int Numbers(LiveRun definition, IObjective objective)
     {
-        Methods.Linear.LinearMethod method = definition.Method(1, 1);
+        LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
         numbers = Math.Max(numbers, Snapshots.LongestRows(definition.Graph.Nodes, definition.Dimension));

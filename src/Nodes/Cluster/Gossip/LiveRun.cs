@@ -39,6 +39,9 @@ public sealed record LiveRun
     /// <summary>Whether steps are weighted so that slow nodes count as much as fast ones, and learners end together.</summary>
     internal bool CorrectsSpeed { get; init; }
 
+    /// <summary>Whether gradients have noise that is planned for every tick, so that a typical node should drop none.</summary>
+    internal bool IsPrivate { get; init; }
+
     /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
     internal bool NewcomersAdopt { get; init; }
 

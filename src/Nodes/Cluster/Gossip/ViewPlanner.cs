@@ -54,7 +54,14 @@ internal sealed class ViewPlanner
         if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling, Seed = Seed };
 
         (RatedGraph rated, Spectrum spectrum) = Rate(whole, members, table, order);
-        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension) { Chi1 = spectrum.Chi1, CostVersion = table.Version, Pooling = pooling, Seed = Seed };
+        return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension)
+        {
+            Chi1 = spectrum.Chi1,
+            CostVersion = table.Version,
+            Pooling = pooling,
+            Seed = Seed,
+            Admitted = new(whole.Nodes, Admitted(whole, table).Select(e => whole.Edges[e]), whole.Name),
+        };
     }
 
     /// <summary>Whether measured costs count under an order. Given rates and links stay as they are given.</summary>

@@ -115,8 +115,8 @@ internal sealed class EraStart
         CastVote();
     }
 
-    /// <summary>Repeats what has had no answer for too long. <paramref name="now"/> is in seconds.</summary>
-    public void Resend(double now)
+    /// <summary>Repeats what has had no answer for too long, and returns whether that was due. <paramref name="now"/> is in seconds.</summary>
+    public bool Resend(double now)
     {
         int progress = _means.Count(mean => mean.HasOwn) + _means.Count(mean => mean.IsKnown);
         if (progress > _progress)
@@ -129,7 +129,9 @@ internal sealed class EraStart
             _patience.Missed();
             _repeatAt = now + _patience.Deadline;
             Array.ForEach(_means, mean => mean.Repeat());
+            return true;
         }
+        return false;
     }
 
     /// <summary>The point x of the start, and ∇fᵢ(x) − ∇F(x). Both are empty where no member has learned.</summary>

@@ -51,6 +51,12 @@ internal sealed class Link(int node, int peer, int messageLength, IMessageSender
     /// <summary>Whether this is the end with the lower number, which reports on the edge and sends first where messages take turns.</summary>
     public bool Initiates => node < peer;
 
+    /// <summary>
+    /// The rate of the edge's clock; null until it is agreed. Each process plans the rates itself, and processors may round differently.
+    /// But both ends must draw the very same ticks, so the rate of the lower end counts.
+    /// </summary>
+    public double? Rate { get; private set; }
+
     /// <summary>The exchanges that this end has applied in the present era.</summary>
     public long Sequence { get; private set; }
 
@@ -93,12 +99,27 @@ internal sealed class Link(int node, int peer, int messageLength, IMessageSender
 
     public double TimedAt { get; private set; }
 
-    /// <summary>Forgets all exchanges.</summary>
-    public void BeginEra(ulong epoch, ulong era)
+    /// <summary>Forgets all exchanges, and begins to agree on the rate. An edge that is left out has no planned rate.</summary>
+    public void BeginEra(ulong epoch, ulong era, double? planned)
     {
         _header = new(EdgeMessageKind.Message, node, peer, epoch, era, 0, 0, 0);
         (Sequence, Theirs, _ahead, _open, _peerLacks) = (0, null, null, null, -1);
         Array.Clear(Reference);
+        Rate = planned is null || Initiates ? planned ?? 0 : null;
+        if (planned is not null)
+            SendRate();
+    }
+
+    /// <summary>Tells the rate from the lower end, or asks for it from the higher one.</summary>
+    public void SendRate() => post.Send(_header with { Kind = EdgeMessageKind.Clock, Rate = Rate ?? 0 }, []);
+
+    /// <summary>Answers the question for the rate, or takes the answer.</summary>
+    public void HearRate(double rate)
+    {
+        if (Initiates)
+            SendRate();
+        else if (rate is >= 0 and < double.MaxValue)
+            Rate ??= rate;
     }
 
     /// <summary>Sends the own message of the next exchange. It must stay as it is until <see cref="Complete"/>.</summary>

@@ -102,7 +102,7 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
     public bool IsTicking => _ticks is not null && !IsNewcomer;
 
     /// <summary>The neighbour whose message it waits for, at an exchange or in the start of an era; null for none.</summary>
-    public int? Awaited => IsStarting ? _start!.Awaited : Exchange.Link?.Peer;
+    public int? Awaited => IsStarting ? _start!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
 
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
     public ReadOnlySpan<double> AskedPoint => IsStarting && _start!.NextPoint is { } point ? _start.Point(point) : [];
@@ -112,6 +112,8 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
 
     /// <summary>Whether it has had an event in this life, and is past the start of its era.</summary>
     private bool IsUnderWay => _ticks is not null && Gradients - EarlierGradients + Exchanges > 0;
+
+    private IEnumerable<Link> Unrated => _links.Values.Where(link => link.Rate is null);
 
     private bool HasDualRows => Rows.Method.Rest is not null;
 
@@ -193,8 +195,9 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
     public void AskAgain(double now)
     {
         AskForModel(now);
-        if (IsStarting)
-            _start!.Resend(now);
+        if (IsStarting && _start!.Resend(now))
+            foreach (Link link in Unrated)
+                link.SendRate();
         Exchange.Link?.AskIfOverdue(Exchange.BegunAt, now);
     }
 
@@ -219,6 +222,10 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
                 break;
             case EdgeMessageKind.Subtotal or EdgeMessageKind.Total when isOfThisEra:
                 _start!.Receive(header, arrival.Vector);
+                FollowStart();
+                break;
+            case EdgeMessageKind.Clock when isOfThisEra:
+                link?.HearRate(header.Rate);
                 FollowStart();
                 break;
             case EdgeMessageKind.Ask when link is not null:
@@ -265,6 +272,16 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
             link.Dispose();
         Exchange.Dispose();
         Rows.Dispose();
+    }
+
+    /// <summary>An era that begins at the time 0 has the ticks of the simulation, and each later one has others.</summary>
+    private void StartClocks()
+    {
+        SortedDictionary<int, double> rates = new() { [Id] = 1 };
+        foreach (Topology.Neighbour peer in Epoch.Rated.Graph.NeighboursOf(Id))
+            rates[Epoch.Clocks.Nodes + peer.Edge] = _links[peer.Node].Rate!.Value;
+        _ticks = new(Epoch.Clocks, [.. rates.Keys], clock => rates[clock], salt: BitConverter.DoubleToUInt64Bits(EraTime));
+        DrawTick();
     }
 
     private void DrawTick()
@@ -332,7 +349,7 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
         {
             if (!_links.TryGetValue(peer.Node, out Link? link))
                 link = _links[peer.Node] = new(Id, peer.Node, length, post, firstRoundTrip) { Reference = new double[reference] };
-            link.BeginEra(Epoch.Id, Era);
+            link.BeginEra(Epoch.Id, Era, Epoch.Admitted.IndexOf(Id, peer.Node) < 0 ? null : Rate(link));
         }
     }
 
@@ -346,11 +363,11 @@ internal sealed class LiveNode(int id, MembershipView alone, IMessageSender post
             Rows.Reset(mean);
             _source = EstimateSource.Running;
         }
-        if (!_start!.IsAgreed)
+        if (!_start!.IsAgreed || Unrated.Any())
             return;
-        (EraTime, Time, _checkpoint, _ticks) = (_start.Time, _start.Time, [], Epoch.TicksOf(Id));
+        (EraTime, Time, _checkpoint) = (_start.Time, _start.Time, []);
         Rows.Rebase(Epoch.Kernel, Time);
-        DrawTick();
+        StartClocks();
         (double[] x, double[] deviation) = _start.Finish();
         if (x.Length == 0)
             return;

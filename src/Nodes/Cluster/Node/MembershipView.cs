@@ -37,8 +37,8 @@ internal sealed class MembershipView
     /// <summary>The nodes that take part, in order.</summary>
     public ImmutableArray<int> Members { get; }
 
-    /// <summary>A spanning tree along the edges that have a rate, by places in <see cref="Members"/>.</summary>
-    public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Used);
+    /// <summary>A spanning tree along the admitted edges, by places in <see cref="Members"/>.</summary>
+    public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Admitted);
 
     /// <summary>The root seed of the Poisson clocks.</summary>
     public ulong Seed { get; init; }
@@ -61,11 +61,8 @@ internal sealed class MembershipView
     /// <summary>The method, compiled.</summary>
     public LinearKernel Kernel { get; }
 
-    private Graph Used => new(Rated.Graph.Nodes, Rated.Graph.Edges.Where((_, e) => Rated.Rates[e] > 0), Rated.Graph.Name);
-
-    /// <summary>The ticks of a node's gradient clock and of its edges, counted from the start of an era.</summary>
-    public PoissonSource TicksOf(int node) =>
-        new(Clocks, [node, .. Rated.Graph.NeighboursOf(node).ToArray().Select(peer => Clocks.Nodes + peer.Edge).Order()]);
+    /// <summary>The edges that measured costs have not left out. The others may be dead.</summary>
+    public Graph Admitted { get => field ?? Rated.Graph; init; }
 
     /// <summary>Whether a node takes part.</summary>
     public bool Has(int node) => Incarnations[node] != 0;

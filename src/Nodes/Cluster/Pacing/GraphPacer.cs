@@ -66,7 +66,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>Whether the nodes serve requests, for which they leave their links and processors idle most of the time.</summary>
     public bool Serves { get; init; }
 
-    public DelayTolerance Delays { get; } = nodes[0].Epoch.Kernel.Method.Delays;
+    public DelayTolerance Delays { get; init; } = nodes[0].Epoch.Kernel.Method.Delays;
 
     /// <summary>The seconds that a unit would take if exchanges took no time.</summary>
     public double UnitWithoutLinks { get; private set; }

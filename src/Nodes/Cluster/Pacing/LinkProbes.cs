@@ -37,6 +37,7 @@ internal sealed class LinkProbes(LiveNode node)
     private readonly ConditionalWeakTable<Link, State> _states = [];
     private double _credit = double.PositiveInfinity;
     private double _creditedExchanges;
+    private double _exchangedAt;
 
     /// <summary>The seconds of a short message there and back; NaN where that is not known.</summary>
     public double RoundTripOf(Link link) =>
@@ -57,18 +58,24 @@ internal sealed class LinkProbes(LiveNode node)
         // Both ends count an exchange, so each earns half of its share.
         double earned = Share / 2 * (node.Exchanges - _creditedExchanges) * (Headers + any.MessageLength);
         _credit = Math.Min(_credit + earned, FirstMeasurements * CostOf(any, isWhole: true));
+        if (earned > 0 || node.Awaited is null)
+            _exchangedAt = now;
         _creditedExchanges = node.Exchanges;
-        while (_credit >= CostOf(any, isWhole: true) && Next(now) is { } link)
+        // A dead link stops all exchanges, and with them the credit that would find it.
+        bool isStalled = now > _exchangedAt + Idle;
+        while ((HasCredit() || isStalled) && Next(now) is { } link)
         {
             State state = StateOf(link);
             // A link that stays silent must not look as good as it was.
             if (state.Misses > 1)
                 link.AddDuration(Math.Max(link.Typical, Math.Min(MostPatience, now - state.SentAt)));
             state.Misses++;
-            bool isWhole = link.MessageLength >= Large && NeedsTiming(link, now);
-            _credit -= CostOf(link, isWhole);
+            bool isWhole = link.MessageLength >= Large && NeedsTiming(link, now) && HasCredit();
+            _credit = Math.Max(0, _credit - CostOf(link, isWhole));
             Send(link, following: isWhole ? 3UL : 1, length: 0, now);
         }
+
+        bool HasCredit() => _credit >= CostOf(any, isWhole: true);
     }
 
     /// <summary>Takes a probe or an echo.</summary>

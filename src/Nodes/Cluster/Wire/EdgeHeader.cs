@@ -31,6 +31,9 @@ public readonly record struct EdgeHeader(
     /// <summary>Of an exchange in real time: the seconds that the sender waited in the exchange before; NaN after a loss.</summary>
     internal double Lead => Time;
 
+    /// <summary>Of a <see cref="EdgeMessageKind.Clock"/>: the ticks in a unit of time.</summary>
+    internal double Rate { get => Time; init => Time = value; }
+
     /// <summary>Of an exchange in real time: whether the message has been sent before.</summary>
     internal bool IsRepeated { get => Unit != 0; init => Unit = value ? 2 : 0; }
 

@@ -66,7 +66,7 @@ public enum EdgeMessageKind : byte
     /// <summary>The mean over all nodes, to a child; without a vector, the question for its subtotal.</summary>
     Total = 20,
 
-    /// <summary>Not sent; the number is reserved.</summary>
+    /// <summary>At the start of an era: the rate of an edge's clock from its lower end, or the higher end's question for it.</summary>
     Clock = 21,
 
     /// <summary>A message that times a link, with a vector of zeros or none. The sequence is when it was sent, in microseconds.</summary>

@@ -23,26 +23,28 @@ internal sealed class PoissonSource : IEventSource
     private int _count, _taken;
     private double _start, _end;
 
-    /// <summary>Some clocks of a table, ascending, from time 0 on.</summary>
-    public PoissonSource(ClockTable table, int[] clocks)
+    /// <summary>Some clocks of a table, ascending, from time 0 on. <paramref name="rateOf"/> replaces their rates, and a <paramref name="salt"/> gives other ticks.</summary>
+    public PoissonSource(ClockTable table, int[] clocks, Func<int, double>? rateOf = null, ulong salt = 0)
     {
         _table = table;
-        _clocks = [.. clocks.Where(c => table.Rate[c] > 0)];
+        _clocks = [.. clocks.Where(c => Rate(c) > 0)];
         int n = _clocks.Length;
         (_next, _gaps, _due) = (new double[n], new Gap[n], new int[n]);
         _own = table.Varies ? new double[n] : _next;
         double total = 0;
         for (int k = 0; k < n; k++)
         {
-            _gaps[k] = new() { State = table.Keys[_clocks[k]], Mean = 1 / table.Rate[_clocks[k]] };
+            _gaps[k] = new() { State = table.Keys[_clocks[k]] + salt, Mean = 1 / Rate(_clocks[k]) };
             _due[k] = k;
             // a clock that runs a part of the time counts for that part
-            total += table.Rate[_clocks[k]] / (table.Varies && _clocks[k] >= table.Nodes ? table.Schedule.Graphs.Length : 1);
+            total += Rate(_clocks[k]) / (table.Varies && _clocks[k] >= table.Nodes ? table.Schedule.Graphs.Length : 1);
         }
         int events = Math.Max(Math.Min(2048, 16 * n), n / 16);
         _width = events / total;
         (_window, _scratch) = (new Event[events + events / 2 + 16], new Event[events + events / 2 + 16]);
         Advance(_due.AsSpan());
+
+        double Rate(int clock) => rateOf?.Invoke(clock) ?? table.Rate[clock];
     }
 
     /// <inheritdoc/>
