@@ -155,7 +155,9 @@ def only_tensor(path: Path) -> Vector:
 
 
 @contextlib.asynccontextmanager
-async def behind(relays: Relays, gossip: str, folder: str, count: int, writes_results: bool, nodes_each: int = 1) -> AsyncIterator[list[Process]]:
+async def behind(
+    relays: Relays, gossip: str, folder: str, count: int, writes_results: bool, nodes_each: int = 1
+) -> AsyncIterator[list[Process]]:
     """Runs the folder's run.yaml in so many processes, each behind its relay."""
     ports = [free_port() for _ in range(count)]
     servers = [await asyncio.start_server(relays.serve, f"127.0.2.{node + 1}", port) for node, port in enumerate(ports)]

@@ -25,7 +25,17 @@ public sealed class Ordered_events_on_real_processes : IDisposable
             """
         );
         _lab.Start("run", "run.yaml", "--out", "simulated").Code().ShouldBe(0);
-        Running run = _lab.Start("cluster", "run.yaml", "--processes", "3", "--set", "cluster.min-time-scale=0.03", "--verbose", "--out", "real");
+        Running run = _lab.Start(
+            "cluster",
+            "run.yaml",
+            "--processes",
+            "3",
+            "--set",
+            "cluster.min-time-scale=0.03",
+            "--verbose",
+            "--out",
+            "real"
+        );
         run.Tells("^p1: node 3: era 1 begins at time 0$");
         Running.Signal(run.Child("p1"), Running.Freeze);
         Thread.Sleep(300);
@@ -38,7 +48,8 @@ public sealed class Ordered_events_on_real_processes : IDisposable
         Measurements("real").Length.ShouldBeGreaterThan(10);
 
         // The first columns are the time, the gradients, the exchanges and the error.
-        string[] Measurements(string folder) => [.. File.ReadLines(_lab[$"{folder}/metrics.csv"]).Select(line => string.Join(',', line.Split(',')[..4]))];
+        string[] Measurements(string folder) =>
+            [.. File.ReadLines(_lab[$"{folder}/metrics.csv"]).Select(line => string.Join(',', line.Split(',')[..4]))];
     }
 
     [FullFact]

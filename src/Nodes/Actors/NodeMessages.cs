@@ -1,7 +1,4 @@
-using System.Buffers;
 using System.Collections.Immutable;
-using Gossip.Core;
-using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
 

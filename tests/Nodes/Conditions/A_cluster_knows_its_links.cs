@@ -112,9 +112,16 @@ public class A_cluster_knows_its_links
     public void The_predicted_unit_is_the_one_that_the_nodes_take(string graph)
     {
         RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(graph, 1));
-        using SimulatedCluster run = new(rated, _rows.PlayersOf("dadao"), 6, 1) { Cables = (one, _) => new(Delay: 0.02 * (1 + one)) { Jitter = 0 } };
+        using SimulatedCluster run = new(rated, _rows.PlayersOf("dadao"), 6, 1)
+        {
+            Cables = (one, _) => new(Delay: 0.02 * (1 + one)) { Jitter = 0 },
+        };
         run.Run(200);
-        double predicted = Engines.Timing.OrderedTiming.UnitOf(rated, [.. rated.Graph.Edges.Select(edge => 0.02 * (1 + edge.I))], computing: 0);
+        double predicted = Engines.Timing.OrderedTiming.UnitOf(
+            rated,
+            [.. rated.Graph.Edges.Select(edge => 0.02 * (1 + edge.I))],
+            computing: 0
+        );
         (predicted * run.Time / run.Now).ShouldBe(1, 0.1);
     }
 

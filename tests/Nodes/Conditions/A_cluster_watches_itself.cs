@@ -46,7 +46,12 @@ public class A_cluster_watches_itself
     [InlineData(false, "node [56]: the link between node 5 and node 6 is silent")]
     public void Every_process_names_the_root_of_its_wait_after_three_seconds_and_still_reports(bool isGradient, string root)
     {
-        using SimulatedCluster run = new(UniformRates.Smallest(GraphSpec.Parse("path:24", 1)), new SortedRows(24, 1).PlayersOf("dadao"), 12, 1);
+        using SimulatedCluster run = new(
+            UniformRates.Smallest(GraphSpec.Parse("path:24", 1)),
+            new SortedRows(24, 1).PlayersOf("dadao"),
+            12,
+            1
+        );
         run.Run(0.5);
         if (isGradient)
             run.GradientSeconds = node => node == 5 ? 100 : 2e-5;

@@ -292,7 +292,13 @@ internal sealed class SimulatedCluster : IDisposable
             if (_mailboxes.TryGetValue(header.To, out Mailbox? mailbox))
                 mailbox.Tell(arrival, ActorRefs.NoSender);
             else
-                _cluster.Carry(_number, _cluster.OwnerOf(header.To), true, other => other._mailboxes[arrival.Header.To].Tell(arrival, ActorRefs.NoSender), vector.Length);
+                _cluster.Carry(
+                    _number,
+                    _cluster.OwnerOf(header.To),
+                    true,
+                    other => other._mailboxes[arrival.Header.To].Tell(arrival, ActorRefs.NoSender),
+                    vector.Length
+                );
             _cluster.Bytes[header.Kind] = _cluster.Bytes.GetValueOrDefault(header.Kind) + 64 + 8 * vector.Length;
         }
 

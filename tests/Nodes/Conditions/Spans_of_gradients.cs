@@ -41,11 +41,22 @@ public class Spans_of_gradients(ITestOutputHelper output)
     [MemberData(nameof(Rows))]
     public void Keep_dadao_stable_also_when_they_are_a_tenth_longer(DadaoConstantSet constants, string slowdown)
     {
-        (string, double)[] problems = [("complete:2", Effort.Of(1e4, 1e6)), ("ring:6", Effort.Of(1e3, 1e5)), ("star:6", 20), ("complete:4", 1)];
+        (string, double)[] problems =
+        [
+            ("complete:2", Effort.Of(1e4, 1e6)),
+            ("ring:6", Effort.Of(1e3, 1e5)),
+            ("star:6", 20),
+            ("complete:4", 1),
+        ];
         foreach ((string graph, double condition) in problems)
         {
             double plain = Units(constants, graph, condition, (_, _, _) => 1e-3, stretch: 1, most: 1e6);
-            double[] ratios = [.. ((double[])[1, 1.1]).Select(stretch => Units(constants, graph, condition, s_slowdowns[slowdown], stretch, MostUnits * plain) / plain)];
+            double[] ratios =
+            [
+                .. ((double[])[1, 1.1]).Select(stretch =>
+                    Units(constants, graph, condition, s_slowdowns[slowdown], stretch, MostUnits * plain) / plain
+                ),
+            ];
             output.WriteLine($"{graph}, L/mu = {condition}: {ratios[0]:F2} and {ratios[1]:F2} times the units");
             ratios.ShouldAllBe(ratio => ratio < MostUnits, graph);
         }
@@ -53,10 +64,18 @@ public class Spans_of_gradients(ITestOutputHelper output)
 
     [Fact]
     public void Make_it_diverge_when_they_are_twice_as_long() =>
-        Units(DadaoConstantSet.Tuned, "complete:2", 1e4, s_slowdowns["all equal"], stretch: 2, most: 30_000).ShouldBeGreaterThanOrEqualTo(30_000);
+        Units(DadaoConstantSet.Tuned, "complete:2", 1e4, s_slowdowns["all equal"], stretch: 2, most: 30_000)
+            .ShouldBeGreaterThanOrEqualTo(30_000);
 
     /// <summary>The units until all nodes are within 1e-4 of the optimum, with spans that are <paramref name="stretch"/> times as long.</summary>
-    private static double Units(DadaoConstantSet constants, string graph, double condition, Func<double, double, double, double> slowdown, double stretch, double most)
+    private static double Units(
+        DadaoConstantSet constants,
+        string graph,
+        double condition,
+        Func<double, double, double, double> slowdown,
+        double stretch,
+        double most
+    )
     {
         RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(graph, 1));
         int n = rated.Graph.Nodes;
@@ -64,7 +83,13 @@ public class Spans_of_gradients(ITestOutputHelper output)
         Parabolas[] shares = new Parabolas[n];
         for (int i = 0; i < n; i++)
             shares[i] = new(
-                [1, condition, i % 2 == 0 ? 1 : condition, 2 * i < n ? 1 : condition, .. s_shares.Select(share => 1 + share * (condition - 1))],
+                [
+                    1,
+                    condition,
+                    i % 2 == 0 ? 1 : condition,
+                    2 * i < n ? 1 : condition,
+                    .. s_shares.Select(share => 1 + share * (condition - 1)),
+                ],
                 [.. Enumerable.Range(0, D).Select(_ => draws.Normal())]
             );
         double[] optimum =
@@ -72,7 +97,10 @@ public class Spans_of_gradients(ITestOutputHelper output)
             .. Enumerable.Range(0, D).Select(c => shares.Sum(f => f.Curvatures[c] * f.Centre[c]) / shares.Sum(f => f.Curvatures[c])),
         ];
 
-        Players players = new(Method, [.. shares.Select((share, node) => new HostedNode(node, share, new double[6 * D]))]) { IsAccelerated = true };
+        Players players = new(Method, [.. shares.Select((share, node) => new HostedNode(node, share, new double[6 * D]))])
+        {
+            IsAccelerated = true,
+        };
         using SimulatedCluster run = new(rated, players, n, 1);
         run.GradientSeconds = node => Fast * slowdown((double)node / n, run.Now, draws.Uniform());
         while (run.Time < most && !run.Alive.All(node => DistanceOf(SimulatedCluster.EstimateOf(node)) < 1e-4))

@@ -19,13 +19,18 @@ public class Ordered_events
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void With_spans_of_zero_give_the_bits_of_the_sequential_engine(string name) =>
-        Effort.Seeds(10, seed =>
+    public void With_spans_of_zero_give_the_bits_of_the_sequential_engine(string name) => Effort.Seeds(10, seed =>
         {
             RatedGraph rated = UniformRates.Smallest(RandomGraph(seed));
             LinearMethod method = MethodOf(name, Spectrum.Of(rated).Chi1);
             IObjective[] objectives = ObjectivesOf(name, rated.Graph, seed);
-            RunDefinition definition = new() { Method = method, Objectives = objectives, Schedule = TimeVaryingGraph.Constant(rated), Seed = seed };
+            RunDefinition definition = new()
+            {
+                Method = method,
+                Objectives = objectives,
+                Schedule = TimeVaryingGraph.Constant(rated),
+                Seed = seed,
+            };
             using SequentialRuntime engine = new(definition, NodeStates.Start(method, objectives, warm: false));
             engine.Advance(End);
 
@@ -44,8 +49,7 @@ public class Ordered_events
 
     [Theory]
     [MemberData(nameof(Methods))]
-    public void With_fixed_spans_give_the_same_bits_in_any_weather(string name) =>
-        Effort.Seeds(10, seed =>
+    public void With_fixed_spans_give_the_same_bits_in_any_weather(string name) => Effort.Seeds(10, seed =>
         {
             double[] calm = RowsAfter(new() { MeanDelay = 1e-6 }, longest: 2);
             RowsAfter(RandomWeather(seed, 1), longest: 2).ShouldBe(calm);
@@ -65,8 +69,7 @@ public class Ordered_events
     [InlineData("paper")]
     [InlineData("stages")]
     [InlineData("4 bits")]
-    public void Never_deadlock_over_kills_returns_and_partitions_and_z_sums_to_zero_in_each_era(string name) =>
-        Effort.Seeds(20, seed =>
+    public void Never_deadlock_over_kills_returns_and_partitions_and_z_sums_to_zero_in_each_era(string name) => Effort.Seeds(20, seed =>
         {
             using Simulation run = Start(name, seed, RandomWeather(seed, 1));
             Draws draws = new CounterStream(seed, RandomStreamId.Solver, 83).From();
@@ -90,8 +93,7 @@ public class Ordered_events
         });
 
     [Fact]
-    public void Stay_in_step_where_processes_plan_slightly_different_rates() =>
-        Effort.Seeds(10, seed =>
+    public void Stay_in_step_where_processes_plan_slightly_different_rates() => Effort.Seeds(10, seed =>
         {
             using Simulation run = Start("4 bits", seed, RandomWeather(seed, 1) with { RateError = 1e-3, GradientTime = 0.5 });
             run.RunTo(200);
@@ -137,7 +139,11 @@ public class Ordered_events
     }
 
     private static IObjective[] ObjectivesOf(string name, Graph graph, ulong seed) =>
-        [.. Swarms.Dadao($"path:{graph.Nodes}", D, seed).Objectives.Select(f => name == "penalty" ? Composite.Of(f, new ElasticNet(0.2, 1, false)) : f)];
+        [
+            .. Swarms
+                .Dadao($"path:{graph.Nodes}", D, seed)
+                .Objectives.Select(f => name == "penalty" ? Composite.Of(f, new ElasticNet(0.2, 1, false)) : f),
+        ];
 
     private static LinearMethod MethodOf(string name, double chi1) =>
         name switch

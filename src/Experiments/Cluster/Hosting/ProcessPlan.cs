@@ -37,7 +37,8 @@ internal sealed record ProcessPlan(
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
 
-    private Running.MeasurementSchedule Agenda => new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
+    private Running.MeasurementSchedule Agenda =>
+        new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
 
     /// <summary>The plan of a process that was given its nodes.</summary>
     /// <exception cref="InputException">An option is wrong, or does not suit the experiment.</exception>
@@ -117,7 +118,10 @@ internal sealed record ProcessPlan(
             CheckpointEvery = Experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
             // Ordered events need no limit of speed, unless the user sets one.
-            LeastUnit = !HasServer && Experiment.Cluster.MinTimeScale == Settings.ClusterSettings.UsualMinTimeScale ? 0 : Experiment.Cluster.MinTimeScale,
+            LeastUnit =
+                !HasServer && Experiment.Cluster.MinTimeScale == Settings.ClusterSettings.UsualMinTimeScale
+                    ? 0
+                    : Experiment.Cluster.MinTimeScale,
             // Spent privacy is known only for the present.
             SnapshotAfter = Options.WithParent && Experiment.Privacy is null ? Agenda.SparseAfter : null,
             IsUnattended = Options is { IsEndless: true, WithParent: false } && !Experiment.Serves,

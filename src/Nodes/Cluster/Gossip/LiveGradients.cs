@@ -131,8 +131,14 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     {
         double span = _spans.Of(_spans.Usual, _pacer.ShortestUnit);
         if (_pacer.AwaitsGradients && !(Math.Abs(span - _loggedSpan) <= 0.1 + _loggedSpan / 4))
-            around.Log?.Invoke(FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units"));
-        return new(_spans.Usual) { Pace = _correction?.Own(node.Time, span, Slowest), IsUnderweighted = _correction?.IsUnderweighted == true };
+            around.Log?.Invoke(
+                FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units")
+            );
+        return new(_spans.Usual)
+        {
+            Pace = _correction?.Own(node.Time, span, Slowest),
+            IsUnderweighted = _correction?.IsUnderweighted == true,
+        };
     }
 
     private double EndOfSpan()

@@ -185,13 +185,11 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
 
     private NodeFigures TakeFigures()
     {
-        TimedLink[] links = [.. node.Links.Where(link => link.IsTimed).Select(link => new TimedLink(link.Peer, node.Rate(link), link.Typical))];
-        return _gradients.TakeFigures() with
-        {
-            Links = links,
-            Wait = _waits.PassOn(OwnWait, _now),
-            IsAtRest = IsAtRest,
-        };
+        TimedLink[] links =
+        [
+            .. node.Links.Where(link => link.IsTimed).Select(link => new TimedLink(link.Peer, node.Rate(link), link.Typical)),
+        ];
+        return _gradients.TakeFigures() with { Links = links, Wait = _waits.PassOn(OwnWait, _now), IsAtRest = IsAtRest };
     }
 
     private EdgeReport ReportOf(Link link) =>

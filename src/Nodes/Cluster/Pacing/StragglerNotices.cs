@@ -70,7 +70,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
             _namedAt[cause] = now;
             return;
         }
-        Dictionary<int, double> loads = nodes.Where(n => n.Value.Slowest?.Peer > n.Key).ToDictionary(n => n.Key, n => n.Value.Slowest!.Load);
+        Dictionary<int, double> loads = nodes
+            .Where(n => n.Value.Slowest?.Peer > n.Key)
+            .ToDictionary(n => n.Key, n => n.Value.Slowest!.Load);
         if (_links.News(loads, SlowLinkFactor * otherwise, now) is { } node)
             notice(Describe(node, nodes[node].Slowest!, unit));
         int[] slow = [.. _links.Holding(now).OrderByDescending(each => loads[each])];
@@ -86,7 +88,9 @@ internal sealed class StragglerNotices(Func<int, string> nameOf, Action<string> 
         };
 
     private string Describe(int node, TimedLink link, double unit) =>
-        Invariant($"{LinkBetween(node, link.Peer)} slows all: an exchange takes {1e3 * link.Seconds:0.#} ms, and a unit of time {1e3 * unit:0} ms");
+        Invariant(
+            $"{LinkBetween(node, link.Peer)} slows all: an exchange takes {1e3 * link.Seconds:0.#} ms, and a unit of time {1e3 * unit:0} ms"
+        );
 
     private string LinkBetween(int one, int other) => $"the link between {nameOf(Math.Min(one, other))} and {nameOf(Math.Max(one, other))}";
 

@@ -23,7 +23,8 @@ internal readonly record struct WaitCause(WaitKind Kind, int Node, int Peer = 0)
 {
     public static WaitCause Of(in EdgeHeader header) => new((WaitKind)header.Era, (int)(header.Sequence >> 32), (int)header.Sequence);
 
-    public EdgeHeader ToHeader(int from, int to) => new(EdgeMessageKind.Waiting, from, to, 0, (ulong)Kind, (long)Node << 32 | (uint)Peer, 0, 0);
+    public EdgeHeader ToHeader(int from, int to) =>
+        new(EdgeMessageKind.Waiting, from, to, 0, (ulong)Kind, (long)Node << 32 | (uint)Peer, 0, 0);
 }
 
 /// <summary>
@@ -68,5 +69,7 @@ internal sealed class WaitChain(LiveNode node)
     }
 
     private WaitCause CauseBehind(int peer, double now) =>
-        _heard.TryGetValue(peer, out (WaitCause Cause, double At) heard) && now < heard.At + Lasts ? heard.Cause : new(WaitKind.Link, node.Id, peer);
+        _heard.TryGetValue(peer, out (WaitCause Cause, double At) heard) && now < heard.At + Lasts
+            ? heard.Cause
+            : new(WaitKind.Link, node.Id, peer);
 }

@@ -48,7 +48,11 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
             while (_entries.Count > 0 && _entries.Keys[0] <= fetched)
                 _entries.RemoveAt(0);
             double[] times = [.. _entries.Keys.Where(time => _entries[time].Epoch == report.Epoch && HaveAllPassed(time))];
-            return report with { Snapshots = [.. times.Select(SnapshotAt)], Nodes = [.. report.Nodes.Select(node => WithEstimates(node, times))] };
+            return report with
+            {
+                Snapshots = [.. times.Select(SnapshotAt)],
+                Nodes = [.. report.Nodes.Select(node => WithEstimates(node, times))],
+            };
         }
 
         bool HaveAllPassed(double time) => report.Nodes.All(node => node.Time >= time && _entries[time].Nodes.ContainsKey(node.Node));
