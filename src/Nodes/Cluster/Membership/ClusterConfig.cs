@@ -11,7 +11,7 @@ internal static class ClusterConfig
     /// <summary>Seconds for which a member of up to three must stay unreachable before it is expelled.</summary>
     public const double LeastStableAfter = 5;
 
-    private const string Threads = "Gossip.Nodes.Live.ThreadsConfigurator, Gossip.Nodes";
+    private const string Threads = "Gossip.Nodes.Engines.Events.SleepingThreads, Gossip.Nodes";
 
     private static readonly string[] Refused = ["json", "bytes", "akka-misc", "akka-system-msg", "daemon-create", "proto", "reliable-delivery"];
 

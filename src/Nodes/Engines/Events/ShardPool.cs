@@ -72,8 +72,9 @@ internal sealed class ShardPool : IDisposable
         }
         shards {
           type = Dispatcher
-          executor = "{{(threads >= Math.Min(actors, Environment.ProcessorCount) ? "default-executor" : typeof(ShardThreads).AssemblyQualifiedName)}}"
+          executor = "{{(threads >= Math.Min(actors, Environment.ProcessorCount) ? "default-executor" : typeof(SleepingThreads).AssemblyQualifiedName)}}"
           throughput = 10
+          latest-first = on
           thread-count = {{threads}}
         }
         shard-mailbox.mailbox-type = "{{typeof(ShardMailbox).AssemblyQualifiedName}}"

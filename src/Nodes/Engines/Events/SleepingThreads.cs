@@ -5,24 +5,28 @@ using Akka.Dispatch;
 namespace Gossip.Nodes.Engines.Events;
 
 /// <summary>
-/// A fixed number of threads for a dispatcher, as many as its <c>thread-count</c>. Akka finds it by its name. The threads run the actor
-/// that was woken last: its mailbox and the message that it waits for are still in the processor's cache.
+/// A fixed number of threads for a dispatcher, as many as its <c>thread-count</c>. Akka finds it by its name.
+/// They sleep until there is work. Akka's own look for more for a while first, which is most of what an idle process does.
+/// With <c>latest-first</c>, they run the actor that was woken last:
+/// its mailbox and the message that it waits for are still in the processor's cache.
 /// </summary>
-internal sealed class ShardThreads(Config config, IDispatcherPrerequisites prerequisites)
+internal sealed class SleepingThreads(Config config, IDispatcherPrerequisites prerequisites)
     : ExecutorServiceConfigurator(config, prerequisites)
 {
     public override ExecutorService Produce(string id) =>
-        new Pool(id, int.Parse(Config.GetString("thread-count"), CultureInfo.InvariantCulture));
+        new Pool(id, int.Parse(Config.GetString("thread-count"), CultureInfo.InvariantCulture), Config.GetBoolean("latest-first"));
 
     private sealed class Pool : ExecutorService
     {
-        private readonly Stack<IRunnable> _ready = new();
+        private readonly Queue<IRunnable> _ready = new();
+        private readonly Stack<IRunnable>? _latest;
         private int _sleeping;
         private bool _isOver;
 
-        public Pool(string id, int count)
+        public Pool(string id, int count, bool isLatestFirst)
             : base(id)
         {
+            _latest = isLatestFirst ? new() : null;
             for (int k = 1; k <= count; k++)
                 new Thread(Work) { IsBackground = true, Name = $"{id}-{k}" }.Start();
         }
@@ -33,7 +37,10 @@ internal sealed class ShardThreads(Config config, IDispatcherPrerequisites prere
             {
                 if (_isOver)
                     throw new RejectedExecutionException("the threads have ended");
-                _ready.Push(run);
+                if (_latest is null)
+                    _ready.Enqueue(run);
+                else
+                    _latest.Push(run);
                 if (_sleeping > 0)
                     Monitor.Pulse(_ready);
             }
@@ -59,12 +66,12 @@ internal sealed class ShardThreads(Config config, IDispatcherPrerequisites prere
         {
             lock (_ready)
             {
-                for (; _ready.Count == 0 && !_isOver; _sleeping--)
+                for (; (_latest?.Count ?? _ready.Count) == 0 && !_isOver; _sleeping--)
                 {
                     _sleeping++;
                     Monitor.Wait(_ready);
                 }
-                return _ready.TryPop(out IRunnable? run) ? run : null;
+                return _ready.TryDequeue(out IRunnable? run) || _latest?.TryPop(out run) == true ? run : null;
             }
         }
     }
