@@ -53,6 +53,27 @@ public sealed class Ordered_events_on_real_processes : IDisposable
     }
 
     [FullFact]
+    public void Save_the_model_that_met_the_goal_however_far_the_nodes_have_gone_since()
+    {
+        _lab.Write(
+            "run.yaml",
+            """
+            problem: { loss: least-squares, data: shards, l2: 0.1 }
+            graph: ring:8
+            method: dadao
+            stop: { gradients: 100, time: 100000 }
+            record: { every: 1, state: true }
+            """
+        );
+        Running run = _lab.Start("cluster", "run.yaml", "--processes", "2", "--out", "real");
+        run.Code().ShouldBe(0, run.Said);
+        string time = _lab.Summary("real")["time"]!.ToJsonString();
+        _lab.Start("run", "run.yaml", "--set", "stop=null", "--set", $"stop.time={time}", "--out", "simulated").Code().ShouldBe(0);
+        foreach ((int node, double[] x) in _lab.Estimates("simulated"))
+            _lab.Estimates("real")[node].ShouldBe(x, run.Said);
+    }
+
+    [FullFact]
     public void Name_a_gradient_that_hangs_and_still_answer_save_and_stop()
     {
         _lab.Write(

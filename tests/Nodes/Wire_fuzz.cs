@@ -66,9 +66,8 @@ public class Wire_fuzz
     [Fact]
     public void Headers_arrive_as_they_are_and_those_of_exchanges_take_24_bytes()
     {
-        EdgeHeader usual = new EdgeHeader(EdgeMessageKind.Offer, 99, 100, ulong.MaxValue, 5, 16_000, 12345.678, 0.0123456).Rough();
-        usual.Time.ShouldBeInRange(12345.66, 12345.678);
-        usual.Unit.ShouldBeInRange(0.01234, 0.0123456);
+        EdgeHeader usual = new EdgeHeader(EdgeMessageKind.Message, 99, 100, ulong.MaxValue, 5, 16_000, 0, 0).WithLead(0.012345678);
+        usual.Lead.ShouldBe(0.012345678, 1e-8);
         foreach ((EdgeHeader header, int count, int size) in new[] { (usual, 100, 24), (new(EdgeMessageKind.Deny, -1, -1, 0, ulong.MaxValue, -1, double.MaxValue, double.MinValue), int.MaxValue, 64) })
         {
             byte[] bytes = new byte[EdgeHeader.MaxSize];

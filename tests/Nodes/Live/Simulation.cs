@@ -117,7 +117,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
             double before = Alive.Sum(node => node.Time);
             Run(Now + 1);
             if (Alive.Sum(node => node.Time) > before) movedAt = Now;
-            (Now - movedAt).ShouldBeLessThan(300, "no node goes on");
+            (Now - movedAt).ShouldBeLessThan(300, $"no node goes on at {Time}; the longest deadline is {Alive.SelectMany(node => node.Links).Max(link => (double?)link.Deadline)}");
         }
         // methods that wait for no gradient may still have some under way
         Run(Now + 10 * _weather.GradientTime);

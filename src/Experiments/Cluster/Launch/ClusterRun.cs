@@ -23,10 +23,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly HashSet<int> _excluded = [];
     private readonly StopRule _rule = new(setup.Experiment);
     private readonly RunCounters _counters = new();
-    private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _before;
+    private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
     private double _movedTo, _unseen;
     private bool _isPaused, _hasPaused;
-    private (double Seconds, RunCounters Counts)? _ending;
+
+    /// <summary>Of the snapshot that has ended the run; null where something else has.</summary>
+    private (Measurement Reading, RunCounters Counts, double Seconds)? _ending;
     private string _told = "", _why = "";
     private Measurement? _reading;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
@@ -61,7 +63,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 supervisor.Look();
                 // where all processes begin again, none of them knows the time
                 if (earlier.Count > 0 || supervisor.Restarts > 0) client.Reached = _counters.Time;
-                client.SnapshotsAfter = _points[^1].Time;
+                client.LastSnapshot = _points[^1].Time;
                 foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
                 reason = Look(watch, states);
                 if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick).ConfigureAwait(false);
@@ -76,8 +78,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         (double seconds, double speed, int alive) = (Seconds, EventsPerSecond, supervisor.Alive);
         int[] living = [.. supervisor.Expected];
+        client.LastSnapshot = _ending?.Counts.Time;
         IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
-        Measurement? end = Accounted(meter.End(reports, _counters));
+        Measurement? final = Accounted(meter.End(reports, _counters)), end = _ending?.Reading ?? final;
         if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
             && !await client.ShareMean(Present(watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
@@ -98,9 +101,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             Reason = reason,
             Last = end?.Point ?? (reason is StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum or StopReason.Budget ? _reading?.Point : null) ?? _points[^1],
             Points = _points,
-            Seconds = end is null ? _ending?.Seconds ?? seconds : seconds,
+            Seconds = _ending?.Seconds ?? seconds,
             EventsPerSecond = speed,
-            BytesSent = (end is null ? _ending?.Counts ?? _counters : _counters).BytesSent,
+            BytesSent = (_ending?.Counts ?? _counters).BytesSent,
             Why = _why,
             Missing = Missing(),
             Cluster = Facts(alive, shortfall.Lost.Count),
@@ -156,6 +159,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         _points.Add(point);
         _record(point);
+        _addedAt = Stopwatch.GetTimestamp();
     }
 
     /// <summary>The nodes that do not take part.</summary>
@@ -219,7 +223,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 Add(due.Point);
                 states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, seconds, counts);
                 if (Judge(due) is not { } reason) continue;
-                _ending = (seconds, counts);
+                if (counts != _counters) _ending = (due, counts, seconds);
                 return reason;
             }
         }
@@ -252,14 +256,16 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return (now, _counters, seconds);
     }
 
-    /// <summary>Whether nodes that gossip have yet to reach a snapshot, or the end, that others have passed.</summary>
+    /// <summary>Whether nodes that gossip are about to reach a snapshot, or the end, which is a better measurement than the present.</summary>
     private bool IsAwaited(ProcessReport[] members, Measurement now)
     {
-        if (!_experiment.Profile.IsOnGraph || members.Length == 0) return false;
-        double reached = now.IsWhole ? members.SelectMany(member => member.Nodes).Min(node => node.Time) : _points[^1].Time;
-        // a run that has ended has no time in which the others could adapt to a loss
-        if (!now.IsWhole && supervisor.FirstEnd is not null) return false;
-        return reached < _agenda.End && _counters.Time >= (members[0].Snapshots is null ? _agenda.End : _agenda.SparseAfter(reached));
+        // the nodes of a process that has died will reach nothing
+        if (!_experiment.Profile.IsOnGraph || members.Length == 0 || (!now.IsWhole && supervisor.FirstEnd is not null)) return false;
+        double[] times = [.. members.SelectMany(member => member.Nodes).Select(node => node.Time)];
+        double reached = now.IsWhole ? times.Min() : _points[^1].Time, furthest = Math.Max(times.Max(), _counters.Time);
+        if (reached >= _agenda.End) return false;
+        if (members[0].Snapshots is null) return furthest >= _agenda.End;
+        return furthest >= _agenda.SparseAfter(reached) || Stopwatch.GetElapsedTime(_addedAt).TotalSeconds < 1;
     }
 
     /// <summary>Whether an exception has ended a process for good. The others run the same code, so their result cannot be trusted.</summary>
@@ -296,7 +302,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private void Tell(Measurement reading)
     {
         (string members, string nodes, int all, bool knowsOptimum) = (NodeList.Text(reading.Members), $"{setup.Words.Node}s", setup.Nodes, setup.KnowsOptimum);
-        if (members != _told)
+        if (members != _told && (reading.IsWhole || !_experiment.Profile.IsOnGraph))
         {
             if (_told.Length > 0 || reading.Members.Count < all)
                 launch.Told((reading.Members.Count == all, knowsOptimum) switch

@@ -41,7 +41,7 @@ internal sealed class WaitChain(LiveNode node)
 
     private readonly Dictionary<int, (WaitCause Cause, double At)> _heard = [];
     private (WaitCause Cause, double At) _told;
-    private (double Time, double At) _moved = (double.NaN, 0);
+    private (ulong Era, double Time, double At) _moved;
 
     public void Hear(in EdgeHeader header, double now)
     {
@@ -56,8 +56,9 @@ internal sealed class WaitChain(LiveNode node)
     public (WaitCause Cause, double Seconds)? PassOn(WaitKind own, double now)
     {
         WaitCause cause = own == WaitKind.None && node.Awaited is { } peer ? CauseBehind(peer, now) : new(own, node.Id);
-        if (node.Time != _moved.Time || own == WaitKind.Pause || (own == WaitKind.None && node.Awaited is null))
-            _moved = (node.Time, now);
+        bool hasMoved = node.Era != _moved.Era || node.Time != _moved.Time;
+        if (hasMoved || own == WaitKind.Pause || (own == WaitKind.None && node.Awaited is null))
+            _moved = (node.Era, node.Time, now);
         bool isLong = now >= _moved.At + Pause;
         if (now >= _told.At + Pause || (isLong && cause != _told.Cause))
         {

@@ -55,8 +55,8 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>A time that the run is known to have reached. Processes that are asked set their clocks on to it, as after a restart of all.</summary>
     public double Reached { get; set; }
 
-    /// <summary>The time after which reports are to bring the nodes' snapshots; null for none.</summary>
-    internal double? SnapshotsAfter { get; set; }
+    /// <inheritdoc cref="ReportWire.LastSnapshot"/>
+    internal double? LastSnapshot { get; set; }
 
     /// <summary>Why a process has refused this client for its role; null where none has.</summary>
     internal string? Forbidden { get; private set; }
@@ -70,8 +70,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>What one process says of itself and its nodes; null when nobody listens there, or nothing arrives for as long as <paramref name="patience"/>.</summary>
     public async Task<ProcessReport?> Ask(PeerAddress process, bool allRows, TimeSpan patience, CancellationToken stop = default)
     {
-        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, PartLength = PartLength, Reached = Reached };
-        if (!allRows) question = question with { SnapshotsAfter = SnapshotsAfter };
+        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, PartLength = PartLength, Reached = Reached, LastSnapshot = LastSnapshot };
         IncomingReport pending = _pending[question.Query] = new(question, part => _lane.TrySendControl(process, ReportWire.Header, part.ToBytes()));
         try
         {

@@ -28,8 +28,8 @@ internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessRe
         {
             ProcessReport whole = await Take(asker, question, held).ConfigureAwait(false);
             whole = whole with { Relayed = (lane as Transport)?.Relayed };
-            if (snapshots is not null && question.SnapshotsAfter is { } fetched)
-                whole = snapshots.AddTo(whole, fetched);
+            if (snapshots is not null && question.LastSnapshot is { } fetched)
+                whole = question.AllRows ? snapshots.WithRowsAt(fetched, whole) : snapshots.AddTo(whole, fetched);
             bool isInParts = question.PartLength > 0 && whole.Nodes.Sum(node => (long)node.Rows.Length) > question.PartLength;
             held.Report = isInParts ? whole : null;
             SendNodes(asker, question, whole, isInParts);

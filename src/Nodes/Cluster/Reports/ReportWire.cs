@@ -45,8 +45,8 @@ internal sealed record ReportWire
     /// <summary>A time that the run is known to have reached, for a process whose clock has begun again.</summary>
     public double Reached { get; init; }
 
-    /// <summary>Of a question: the time after which snapshots are wanted; null for none.</summary>
-    public double? SnapshotsAfter { get; init; }
+    /// <summary>Of a question: the time of the last snapshot that the asker has measured. It wants the later ones, or all rows of that one.</summary>
+    public double? LastSnapshot { get; init; }
 
     /// <summary>Of an answer: the length of the rows of each of its nodes, where they are to be fetched in parts.</summary>
     public int[]? Lengths { get; init; }

@@ -2,8 +2,8 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Reports;
 
-/// <summary>A node's counts and its estimate at a logical time.</summary>
-internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate);
+/// <summary>A node's counts, its estimate and all its rows at a logical time.</summary>
+internal sealed record NodeSnapshot(long Gradients, long Exchanges, double[] Estimate, double[] Rows);
 
 /// <summary>A logical time that all nodes of a process have passed: its seconds then, and what it has done since.</summary>
 internal sealed record Snapshot(double Time, double Seconds, long BytesSince, long GradientsSince, long ExchangesSince);
@@ -40,14 +40,14 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
         }
     }
 
-    /// <summary>Forgets the snapshots up to a time, and adds the later ones to a report. Their estimates follow each node's present one.</summary>
+    /// <summary>Forgets the snapshots before a time, and adds the later ones to a report. Their estimates follow each node's present one.</summary>
     public ProcessReport AddTo(ProcessReport report, double fetched)
     {
         lock (_entries)
         {
-            while (_entries.Count > 0 && _entries.Keys[0] <= fetched)
+            while (_entries.Count > 0 && _entries.Keys[0] < fetched)
                 _entries.RemoveAt(0);
-            double[] times = [.. _entries.Keys.Where(time => _entries[time].Epoch == report.Epoch && HaveAllPassed(time))];
+            double[] times = [.. _entries.Keys.Where(time => time > fetched && _entries[time].Epoch == report.Epoch && HaveAllPassed(time))];
             return report with
             {
                 Snapshots = [.. times.Select(SnapshotAt)],
@@ -63,6 +63,16 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
             long gradients = report.Nodes.Sum(node => node.Gradients - entry.Nodes[node.Node].Gradients);
             long exchanges = report.Nodes.Sum(node => node.Exchanges - entry.Nodes[node.Node].Exchanges);
             return new(time, Math.Round(entry.Read.Seconds, 6), report.BytesSent - entry.Read.Bytes, gradients, exchanges);
+        }
+    }
+
+    /// <summary>Replaces all rows in a report by those of a snapshot, so that a run's model is the one that met its goal.</summary>
+    public ProcessReport WithRowsAt(double time, ProcessReport report)
+    {
+        lock (_entries)
+        {
+            Dictionary<int, NodeSnapshot> kept = _entries.GetValueOrDefault(time)?.Nodes ?? [];
+            return report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = kept.GetValueOrDefault(node.Node)?.Rows ?? node.Rows })] };
         }
     }
 

@@ -22,12 +22,6 @@ public readonly record struct EdgeHeader(
     /// <summary>Most bytes of a header.</summary>
     internal const int MaxSize = 64;
 
-    /// <summary>
-    /// The same for a receiver that only sets its clock by time and unit: in 20 and 12 significant bits, rounded down. Clocks follow the largest
-    /// that they hear, so rounding up would drive them on.
-    /// </summary>
-    internal EdgeHeader Rough() => this with { Time = Cut(Time, 20), Unit = Cut(Unit, 12) };
-
     /// <summary>Of an exchange in real time: the seconds that the sender waited in the exchange before; NaN after a loss.</summary>
     internal double Lead => Time;
 
