@@ -25,6 +25,10 @@ internal sealed class Link(int node, int peer, int messageLength, IMessageSender
     /// <summary>A question is small, while a loss that nobody notices holds all nodes up.</summary>
     private const double LongestPause = 0.5;
 
+    /// <summary>Deadlines double after each loss, up to these seconds and the time of a message at so many numbers a second.</summary>
+    private const double LongestDeadline = 5;
+    private const double LeastBandwidth = 1e4;
+
     private readonly TrimmedMean _durations = new();
     private RoundTrip _roundTrip = new(firstRoundTrip, LeastDeadline);
     private (double Last, double Before) _timings;
@@ -86,7 +90,7 @@ internal sealed class Link(int node, int peer, int messageLength, IMessageSender
     public int Resends { get; private set; }
 
     /// <summary>How long a message may be under way before it counts as lost.</summary>
-    public double Deadline => _roundTrip.Deadline;
+    public double Deadline => Math.Min(_roundTrip.Deadline, LongestDeadline + messageLength / LeastBandwidth);
 
     /// <summary>A typical round trip; 0 before one is timed. Two timings in a row suffice to show that the link has slowed or healed.</summary>
     public double Typical =>
