@@ -33,7 +33,7 @@ public class Graph_methods_under_all_conditions
         ["link is cut"] = run => Spoil(run, new(Lost: 1), seconds: 8),
         ["pause"] = run => run.Pause(0, 3),
         ["quick return"] = run => run.Kill(3, returnsAfter: 3),
-        ["late return"] = run => run.Kill(3, returnsAfter: 10.2),
+        ["late return"] = run => run.Kill(3, returnsAfter: 10.2, mostUnits: 40),
     };
 
     public static TheoryData<string, string> Graphs =>

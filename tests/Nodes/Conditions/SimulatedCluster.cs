@@ -160,7 +160,8 @@ internal sealed class SimulatedCluster : IDisposable
     public void Pause(int process, double seconds) => _machines[process]?.Stall(seconds);
 
     /// <summary>Kills a process. The others expel it after ten seconds, and it returns with its checkpoints after so many.</summary>
-    public void Kill(int process, double returnsAfter)
+    /// <remarks>It returns sooner once the others have gone <paramref name="mostUnits"/> without it.</remarks>
+    public void Kill(int process, double returnsAfter, double mostUnits = double.PositiveInfinity)
     {
         Machine dead = _machines[process]!;
         (double[] X, long Gradients)[] checkpoints = [.. dead.Nodes.Select(node => (EstimateOf(node), node.Gradients))];
@@ -168,12 +169,20 @@ internal sealed class SimulatedCluster : IDisposable
         dead.Dispose();
         if (returnsAfter > 10)
             After(10, Announce);
-        After(returnsAfter, () =>
+        (double dueAt, double dueTime) = (Now + returnsAfter, Time + mostUnits);
+        ReturnWhenDue();
+
+        void ReturnWhenDue()
         {
+            if (Now < dueAt && Time < dueTime)
+            {
+                After(1e-3, ReturnWhenDue);
+                return;
+            }
             _lives[process]++;
             _machines[process] = new(this, process, checkpoints);
             Announce();
-        });
+        }
     }
 
     public static double[] EstimateOf(LiveNode node)
