@@ -47,7 +47,10 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
         {
             while (_entries.Count > 0 && _entries.Keys[0] < fetched)
                 _entries.RemoveAt(0);
-            double[] times = [.. _entries.Keys.Where(time => time > fetched && _entries[time].Epoch == report.Epoch && HaveAllPassed(time))];
+            double[] times =
+            [
+                .. _entries.Keys.Where(time => time > fetched && _entries[time].Epoch == report.Epoch && HaveAllPassed(time)),
+            ];
             return report with
             {
                 Snapshots = [.. times.Select(SnapshotAt)],
@@ -72,7 +75,10 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
         lock (_entries)
         {
             Dictionary<int, NodeSnapshot> kept = _entries.GetValueOrDefault(time)?.Nodes ?? [];
-            return report with { Nodes = [.. report.Nodes.Select(node => node with { Rows = kept.GetValueOrDefault(node.Node)?.Rows ?? node.Rows })] };
+            return report with
+            {
+                Nodes = [.. report.Nodes.Select(node => node with { Rows = kept.GetValueOrDefault(node.Node)?.Rows ?? node.Rows })],
+            };
         }
     }
 
