@@ -63,8 +63,8 @@ public class Spans_of_gradients(ITestOutputHelper output)
     }
 
     [Fact]
-    public void Make_it_diverge_when_they_are_twice_as_long() =>
-        Units(DadaoConstantSet.Tuned, "complete:2", 1e4, s_slowdowns["all equal"], stretch: 2, most: 30_000)
+    public void Make_it_diverge_when_they_are_three_times_as_long() =>
+        Units(DadaoConstantSet.Certified, "complete:2", 1e4, s_slowdowns["all equal"], stretch: 3, most: 30_000)
             .ShouldBeGreaterThanOrEqualTo(30_000);
 
     /// <summary>The units until all nodes are within 1e-4 of the optimum, with spans that are <paramref name="stretch"/> times as long.</summary>
