@@ -38,8 +38,8 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     /// <summary>Whether it runs with <see cref="LongStepConstants"/>, whose margins are thin.</summary>
     internal bool HasLongSteps => IsTuned || IsCertified;
 
-    /// <summary>The delays that its constants bear.</summary>
-    internal DelayTolerance Delays => DelaysOf(Constants ?? DadaoConstantSet.Paper);
+    /// <summary>The delays of timed gradients in a simulation, where a typical one always lasts 0.8 units.</summary>
+    internal DelayTolerance Delays => IsCertified ? DelaysOf(DadaoConstantSet.Certified) : DelayTolerance.Usual;
 
     /// <inheritdoc/>
     public override Traits Traits => Traits.UsesBothChi | Traits.StartsWarm | Traits.RunsLive | Traits.Proximal;
@@ -93,8 +93,8 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     private static DelayTolerance DelaysOf(DadaoConstantSet constants) => constants switch
     {
         DadaoConstantSet.Certified => new(TypicalGradient: 0.8, LongestGradient: 2),
-        DadaoConstantSet.Tuned => new(TypicalGradient: 2, LongestGradient: 4),
-        _ => new(TypicalGradient: 3, LongestGradient: 4),
+        DadaoConstantSet.Tuned => new(TypicalGradient: 2, LongestGradient: 4) { LongestOfMany = 3.5 },
+        _ => new(TypicalGradient: 3, LongestGradient: 3.5),
     };
 
     private static void Require(double mu, double l, double chi1)

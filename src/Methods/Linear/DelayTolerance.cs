@@ -5,6 +5,9 @@ namespace Gossip.Methods.Linear;
 /// <param name="LongestGradient">The span of the slowest node's gradient at most.</param>
 internal sealed record DelayTolerance(double TypicalGradient, double LongestGradient)
 {
+    /// <summary>The longest span that more than a third of the nodes may have.</summary>
+    public double LongestOfMany { get; init; } = LongestGradient;
+
     /// <summary>For a method whose own limits have not been measured. A typical node has time for nearly all its ticks.</summary>
     public static DelayTolerance Usual { get; } = new(0.8, 4);
 }

@@ -136,7 +136,8 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
             );
         return new(_spans.Usual)
         {
-            Pace = _correction?.Own(node.Time, span, Slowest),
+            // A node that returns does not know the time before its era has started.
+            Pace = node.IsTicking ? _correction?.Own(node.Time, span, Slowest) : null,
             IsUnderweighted = _correction?.IsUnderweighted == true,
         };
     }

@@ -131,9 +131,10 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>The median node takes the typical span. If the slowest would pass the longest span, all spans shrink together.</summary>
     private void FollowGradients()
     {
-        double[] all = [.. Paces.All.Gradients.Values.DefaultIfEmpty(GradientSpans.Cheap)];
-        double unit = Math.Max(UnitRule.Typical(all) / Delays.TypicalGradient, all.Max() / Delays.LongestGradient);
-        UnitWithoutLinks = Math.Max(options.LeastUnit, unit);
+        double[] all = [.. Paces.All.Gradients.Values.DefaultIfEmpty(GradientSpans.Cheap).Order()];
+        double unit = Math.Max(UnitRule.Typical(all) / Delays.TypicalGradient, all[^1] / Delays.LongestGradient);
+        double ofMany = all[(2 * all.Length - 1) / 3] / Delays.LongestOfMany;
+        UnitWithoutLinks = Math.Max(options.LeastUnit, Math.Max(unit, ofMany));
     }
 
     private double ObserveUnit()
