@@ -53,7 +53,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: "{{ $labels.job }} diverges"
-          description: The loss has grown a hundredfold, or the nodes have drifted apart without bound. Lower the step size, or raise cluster.min-time-scale.
+          description: The loss has grown a hundredfold, or the nodes have drifted apart without bound. Lower the step size, or check problem.l.
       - alert: GossipNotReady
         expr: gossip_ready == 0
         for: 10m
