@@ -115,7 +115,13 @@ public class Spans_of_gradients(ITestOutputHelper output)
                 constants == DadaoConstantSet.Paper
                     ? Dadao.Create(1, condition, chi1)
                     : Dadao.WithLongSteps(new(constants == DadaoConstantSet.Certified, 1, condition, chi1));
-            return method with { Delays = new(stretch * method.Delays.TypicalGradient, stretch * method.Delays.LongestGradient) { LongestOfMany = stretch * method.Delays.LongestOfMany } };
+            return method with
+            {
+                Delays = new(stretch * method.Delays.TypicalGradient, stretch * method.Delays.LongestGradient)
+                {
+                    LongestOfMany = stretch * method.Delays.LongestOfMany,
+                },
+            };
         }
     }
 
