@@ -71,6 +71,6 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
         _slowFor = IsSlow(age) ? (Math.Min(NewsGradients, _slowFor.Gradients + 1), _slowFor.Seconds + age) : default;
 
         // A node that is about as fast as the median must not count as slow when all slow down.
-        bool IsSlow(double seconds) => seconds / unit > 1.2 * delays.TypicalGradient;
+        bool IsSlow(double seconds) => seconds / unit > delays.TypicalGradient + (delays.LongestGradient - delays.TypicalGradient) / 5;
     }
 }
