@@ -74,6 +74,11 @@ class Network(Relays):
         super().__init__()
         self.scenario = scenario
 
+    def caller(self, port: int) -> int:
+        """Where all cables are alike, the caller does not matter. Looking it up would keep many processes from connecting in time."""
+        cables = {self.cable({i, j}) for j in range(self.scenario.nodes) for i in range(j)}
+        return super().caller(port) if len(cables) > 1 else -1
+
     def cable(self, ends: set[int]) -> tuple[float, float]:
         return self.scenario.cable(ends)
 
