@@ -39,7 +39,7 @@ RUN --mount=from=wheel,source=/wheel,target=/wheel pip install --no-cache-dir /w
 ENV PYTHONUNBUFFERED=1 \
     PIP_NO_CACHE_DIR=1 \
     DOTNET_EnableDiagnostics=0 \
-    LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/nvidia/lib \
+    LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/nvidia/lib:/usr/lib64 \
     NVIDIA_DRIVER_CAPABILITIES=compute,utility
 # No USER, so that a Dockerfile on top can install packages; the chart runs it as 1654.
 WORKDIR /var/lib/gossip
@@ -72,7 +72,7 @@ COPY --from=pytorch /opt/pytorch /opt/pytorch
 # cuDNN needs zlib, which the base image lacks. GKE mounts the driver in /usr/local/nvidia.
 COPY --from=pytorch /usr/lib/x86_64-linux-gnu/libz.so.1 /usr/lib/x86_64-linux-gnu/
 ENV GOSSIP_LIBTORCH=/opt/pytorch/torch \
-    LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/nvidia/lib
+    LD_LIBRARY_PATH=/usr/local/nvidia/lib64:/usr/local/nvidia/lib:/usr/lib64
 
 # buildah looks for the stages that it needs before it knows the default of TORCH.
 FROM torch-${TORCH:-none} AS final

@@ -51,7 +51,7 @@ spec:
               valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
             - { name: GOSSIP_NAME, value: "gossip-$(GOSSIP_REPLICA)" }
             - { name: GOSSIP_REPLICAS, value: "4" }
-            - { name: GOSSIP_HOST, value: "0.0.0.0" }
+            - { name: GOSSIP_HOST, value: "::" }
             - { name: GOSSIP_PUBLIC_HOST, value: "$(GOSSIP_NAME).gossip" }
             - { name: GOSSIP_PORT, value: "4053" }
             - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
@@ -61,7 +61,7 @@ spec:
             - { name: GOSSIP_SECRET_FILE, value: /var/run/secrets/gossip/cluster-secret }
             - name: GOSSIP_SECOND_SECRET
               valueFrom: { secretKeyRef: { name: gossip-auth, key: second-secret, optional: true } }
-            - { name: GOSSIP_HTTP, value: "0.0.0.0:8080" }
+            - { name: GOSSIP_HTTP, value: "[::]:8080" }
             - { name: GOSSIP_HTTP_TOKEN_FILE, value: /var/run/secrets/gossip/http-token }
           ports:
             - { name: control, containerPort: 4053, protocol: TCP }

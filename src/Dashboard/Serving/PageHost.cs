@@ -47,7 +47,7 @@ public sealed class PageHost : IAsyncDisposable
             kestrel.Limits.MaxRequestBodySize = LargestRequest;
             // strangers must not use up the files that the process may open
             kestrel.Limits.MaxConcurrentConnections = OpenFiles.Allowed() / 8;
-            kestrel.Listen(listen, address.Port);
+            kestrel.Listen(Nodes.Cluster.Connections.PortListener.Available(listen), address.Port);
         });
         builder.Services.AddRoutingCore().AddSingleton<IHostLifetime, NoSignals>();
         WebApplication app = builder.Build();

@@ -73,7 +73,7 @@ internal sealed partial class References(Manifests all, params string[] elsewher
             probe.HttpGet.Port.Value.ShouldBe("http");
         }
         all.Variable("GOSSIP_PORT").ShouldBe($"{all.Port("control")}");
-        all.Variable("GOSSIP_HTTP").ShouldBe($"0.0.0.0:{all.Port("http")}");
+        all.Variable("GOSSIP_HTTP").ShouldBe($"[::]:{all.Port("http")}");
         string peers = all.Set.Spec.ServiceName;
         all.Variable("GOSSIP_PUBLIC_HOST").ShouldBe($"$(GOSSIP_NAME).{peers}");
         // the names that the headless service gives to the pods, and that a process would find by itself

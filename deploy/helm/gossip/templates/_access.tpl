@@ -77,8 +77,14 @@ securityContext:
 {{- end }}
 {{- end -}}
 
+{{/* The results pod hands out only what a job with these values has written or confirmed. */}}
+{{- define "gossip.jobEnv" -}}
+{{- $inputs := pick .Values "data" "site" "extraArgs" "extraEnv" "extraVolumes" "extraVolumeMounts" "initContainers" -}}
+- { name: GOSSIP_JOB, value: {{ list (include "gossip.experiment" .) (include "gossip.image" .) $inputs | toJson | sha256sum | trunc 16 | quote }} }
+{{- end -}}
+
 {{- define "gossip.httpEnv" -}}
-- { name: GOSSIP_HTTP, value: "0.0.0.0:{{ .Values.ports.http }}" }
+- { name: GOSSIP_HTTP, value: "[::]:{{ .Values.ports.http }}" }
 - { name: GOSSIP_HTTP_TOKEN_FILE, value: /var/run/secrets/gossip/http-token }
 {{- end -}}
 

@@ -174,9 +174,12 @@ volumeMounts:
 {{- if (.Values.site).outboundOnly }}
 - { name: GOSSIP_OUTBOUND_ONLY, value: "true" }
 {{- else }}
-- { name: GOSSIP_HOST, value: "0.0.0.0" }
+- { name: GOSSIP_HOST, value: "::" }
 - { name: GOSSIP_PUBLIC_HOST, value: {{ if $isSite }}{{ quote .Values.site.publicHost }}{{ else }}"$(GOSSIP_NAME).{{ $name }}"{{ end }} }
 - { name: GOSSIP_PORT, value: "{{ .Values.ports.control }}" }
+{{- end }}
+{{- if and (include "gossip.isJob" .) (not .Values.command) }}
+{{ include "gossip.jobEnv" . }}
 {{- end }}
 - { name: GOSSIP_CHECKPOINT, value: /var/lib/gossip }
 {{- if (.Values.resources.limits).memory }}

@@ -43,6 +43,9 @@ spec:
       ports:
         - { port: 53, protocol: UDP }
         - { port: 53, protocol: TCP }
+        # OpenShift's DNS pods listen here
+        - { port: 5353, protocol: UDP }
+        - { port: 5353, protocol: TCP }
     {{- if include "gossip.invitation" . }}
     # other sites choose their own ports
     - to: {{- toYaml $sites | nindent 8 }}

@@ -41,6 +41,7 @@ spec:
             - { name: GOSSIP_RESULTS, value: /out }
             {{- /* A script's model is the file that it saves. */}}
             {{- if not .Values.command }}
+            {{- include "gossip.jobEnv" . | nindent 12 }}
             {{- include "gossip.accessEnv" . | nindent 12 }}
             {{- end }}
             {{- include "gossip.httpEnv" . | nindent 12 }}

@@ -13,11 +13,13 @@ internal sealed class PortListener : IDisposable
     /// <exception cref="InputException">The host is unknown, the port is taken, or the listener would be open to everybody.</exception>
     public PortListener(TransportOptions options)
     {
-        IPAddress address = Resolve(options.Host);
+        IPAddress address = Available(Resolve(options.Host));
         RequireSafety(options, address);
         _socket = new(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         try
         {
+            if (address.Equals(IPAddress.IPv6Any))
+                _socket.DualMode = true;
             _socket.Bind(new IPEndPoint(address, options.Port));
             _socket.Listen(512);
         }
@@ -33,6 +35,10 @@ internal sealed class PortListener : IDisposable
     public PeerAddress Address { get; }
 
     public bool IsLoopback { get; }
+
+    /// <summary>The address <c>::</c> stands for both IP families, and so for IPv4 alone on a machine without IPv6.</summary>
+    public static IPAddress Available(IPAddress address) =>
+        address.Equals(IPAddress.IPv6Any) && !Socket.OSSupportsIPv6 ? IPAddress.Any : address;
 
     /// <summary>Hands on each connection, until the port is closed.</summary>
     public async Task Accept(Action<Socket> take)

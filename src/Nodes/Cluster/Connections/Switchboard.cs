@@ -148,9 +148,10 @@ internal sealed class Switchboard : IDisposable
 
     private void Take(Socket socket, ushort version)
     {
+        IPAddress? origin = (socket.RemoteEndPoint as IPEndPoint)?.Address;
         ServiceConnection connection = new(socket, socket.RemoteEndPoint?.ToString() ?? "unknown", version)
         {
-            Origin = (socket.RemoteEndPoint as IPEndPoint)?.Address,
+            Origin = origin is { IsIPv4MappedToIPv6: true } ? origin.MapToIPv4() : origin,
         };
         connection.After(_ => socket.NoDelay = true);
         Acceptor.Queue(connection);
