@@ -198,6 +198,8 @@ class _Server:
         if hasattr(model, "row_gradients"):
             optional += ("rows", int), ("batch", int), ("l2", float)
         said.update((key, kind(getattr(model, key))) for key, kind in optional if getattr(model, key, None) is not None)
+        if getattr(model, "_is_torch", False):
+            said["torch"] = True
         if text == "state" and hasattr(model, "state_size"):
             said["state"] = max(1, -(-int(model.state_size) // layout.size))
         if hasattr(model, "slopes"):
@@ -488,6 +490,7 @@ def from_torch(module, loss, loader, optimizer=None, together=None, training: bo
 
     class Network:
         dtype = "float32" if is_single else "float64"
+        _is_torch = True
 
         def __init__(self, node):
             is_own = isinstance(loader, (list, tuple))

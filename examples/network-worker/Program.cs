@@ -33,6 +33,7 @@ GossipNodeOptions options = new()
     Seeds = $"127.0.0.1:{port}",
     Port = port + node,
     Folder = $"runs/network-worker-{node}",
+    StopHostOnFailure = true,
 };
 builder.Services.AddGossipNode(experiment, options);
 builder.Build().Run();

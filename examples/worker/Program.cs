@@ -20,6 +20,7 @@ GossipNodeOptions options = new()
     Seeds = $"127.0.0.1:{port}",
     Port = port + node,
     Folder = $"runs/worker-{node}",
+    StopHostOnFailure = true,
 };
 builder.Services.AddGossipNode(experiment, options with { Objectives = [new Bowl(weight: 1 + node, a: node, b: 2 * node)] });
 builder.Build().Run();

@@ -1,27 +1,63 @@
 using System.Formats.Tar;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Cli;
 
-/// <summary>The files of an output folder, without hidden ones such as locks and files that are being written.</summary>
+/// <summary>The files of an output folder, without hidden ones such as locks, and without the checkpoints and earlier results of a run.</summary>
 internal static class ResultFiles
 {
-    /// <exception cref="RunFailedException">The folder is empty, its run has ended without a model, or its data have changed since.</exception>
+    /// <summary>The file with the word of the job that has written or confirmed the result.</summary>
+    private const string JobFile = ".gossip-job";
+
+    /// <summary>What 0.3.0 has left beside a result whose data had changed.</summary>
+    private const string Outdated = ".outdated";
+
+    private static string? Job => ProcessSettings.ValueOf("job");
+
+    /// <summary>Takes a folder's result off offer, until the job that now starts has confirmed or replaced it.</summary>
+    public static void Withdraw(string? folder)
+    {
+        if (Job is not null && folder is not null && File.Exists(Path.Combine(folder, RunFolder.Summary)))
+            AtomicFile.Write(Path.Combine(folder, JobFile), "");
+    }
+
+    /// <summary>Marks a folder's result as that of this process's job.</summary>
+    public static void Offer(string folder)
+    {
+        DiskFile.Delete(Path.Combine(folder, Outdated));
+        if (Job is { } job)
+            AtomicFile.Write(Path.Combine(folder, JobFile), job);
+    }
+
+    /// <summary>Whether nothing says that a folder's result is that of another job.</summary>
+    public static bool IsOfThisJob(string folder)
+    {
+        string mark = Path.Combine(folder, JobFile);
+        return !File.Exists(Path.Combine(folder, Outdated)) && (Job is null || !File.Exists(mark) || DiskFile.ReadText(mark) == Job);
+    }
+
+    /// <exception cref="RunFailedException">The folder has no model, or that of another job.</exception>
     public static void Require(string folder)
     {
         string[] files = Of(folder);
         if (files.Length == 0)
             throw new RunFailedException($"{folder} has no files yet");
-        if (File.Exists(Path.Combine(folder, RunFolder.Outdated)))
+        if (!IsOfThisJob(folder))
             throw new RunFailedException(
-                $"the result in {folder} is that of earlier data; the run on the present data was refused, and its log says why"
+                $"the result in {folder} is that of an earlier job; the log of the present job says how far it is"
             );
-        bool isOfRun = files.Contains(RunFolder.Summary) && files.Contains(RunFolder.Experiment);
-        if (isOfRun && !files.Intersect([RunFolder.Model, RunFolder.Parameters, RunFolder.State]).Any())
-            throw new RunFailedException($"the run in {folder} has ended without a model; the last line of its log says why");
+        string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
+        if (!IsOfRun(folder) || files.Select(Path.GetFileName).Intersect(models).Any())
+            return;
+        string state = files.Contains(RunFolder.Summary) ? "has ended without a model" : "has no model yet";
+        throw new RunFailedException($"the run in {folder} {state}; the last line of its log says why");
     }
+
+    /// <summary>When the newest of the files was written.</summary>
+    public static DateTime LastChange(string folder) => Of(folder).Max(file => File.GetLastWriteTimeUtc(Path.Combine(folder, file)));
 
     /// <summary>Writes them as a tar archive.</summary>
     public static async Task Archive(string folder, Stream to, CancellationToken stop)
@@ -43,13 +79,23 @@ internal static class ResultFiles
         foreach (string file in Of(folder))
         {
             using FileStream from = DiskFile.OpenRead(Path.Combine(folder, file));
-            AtomicFile.WriteBytes(Path.Combine(target, file), from.CopyTo);
+            new RunFolder(target).Put(file, path => AtomicFile.WriteBytes(path, from.CopyTo));
         }
     }
 
     private static string[] Of(string folder)
     {
         IEnumerable<string> all = Directory.EnumerateFiles(folder, "*", new EnumerationOptions { RecurseSubdirectories = true });
-        return [.. all.Select(file => Path.GetRelativePath(folder, file)).Order(StringComparer.Ordinal)];
+        IEnumerable<string> files = all.Select(file => Path.GetRelativePath(folder, file));
+        return [.. (IsOfRun(folder) ? files.Where(IsOfResult) : files).Order(StringComparer.Ordinal)];
     }
+
+    /// <summary>Whether a run has written to the folder. The files of a script may have any names.</summary>
+    private static bool IsOfRun(string folder) =>
+        RunFiles.IsOwn(new(folder), RunFolder.Experiment)
+        || RunFiles.IsOwn(new(Path.Combine(folder, UnfinishedRun.Earlier)), RunFolder.Experiment);
+
+    private static bool IsOfResult(string file) =>
+        Path.GetFileName(file)[0] != '.'
+        && !file.Split(Path.DirectorySeparatorChar)[..^1].Any(folder => folder == RunFolder.Checkpoints || UnfinishedRun.IsAside(folder));
 }

@@ -21,6 +21,9 @@ public static class Libtorch
     /// <summary>Whether a GPU has been asked for. It decides which libtorch is taken, until one is loaded.</summary>
     internal static bool WantsGpu { get; set; }
 
+    /// <summary>Whether a program that has loaded libtorch itself keeps its number of threads. Only runs in real time allow that, whose bits vary anyway.</summary>
+    internal static bool KeepsThreadsOfHost { get; set; }
+
     /// <summary>The installation of another package manager that is taken; null where the program's own libraries are.</summary>
     internal static LibtorchFolder? Outside => Choosing.Value;
 
@@ -66,17 +69,22 @@ public static class Libtorch
     /// <summary>The named folder; else one that has what the program's own libraries lack. Two copies of libtorch in one process would end it.</summary>
     private static LibtorchFolder? Choose()
     {
-        using Process self = Process.GetCurrentProcess();
-        bool isLoaded = self.Modules.Cast<ProcessModule>().Any(module => module.ModuleName == LibtorchFolder.FileName("torch_cpu"));
-        if (isLoaded) return null;
+        if (IsLoaded()) return null;
         if (LibtorchFolder.Named() is { } named)
             return IsReplaceable ? named : throw InputException.At(LibtorchFolder.Variable, "a folder, while this program has its own libtorch", "one of the two: unset the variable, or use a program without libtorch's package");
         return !IsReplaceable || HasOwn && !WantsGpu ? null : LibtorchFolder.Found().FirstOrDefault(folder => folder.Fits && (folder.HasCuda || !HasOwn));
     }
 
+    private static bool IsLoaded()
+    {
+        using Process self = Process.GetCurrentProcess();
+        return self.Modules.Cast<ProcessModule>().Any(module => module.ModuleName == LibtorchFolder.FileName("torch_cpu"));
+    }
+
     private static string? Load()
     {
         if (SystemLibraries.Lacking is { } lack) return lack.Fault;
+        bool keepsThreads = KeepsThreadsOfHost && IsLoaded();
         try
         {
             foreach (string file in Outside?.Companions ?? []) NativeLibrary.TryLoad(file, out _);
@@ -90,7 +98,7 @@ public static class Libtorch
                 EndWithoutIt();
             }
             torch.InitializeDeviceType(DeviceType.CPU);
-            torch.set_num_threads(1);
+            if (!keepsThreads) torch.set_num_threads(1);
             return null;
         }
         catch (Exception cause) when (cause is DllNotFoundException or BadImageFormatException or TypeInitializationException or NotSupportedException or EntryPointNotFoundException)

@@ -70,6 +70,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         using Signals signals = new(ignoreInterrupt: _withParent);
         using ProgressView view = new();
         _view = view;
+        ResultFiles.Withdraw(_out);
         ProcessEnd end = _out is null ? Live(signals, progress: null) : Show(progress => Live(signals, progress));
         bool isInterrupted = signals.First is { IsCompletedSuccessfully: true, Result: PosixSignal.SIGINT };
         int code = end.Failure?.Code ?? (isInterrupted ? ExitCode.Interrupted : ExitCode.Done);
@@ -142,7 +143,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
     private static CancellationToken AfterDrain(Signals signals, TemporaryPageHost page, TimeSpan time)
     {
         CancellationTokenSource drained = new();
-        Background.Start("draining the requests", Drain());
+        Background.Start("draining the requests", Drain(), Console.Error.WriteLine);
         return drained.Token;
 
         async Task Drain()
@@ -189,6 +190,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
 
     private int Conclude(Summary summary, RunFolder folder)
     {
+        ResultFiles.Offer(folder.Path);
         bool hasDiverged = summary.StopReason == StopReason.Diverged;
         (hasDiverged ? Console.Error : Console.Out).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
         foreach (

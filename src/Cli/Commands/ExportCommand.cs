@@ -70,7 +70,7 @@ internal static class ExportCommand
     {
         if (Results.Of(parsed) is not { } folder) return null;
         bool hasCluster = OutsideOptions.HasSeeds(parsed) || (parsed.GetValue(OutsideOptions.File) ?? OutsideOptions.InvitationOfEnvironment) is not null;
-        if (hasCluster && !File.Exists(Path.Combine(folder, RunFolder.Summary))) return null;
+        if (hasCluster && !(File.Exists(Path.Combine(folder, RunFolder.Summary)) && ResultFiles.IsOfThisJob(folder))) return null;
         if (!Directory.Exists(folder)) throw InputException.At(Results.Place(parsed), $"'{folder}', which is no folder", "the run's output folder");
         ResultFiles.Require(folder);
         return folder;
@@ -82,7 +82,7 @@ internal static class ExportCommand
         if (target == "-") ResultFiles.Archive(results, Console.OpenStandardOutput(), default).GetAwaiter().GetResult();
         else ResultFiles.Copy(results, target);
         if (parsed.GetValue(OutsideOptions.Json)) Console.Out.WriteLine(System.Text.Json.JsonSerializer.Serialize(new { results }));
-        else (target == "-" ? Console.Error : Console.Out).WriteLine($"wrote the files of {results}, last changed at {Directory.GetLastWriteTimeUtc(results):u}, to {(target == "-" ? "standard output" : target)}");
+        else (target == "-" ? Console.Error : Console.Out).WriteLine($"wrote the files of {results}, last changed at {ResultFiles.LastChange(results):u}, to {(target == "-" ? "standard output" : target)}");
         return ExitCode.Done;
     }
 

@@ -52,6 +52,31 @@ public sealed class KeyAttribute(string meaning) : Attribute
 
     /// <summary>Of what nothing may be chosen before.</summary>
     public Type? Not { get; init; }
+
+    /// <summary>How the key counts in the identity of a run. A key of which nobody says anything counts in full.</summary>
+    public KeyScope Scope { get; init; }
+}
+
+/// <summary>How a key counts in the identity of a run, which decides whether checkpoints and stored results are that run's.</summary>
+public enum KeyScope
+{
+    /// <summary>The key has the scope of its section, or else <see cref="Shared"/>.</summary>
+    Inherited,
+
+    /// <summary>Another value makes another run, and all members of a cluster need the same value.</summary>
+    Shared,
+
+    /// <summary>Another value makes another run, but each member may have its own, such as the path of its table.</summary>
+    Member,
+
+    /// <summary>The key says when the run ends or what it records, so a run can go on with another value.</summary>
+    End,
+
+    /// <summary>The key changes at most the last bits, such as a device. Each start of each member may have its own value.</summary>
+    Process,
+
+    /// <summary>The key says where or how fast the run is executed, and is no part of its settings.</summary>
+    None,
 }
 
 /// <summary>Names a choice that a key does not take, although it has the key's type.</summary>

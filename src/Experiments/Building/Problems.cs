@@ -51,7 +51,7 @@ internal static class Problems
 
     /// <summary>The caller's objectives, if any, in the place of those of the data.</summary>
     private static LocalProblem WithGiven(Experiment experiment, LocalProblem part) => experiment.Given.Objectives is not { } given ? part
-        : part with { Objectives = [.. given.Select(f => f.Fitting(part.Dimension, part.Mu, part.L, $"in {experiment.Problem.Data}"))] };
+        : part with { Objectives = [.. given.Select(f => f.Fitting(part.Dimension, part.Mu, part.L, $"in {experiment.Problem.Data}"))], Notes = [.. part.Notes, .. Building.GradientCheck.Warnings(experiment, given, null)] };
 
     /// <summary>The own nodes' part with the numbers of all nodes' rows, where the other nodes' data are at other processes; else null.</summary>
     public static LocalProblem? Gathered(Experiment experiment, int nodes, bool needsConstants, SetupOptions setup)

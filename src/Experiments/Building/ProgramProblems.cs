@@ -25,7 +25,7 @@ internal static partial class ProgramProblems
         return new(program.Objectives, mu, l)
         {
             Start = [.. program.Objectives.Select(_ => program.Start)],
-            Notes = [.. Notes(experiment, program)],
+            Notes = [.. Notes(experiment, program), .. GradientCheck.Warnings(experiment, program.Objectives, program.Start)],
             Measures = [.. program.MeasureNames.Except(s_shared).Select(name => new ProgramMeasure(name))],
         };
     }
@@ -39,7 +39,7 @@ internal static partial class ProgramProblems
         // the checkpoints of gossip node name μ and L of all nodes wherever the program states them, also beside a step size
         bool matter = setup.Sites is { IsInvited: true } ? !Problems.HasStepSize(experiment) : mu > 0 || double.IsFinite(l);
         if (!isKnown && matter && setup.Sites is { } sites) (mu, l) = (sites.Min("mu", () => mu), sites.Max("L", () => l));
-        return new(part.Objectives, mu, l, part.Start, part.Notes);
+        return new(part.Objectives, mu, l, part.Start, [.. part.Notes, .. setup.Advises ? GradientCheck.Warnings(experiment, part.Objectives, part.Start?[0]) : []]);
     }
 
     private static LocalProblem OfProgram(Experiment experiment, int nodes, IReadOnlyList<int> own, bool asksOnlyOwn, SetupOptions setup)

@@ -33,7 +33,7 @@ public sealed record Experiment
     private static readonly ConditionalWeakTable<ScheduleShape, IReadOnlyList<double>> s_factors = [];
 
     /// <summary>The run's name, and the name of its folder under <c>runs/</c>.</summary>
-    [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name> and replaces only the files of an earlier run")]
+    [Key("the name of the run; default: the file's name without .yaml. Output goes to runs/<name> and replaces only the files of an earlier run", Scope = KeyScope.None)]
     public string Name { get; init; } = null!;
 
     /// <summary>The root of all randomness.</summary>
@@ -41,11 +41,11 @@ public sealed record Experiment
     public ulong Seed { get; init; } = 1;
 
     /// <summary>The folder that relative paths of the file start from.</summary>
-    [Key("the base of relative paths in this file, itself relative to this file")]
+    [Key("the base of relative paths in this file, itself relative to this file", Scope = KeyScope.None)]
     public string Folder { get; init; } = ".";
 
     /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
-    [Key("the rules by which data and graph files are read: 4 | 3, 2 or 1, those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)", Least = ReadingRules.First, Most = ReadingRules.Current)]
+    [Key("the rules by which data and graph files are read: 4 | 3, 2 or 1, those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)", Least = ReadingRules.First, Most = ReadingRules.Current, Scope = KeyScope.Member)]
     public int Reading { get; init; } = ReadingRules.Current;
 
     /// <summary>Files with choices of their own.</summary>
@@ -68,11 +68,11 @@ public sealed record Experiment
     internal IReadOnlyList<Experiment> EachModel { get; init; } = [];
 
     /// <summary>What only some nodes know.</summary>
-    [Key("constraints that only some nodes know (docs/how-to/constraints.md)")]
+    [Key("constraints that only some nodes know (docs/how-to/constraints.md)", Scope = KeyScope.Member)]
     public LocalSettings Local { get; init; } = new();
 
     /// <summary>Who exchanges with whom.</summary>
-    [Key("the communication graph. With online learners, each node is one, with its share of the rows (problem.split)", Word = "spec")]
+    [Key("the communication graph. With online learners, each node is one, with its share of the rows (problem.split)", Word = "spec", Scope = KeyScope.Member)]
     public GraphSettings Graph { get; init; } = new();
 
     /// <summary>How often.</summary>
@@ -88,11 +88,11 @@ public sealed record Experiment
     public StartSettings Start { get; init; } = new();
 
     /// <summary>On what.</summary>
-    [Key("the runtime. In virtual time, all runtimes compute the same bits", Word = "kind")]
+    [Key("the runtime. In virtual time, all runtimes compute the same bits", Word = "kind", Scope = KeyScope.None)]
     public RuntimeSettings Runtime { get; init; } = new();
 
     /// <summary>On how many actors.</summary>
-    [Key("options of runtime: actors")]
+    [Key("options of runtime: actors", Scope = KeyScope.None)]
     public ActorSettings Actors { get; init; } = new();
 
     /// <summary>What messages go through before they leave; null where they travel as they are.</summary>
@@ -108,7 +108,7 @@ public sealed record Experiment
     public PrivacySettings? Privacy { get; init; }
 
     /// <summary>Among whom, where that is a cluster.</summary>
-    [Key("options of a cluster in real time")]
+    [Key("options of a cluster in real time", Scope = KeyScope.None)]
     public ClusterSettings Cluster { get; init; } = new();
 
     /// <summary>What the nodes are imagined to run on.</summary>
@@ -120,19 +120,19 @@ public sealed record Experiment
     public LinkSettings Links { get; init; } = new();
 
     /// <summary>Recorded events to be replayed instead of random ones.</summary>
-    [Key("replay the events of a file instead of random ones", Also = "clocks", Word = "file", For = typeof(EventOptions))]
+    [Key("replay the events of a file instead of random ones", Also = "clocks", Word = "file", For = typeof(EventOptions), Scope = KeyScope.Member)]
     public ReplaySettings ReplayEvents { get; init; } = new();
 
     /// <summary>Until when.</summary>
-    [Key("a run ends when it reaches the first of these limits. Any measure can be one, such as accuracy: 0.9 or gradients: 10000. If only error or time is given, the other does not apply. A replay without both ends with its last event")]
+    [Key("a run ends when it reaches the first of these limits. Any measure can be one, such as accuracy: 0.9 or gradients: 10000. If only error or time is given, the other does not apply. A replay without both ends with its last event", Scope = KeyScope.End)]
     public StopSettings Stop { get; init; } = new();
 
     /// <summary>What is kept.</summary>
-    [Key("the output in addition to the summary")]
+    [Key("the output in addition to the summary", Scope = KeyScope.End)]
     public RecordSettings Record { get; init; } = new();
 
     /// <summary>When checkpoints are saved.</summary>
-    [Key("checkpoints, to resume an interrupted run")]
+    [Key("checkpoints, to resume an interrupted run", Scope = KeyScope.None)]
     public CheckpointSettings Checkpoint { get; init; } = new();
 
     /// <summary>The document it was read from: places for messages, and the resolved text.</summary>
@@ -244,14 +244,13 @@ public sealed record Experiment
     /// </summary>
     public IReadOnlyDictionary<string, string> Settings() => SettingsAmong(Source.Values());
 
-    /// <summary>The settings that digests are made of. A new key changes none of them while it has its default.</summary>
+    /// <summary>The settings that the digests of earlier releases are made of. A new key changes none of them while it has its default.</summary>
     internal IReadOnlyDictionary<string, string> HashedSettings() => SettingsAmong(Source.ValuesWithout(LaterKeys.Has));
 
     private SortedDictionary<string, string> SettingsAmong(SortedDictionary<string, string> values)
     {
-        string[] beside = ["name", "folder", ReadingRules.Key, "plugins", "runtime", "actors", "cluster", "checkpoint"];
         foreach (string key in values.Keys.ToList())
-            if (beside.Contains(key.Split('.')[0]) || key is "problem.timeout" or "problem.stream.timeout") values.Remove(key);
+            if (Source.Declared.ScopeOf(key) == KeyScope.None || key is ReadingRules.Key or PluginKey.Name) values.Remove(key);
         // no fingerprint has the files of a schedule
         foreach ((string key, string value) in values.Where(pair => pair.Key.Contains(".shape.", StringComparison.Ordinal) && File.Exists(Locate(pair.Value))).ToList())
             values[$"{key}.sha256"] = Convert.ToHexStringLower(System.Security.Cryptography.SHA256.HashData(InputFile.Bytes(Locate(value), "a file")));

@@ -1,7 +1,6 @@
-using System.Security.Cryptography;
-using System.Text;
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Contracts;
 
 namespace Gossip.Experiments.Config;
 
@@ -19,19 +18,13 @@ internal sealed record GivenParts
 
     /// <summary>The loss of the network's outputs and the targets.</summary>
     public Delegate? Loss { get; init; }
-
-    /// <summary>A hash that tells other rows and objectives from these; null where there are none.</summary>
-    public string? Hash()
-    {
-        byte[] parts = [.. Rows?.SelectMany(rows => rows.Hash()) ?? [], .. Objectives?.SelectMany(f => f.Sample()) ?? []];
-        return parts.Length == 0 ? null : Convert.ToHexStringLower(SHA256.HashData(parts));
-    }
 }
 
 /// <summary>A caller's objective. It stays the caller's, so the end of a run does not dispose of it.</summary>
-internal sealed class GivenObjective : IObjective
+internal sealed class GivenObjective : IUserObjective
 {
     private readonly IObjective _own;
+    private bool _hasValues;
 
     /// <exception cref="InputException">Its constants cannot be true.</exception>
     public GivenObjective(IObjective own, string place)
@@ -52,41 +45,44 @@ internal sealed class GivenObjective : IObjective
 
     public double L { get; }
 
+    /// <summary>An objective without values answers NaN everywhere. One that has values must not.</summary>
     public double Value(ReadOnlySpan<double> x)
     {
-        try
-        {
-            return _own.Value(x);
-        }
-        catch (Exception cause)
-        {
-            throw Failure("value", cause);
-        }
+        double value = OwnValue(x);
+        if (double.IsNaN(value) && _hasValues && IsWithin(x, IUserObjective.Moderate))
+            throw NotFinite("value", x);
+        return value;
     }
 
-    /// <summary>An objective may add to the gradient, or write beyond its dimension: it finds zeros, and the padding is cleared again.</summary>
     public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
     {
-        gradient.Clear();
-        try
-        {
-            _own.Gradient(x, draw, gradient);
-        }
-        catch (Exception cause)
-        {
-            throw Failure("gradient", cause);
-        }
-        gradient[Dimension..].Clear();
+        OwnGradient(x, draw, gradient);
+        if (!IsWithin(gradient, double.MaxValue) && IsWithin(x, IUserObjective.FarOut))
+            throw NotFinite("gradient", x);
     }
 
-    /// <summary>Its values at two fixed points, rounded, since the last bits may follow the order of a parallel sum.</summary>
-    public byte[] Sample()
+    public double ProbeValue(ReadOnlySpan<double> x)
     {
-        double[] x = new double[Padding.Of(Dimension)];
-        double atZero = Value(x);
-        for (int k = 0; k < Dimension; k++)
-            x[k] = Math.Sin(1 + k) / 10;
-        return Encoding.UTF8.GetBytes(FormattableString.Invariant($"{atZero:E8} {Value(x):E8}\n"));
+        try
+        {
+            return OwnValue(x);
+        }
+        catch (RunFailedException)
+        {
+            return double.NaN;
+        }
+    }
+
+    public void ProbeGradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    {
+        try
+        {
+            OwnGradient(x, draw, gradient);
+        }
+        catch (RunFailedException)
+        {
+            gradient.Fill(double.NaN);
+        }
     }
 
     /// <summary>Refuses this objective unless it has a dimension, and keeps within the constants that the steps of all nodes follow.</summary>
@@ -103,6 +99,42 @@ internal sealed class GivenObjective : IObjective
             : this;
     }
 
+    private static bool IsWithin(ReadOnlySpan<double> numbers, double size) => !numbers.ContainsAnyExceptInRange(-size, size);
+
+    private double OwnValue(ReadOnlySpan<double> x)
+    {
+        try
+        {
+            double value = _own.Value(x);
+            _hasValues |= !double.IsNaN(value);
+            return value;
+        }
+        catch (Exception cause)
+        {
+            throw Failure("value", cause);
+        }
+    }
+
+    /// <summary>An objective may add to the gradient, or write beyond its dimension: it finds zeros, and the padding is cleared again.</summary>
+    private void OwnGradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+    {
+        gradient.Clear();
+        try
+        {
+            _own.Gradient(x, draw, gradient);
+        }
+        catch (Exception cause)
+        {
+            throw Failure("gradient", cause);
+        }
+        gradient[Dimension..].Clear();
+    }
+
+    private RunFailedException NotFinite(string what, ReadOnlySpan<double> x) =>
+        new(
+            FormattableString.Invariant($"{Place}: its {what} is not finite, at a point with numbers up to {x.ToArray().Max(Math.Abs):G3}")
+        );
+
     private RunFailedException Failure(string what, Exception cause) =>
-        new($"{Place}: its {what} failed: {cause.GetType().Name}: {cause.Message.ReplaceLineEndings(" ")}");
+        new($"{Place}: its {what} failed: {cause.GetType().Name}: {cause.Message.ReplaceLineEndings(" ")}", cause);
 }

@@ -5,11 +5,11 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The keys of the section <c>problem</c> that a neural network has (docs/how-to/neural-networks.md).</summary>
 public sealed record NetworkSettings(
     [Key("(required, or module) a built-in architecture", Words = "softmax | mlp | cnn | resnet18 | transformer")] string? Model = null,
-    [Key("a TorchScript file instead, which takes a batch and returns a score for each class")] string? Module = null,
+    [Key("a TorchScript file instead, which takes a batch and returns a score for each class", Scope = KeyScope.Member)] string? Module = null,
     [Key("scores | loss: the module takes a batch and its targets, and returns their loss: a number for each row, or one for the batch", Words = "scores | loss", Beside = "module")] string Returns = "scores",
     [Key("the sizes of the hidden layers; default [128]", Least = 1, Beside = "model: mlp")] IReadOnlyList<int>? Hidden = null,
     [Key("the shape of a sample, such as [1, 28, 28]; default: square images for cnn, resnet18 and transformer, a vector for others", Least = 1)] IReadOnlyList<int>? Shape = null,
-    [Key("where rows live and gradients are taken: cpu | auto (the faster of GPU and CPU) | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices) | mps")] string Device = "cpu",
+    [Key("where rows live and gradients are taken: cpu | auto (the faster of GPU and CPU) | cuda:0 | ... | round-robin (nodes take turns on all CUDA devices) | mps", Scope = KeyScope.Process)] string Device = "cpu",
     [Key("the precision of computations", Name = "dtype", Words = "float32 | float64")] string Type = "float32") : IChecked
 {
     /// <summary>The task before this one; null for none.</summary>

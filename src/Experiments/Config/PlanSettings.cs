@@ -7,9 +7,9 @@ namespace Gossip.Experiments.Settings;
 public sealed record PlanSettings(
     [Key("the objective of the rates; except for communications, rates are rescaled")] RateObjective Objective = RateObjective.Communications,
     [Key("the relative gap to the proven bound at which to stop", Above = 0, Below = 1)] double Gap = PlanSettings.UsualGap,
-    [Key("a file of lines `i j cost`, the costs of an exchange; default: as in the graph's file, or 1 | measured: exchange times on a cluster in real time")] string? Costs = null,
-    [Key("a file of lines `i j rate`, limits on edge rates")] string? Caps = null,
-    [Key("a file of lines `i rate`, limits on the total rate of nodes")] string? Budgets = null) : IChecked
+    [Key("a file of lines `i j cost`, the costs of an exchange; default: as in the graph's file, or 1 | measured: exchange times on a cluster in real time", Scope = KeyScope.Member)] string? Costs = null,
+    [Key("a file of lines `i j rate`, limits on edge rates", Scope = KeyScope.Member)] string? Caps = null,
+    [Key("a file of lines `i rate`, limits on the total rate of nodes", Scope = KeyScope.Member)] string? Budgets = null) : IChecked
 {
     /// <summary>The gap unless another is given.</summary>
     public const double UsualGap = 1e-9;

@@ -8,7 +8,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>problem</c>: what the nodes minimise, and how the data reach them.</summary>
 public sealed record ProblemSettings(
-    [Key("a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions))] string Data,
+    [Key("a data file to split over the nodes, or a folder or glob with one file per node: CSV, Excel, Parquet, Arrow, JSON lines, ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per node. mu, L and x0 come from a problem.json in the folder, unless set below", Without = "loss: process", Not = typeof(LearnerOptions), Scope = KeyScope.Member)] string Data,
     [Key("optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md)", Name = "loss", IsFlat = true, Words = "quadratic | dispatch | torch | process", Not = typeof(LearnerOptions))] RowsLoss? OfRows = null,
     [Key("", Name = "loss", Not = typeof(LearnerOptions))] string? Loss = null,
     [Key("the target column, by its name or its number from 1; default: y, or else the last. A list names several, for multi-output-least-squares", Name = "target", Also = "label-column", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Targets = null,
@@ -16,12 +16,12 @@ public sealed record ProblemSettings(
     [Key("for softmax and torch: the number of classes, with labels from 0; default: a class per label in the data", Least = 2, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] int? Classes = null,
     [Key("for losses with two classes: the label of the positive class; default: the larger, or the last in alphabetical order", Without = "loss: quadratic | loss: dispatch | loss: process")] string? Positive = null,
     [Key("the feature columns, default all: names, numbers from 1, ranges such as 2-5, patterns such as temp_*", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Columns = null,
-    [Key("columns to ignore, chosen in the same way", Without = "loss: quadratic | loss: dispatch | loss: process")] IReadOnlyList<string>? Drop = null,
+    [Key("columns to ignore, chosen in the same way", Without = "loss: quadratic | loss: dispatch | loss: process", Scope = KeyScope.Member)] IReadOnlyList<string>? Drop = null,
     [Key("text columns: each text becomes a feature, 0 or 1, unless there are too many (auto) or more than a number; none ignores these columns", Without = "loss: quadratic | loss: dispatch | loss: process")] string Categories = "auto",
     [Key("date columns: text | days (numbers of days since 1970-01-01)", Without = "loss: quadratic | loss: dispatch | loss: process")] DateColumns Dates = DateColumns.Text,
     [Key("missing values (an empty field, NA, ?, NaN, null): refuse | drop (these rows) | mean | median | indicator (the mean, and a feature that marks them)", Without = "loss: quadratic | loss: dispatch | loss: process")] MissingValues Missing = MissingValues.Refuse,
-    [Key("whether the first line of a text file has the column names; default: detected", Without = "loss: process")] bool? Header = null,
-    [Key("the decimal mark of a text file: auto (detected) | point | comma", Without = "loss: process")] DecimalMark Decimal = DecimalMark.Auto,
+    [Key("whether the first line of a text file has the column names; default: detected", Without = "loss: process", Scope = KeyScope.Member)] bool? Header = null,
+    [Key("the decimal mark of a text file: auto (detected) | point | comma", Without = "loss: process", Scope = KeyScope.Member)] DecimalMark Decimal = DecimalMark.Auto,
     [Key("the factor of |x|^2/2 in every node's objective; default 0, or as in problem.json", Least = 0, Without = "loss: quadratic | loss: dispatch | loss: process", Not = typeof(LearnerOptions))] double? L2 = null,
     [Key("how the rows of one file are split over the nodes", Word = "kind", Without = "loss: quadratic | loss: dispatch | loss: process | client-column")] SplitSettings? Split = null,
     [Key("test rows, held out from training: a file, or a share of the rows, such as 0.2. The run records their loss and accuracy", Name = "test", Without = "loss: dispatch | loss: process", Not = typeof(LearnerOptions))] string? HeldOut = null,
@@ -87,11 +87,11 @@ public sealed record ProblemSettings(
     public IReadOnlyList<KeyValuePair<string?, double>>? Deviations { get; init; }
 
     /// <summary>The sheet of a workbook; null takes the first visible one.</summary>
-    [Key("the sheet of a workbook, by its name or its number from 1; default: the first visible one", Without = "loss: process")]
+    [Key("the sheet of a workbook, by its name or its number from 1; default: the first visible one", Without = "loss: process", Scope = KeyScope.Member)]
     public string? Sheet { get; init; }
 
     /// <summary>The encoding of text files; null takes UTF-8, or else Windows-1252.</summary>
-    [Key("the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252", Without = "loss: process")]
+    [Key("the encoding of text files, such as windows-1250 or shift_jis; default: UTF-8, or else Windows-1252", Without = "loss: process", Scope = KeyScope.Member)]
     public string? Encoding { get; init; }
 
     /// <summary>Words that are categories in text columns, and no gaps; null leaves None and NA to <see cref="Missing"/>.</summary>
@@ -99,11 +99,11 @@ public sealed record ProblemSettings(
     public IReadOnlyList<string>? NotMissing { get; init; }
 
     /// <summary>The columns whose fields are categories, even where they look like numbers; null for none.</summary>
-    [Key("the names of columns whose fields are categories as they are spelt, even numbers such as 250.1 and 250.10", Without = "loss: quadratic | loss: dispatch | loss: process")]
+    [Key("the names of columns whose fields are categories as they are spelt, even numbers such as 250.1 and 250.10", Without = "loss: quadratic | loss: dispatch | loss: process", Scope = KeyScope.Member)]
     public IReadOnlyList<string>? Codes { get; init; }
 
     /// <summary>Where the gradients of a linear loss are taken; null for the CPU. A network has its own key.</summary>
-    [Key("every built-in linear loss takes these words too (docs/how-to/use-gpus.md)", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
+    [Key("every built-in linear loss takes these words too (docs/how-to/use-gpus.md)", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process", Scope = KeyScope.Process)]
     public string? Device { get; init; }
 
     /// <summary>Whether GPUs take kernels whose bits repeat; null for yes.</summary>

@@ -4,7 +4,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>edge-rates</c>: how often each edge fires.</summary>
 public sealed record RateSettings(
-    [Key("auto: the rates in the graph's file, or else uniform | uniform: equal rates, the smallest with proven convergence | optimal: the rates that need the fewest exchanges, with a proof in plan.json | a file with a rate for each edge, or a plan")] string Kind = RateSettings.Auto,
+    [Key("auto: the rates in the graph's file, or else uniform | uniform: equal rates, the smallest with proven convergence | optimal: the rates that need the fewest exchanges, with a proof in plan.json | a file with a rate for each edge, or a plan", Scope = KeyScope.Member)] string Kind = RateSettings.Auto,
     [Key("scale all rates to this total", Above = 0, Without = "caps | budgets")] double? Total = null,
     [Key("what optimal rates are asked for", IsFlat = true, Beside = "kind: optimal")] PlanSettings? Plan = null,
     [Key("or scale them so that the average node, at speed 1, takes so many gradients between two exchanges", Above = 0, Most = 1e6, Without = "total | caps | budgets")] double? LocalSteps = null)

@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>start</c>.</summary>
 public sealed record StartSettings(
     [Key("zero: all rows but x are zero | gradient: one local gradient first; with non-IID data the error may rise before it falls | a file: zero, from that file")] string Kind = StartSettings.Zero,
-    [Key("x0: auto (from problem.json or the network, or else the origin; for averaging, the optima of the nodes' own objectives) | origin (also start: zero) | a CSV file, one row per node | for loss: torch, the model.safetensors of an earlier run", Name = "from")] string? Source = null)
+    [Key("x0: auto (from problem.json or the network, or else the origin; for averaging, the optima of the nodes' own objectives) | origin (also start: zero) | a CSV file, one row per node | for loss: torch, the model.safetensors of an earlier run", Name = "from", Scope = KeyScope.Member)] string? Source = null)
 {
     /// <summary>The problem's own x₀ where it comes with one, the origin otherwise.</summary>
     public const string Auto = "auto";

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>The section <c>problem.stream</c>: the losses that an online learner meets, one a round (docs/how-to/online.md).</summary>
 public sealed record StreamSettings(
-    [Key("a data file, read in order; target, scale, standardise and bias above apply")] string? File = null,
+    [Key("a data file, read in order; target, scale, standardise and bias above apply", Scope = KeyScope.Member)] string? File = null,
     [Key("live: stdin | tcp:PORT of this machine | http (a service at --http): lines of JSON, {\"x\": [1, 2], \"y\": 0.5}", Without = "file")] string? Input = null,
     [Key("the loss of synthetic streams", Name = "loss", Without = "file | input | command")] SyntheticLoss Synthetic = SyntheticLoss.Quadratic,
     [Key("(required) the loss of rows", Name = "loss", IsFlat = true, Beside = "file | input"), Except(typeof(CoxLoss))] RowsLoss? OfRows = null,
@@ -39,11 +39,11 @@ public sealed record StreamSettings(
     public int? HashBits { get; init; }
 
     /// <summary>The most predictions of a node that wait for their label; null takes 100,000.</summary>
-    [Key("the most predictions of a node that wait for their label; default 100000", Least = 1, Most = 10_000_000, Beside = "input: http")]
+    [Key("the most predictions of a node that wait for their label; default 100000", Least = 1, Most = 10_000_000, Beside = "input: http", Scope = KeyScope.Process)]
     public int? OpenIds { get; init; }
 
     /// <summary>The seconds for which a prediction waits for its label; null takes a day.</summary>
-    [Key("the seconds for which a prediction waits for its label; default 86400", Above = 0, Beside = "input: http")]
+    [Key("the seconds for which a prediction waits for its label; default 86400", Above = 0, Beside = "input: http", Scope = KeyScope.Process)]
     public double? IdLifetime { get; init; }
 
     /// <summary>How the mean of synthetic losses moves.</summary>

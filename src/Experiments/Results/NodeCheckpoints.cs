@@ -5,11 +5,20 @@ namespace Gossip.Experiments.Results;
 /// <summary>The files that the processes of a cluster in real time keep in a folder of checkpoints.</summary>
 internal static class NodeCheckpoints
 {
-    private static readonly string[] s_states = ["node-*.checkpoint", "node-*.checkpoint.previous", "server-*.checkpoint*"];
-    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", ".*.lock"];
+    /// <summary>The ending of the file with the identity that a member's checkpoints belong to.</summary>
+    public const string Identity = ".gossip-identity";
+
+    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", $"*{Identity}", ".*.lock"];
 
     /// <summary>Whether a folder has the state of a node or of a server.</summary>
-    public static bool AreIn(string folder) => Files(folder, s_states).Length > 0;
+    public static bool AreIn(string folder) => StatesIn(folder).Length > 0;
+
+    /// <summary>The files with the state of one node or of all, and of their servers.</summary>
+    public static string[] StatesIn(string folder, string node = "*") =>
+        Files(folder, [$"node-{node}.checkpoint", $"node-{node}.checkpoint.previous", $"server-{node}.checkpoint*"]);
+
+    /// <summary>Whether a folder has a count of spent privacy.</summary>
+    public static bool HaveSpending(string folder) => Files(folder, ["node-*.checkpoint.privacy*"]).Length > 0;
 
     /// <summary>Removes them, and the folder if nothing else is in it.</summary>
     public static void Remove(string folder)

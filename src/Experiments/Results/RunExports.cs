@@ -25,8 +25,8 @@ internal static class RunExports
     public static void Write(RecordSettings record, RunFolder folder)
     {
         MetricsTable? table = record.Formats?.Any(format => format != "csv") == true ? MetricsTable.Read(folder[RunFolder.Metrics]) : null;
-        if (record.Formats?.Contains(RecordSettings.Parquet) == true) table!.ToParquet().Write(folder[RunFolder.ParquetMetrics]);
-        if (record.Formats?.Contains(RecordSettings.TensorBoard) == true) TensorBoardFile.Write(folder[RunFolder.TensorBoard], table!);
-        if (record.Pictures?.Contains(RecordSettings.Png) == true) PngFile.Write(folder[RunFolder.PngPlot], folder[RunFolder.Plot]);
+        if (record.Formats?.Contains(RecordSettings.Parquet) == true) folder.Put(RunFolder.ParquetMetrics, path => table!.ToParquet().Write(path));
+        if (record.Formats?.Contains(RecordSettings.TensorBoard) == true) folder.Put(RunFolder.TensorBoard, path => TensorBoardFile.Write(path, table!));
+        if (record.Pictures?.Contains(RecordSettings.Png) == true) folder.Put(RunFolder.PngPlot, path => PngFile.Write(path, folder[RunFolder.Plot]));
     }
 }

@@ -30,13 +30,24 @@ internal static partial class RunFiles
         [RunFolder.Learners] = FileMark.Table("learner,rounds,loss,"),
     };
 
-    /// <summary>Whether a run or an export has written a file that exists. Files without a mark count only beside a run that has asked for them.</summary>
+    /// <summary>Whether a run or an export has written a file that exists.</summary>
     public static bool IsOwn(RunFolder folder, string file)
     {
         if (file == RunFolder.Experiment)
             return IsResolved(folder);
         if (file is RunFolder.Checkpoint or RunFolder.PreviousCheckpoint)
             return true;
+        if (!folder.Written.Exists)
+            return LooksOwn(folder, file);
+        if (file == RunFolder.Links)
+            return HasMark(folder, file);
+        return folder.Written.Names.Contains(file)
+            && (s_marks.GetValueOrDefault(file)?.Admits(folder[file]) ?? !folder.Written.IsEdited(file));
+    }
+
+    /// <summary>The same in a folder without a list of its files. Files without a mark count only beside a run that has asked for them.</summary>
+    private static bool LooksOwn(RunFolder folder, string file)
+    {
         // Users give their own modules this name too, so from_torch claims it by its hash, in the header of the parameters.
         if (file == RunFolder.TorchState)
             return IsClaimed(folder[file], FileMark.Head(folder[RunFolder.Parameters]));
@@ -86,9 +97,11 @@ internal static partial class RunFiles
         return [.. ModelName().Matches(models).Select(name => name.Groups[1].Value).Intersect(inside)];
     }
 
-    /// <summary>Whether somebody has changed a result since the run wrote its summary, which comes after these files.</summary>
+    /// <summary>Whether somebody has changed a result. Without a list, the date of the summary tells, which is written last.</summary>
     public static bool IsEdited(RunFolder folder)
     {
+        if (folder.Written.Exists)
+            return folder.Files().Any(folder.Written.IsEdited);
         string[] results =
         [
             RunFolder.Model,
@@ -116,10 +129,10 @@ internal static partial class RunFiles
         file switch
         {
             RunFolder.Parameters => @"^ +(dtype|command):",
-            RunFolder.PngPlot => @"[ \[]png\b",
-            RunFolder.ParquetMetrics => @"[ \[]parquet\b",
-            RunFolder.TensorBoard => @"[ \[]tensorboard\b",
-            _ => file.StartsWith("plan", StringComparison.Ordinal) ? @": optimal\b" : null,
+            RunFolder.PngPlot => @"[ \[""']png\b",
+            RunFolder.ParquetMetrics => @"[ \[""']parquet\b",
+            RunFolder.TensorBoard => @"[ \[""']tensorboard\b",
+            _ => file.StartsWith("plan", StringComparison.Ordinal) ? @"(rates|kind): [""']?optimal\b" : null,
         };
 
     private static bool IsResolved(RunFolder folder) =>

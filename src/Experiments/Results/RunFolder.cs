@@ -54,9 +54,6 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The state of a module of <c>from_torch</c>, as PyTorch saves it.</summary>
     internal const string TorchState = "model.pt";
 
-    /// <summary>Marks a result whose command has since been refused, because its data have changed.</summary>
-    internal const string Outdated = ".outdated";
-
     /// <summary>The price and the output of each node.</summary>
     public const string Dispatch = "dispatch.csv";
 
@@ -113,6 +110,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The folder.</summary>
     public string Path { get; } = System.IO.Path.GetFullPath(path);
 
+    /// <summary>The files that the run has written here.</summary>
+    internal WrittenFiles Written => field ??= new(Path);
+
     /// <summary>The path of one of its files.</summary>
     public string this[string file] => System.IO.Path.Combine(Path, file);
 
@@ -131,7 +131,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>Removes what an earlier run left.</summary>
     public void Clear()
     {
-        DiskFile.DeleteAll([.. Files().Select(file => this[file]), .. WorthPaths()]);
+        // what a user's program has saved under names of its own is the user's to delete
+        DiskFile.DeleteAll([.. Files().Intersect(Named()).Select(file => this[file]), .. WorthPaths()]);
+        Written.KeepOnly([]);
     }
 
     /// <summary>Removes the files of <c>gossip worth</c>, since they would describe another model.</summary>
@@ -148,7 +150,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     }
 
     /// <summary>The names of the files that a run has left here.</summary>
-    internal IEnumerable<string> Files() => Named().Where(file => RunFiles.IsOwn(this, file));
+    internal IEnumerable<string> Files() => Named().Union(Written.Names.Where(file => File.Exists(this[file]))).Where(file => RunFiles.IsOwn(this, file));
 
     /// <summary>The files here that have the name of a run's file, whoever wrote them.</summary>
     internal IEnumerable<string> Named() => s_files.Where(file => File.Exists(this[file]))
@@ -157,7 +159,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>Has the system write the run's files to the disk, so that they survive a power cut. Their writers may keep them open.</summary>
     internal void FlushToDisk()
     {
-        foreach (string name in Named().Except([Checkpoint, PreviousCheckpoint]))
+        foreach (string name in Named().Except([Checkpoint, PreviousCheckpoint]).Concat(Written.Exists ? [WrittenFiles.Name] : []))
         {
             // Windows flushes only files that are open for writing
             FileAccess access = OperatingSystem.IsWindows() ? FileAccess.Write : FileAccess.Read;
@@ -187,7 +189,19 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         if (problem is { OfRows: { } loss, Features: { } known }) WriteModel(loss, known, x[..problem.Dimension]);
         if (Minibatch.WholeOf(problem.Objectives[0]) is not INamedParameters network) return;
         WriteNetwork(network, network.Constants, x, problem.Features);
-        (network as ISaver)?.Save(x[..network.Dimension], Path);
+        if (network is ISaver program) LetSave(program, x[..network.Dimension]);
+    }
+
+    /// <summary>Lets a user's program save its model, and lists the files that it has written.</summary>
+    private void LetSave(ISaver program, ReadOnlySpan<double> x)
+    {
+        if (program is Objectives.Programs.ProgramObjective { IsOfTorch: true }) Claim(TorchState);
+        Claim(Parameters);
+        string[] before = [.. Visible().Except([TorchState, Parameters]), .. RunFiles.IsOwn(this, TorchState) ? [] : Visible().Intersect([TorchState])];
+        program.Save(x, Path);
+        if (Written.Exists) Written.Seal(Visible().Except(before));
+
+        IEnumerable<string> Visible() => Directory.EnumerateFiles(Path, "*", new EnumerationOptions()).Select(file => System.IO.Path.GetFileName(file));
     }
 
     /// <summary>Writes the parameters x of a network, with its frozen parameters and buffers.</summary>
@@ -197,7 +211,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
         double[] vector = LongVectors.New(network.Dimension + constants.Length);
         x[..network.Dimension].CopyTo(vector);
         constants.CopyTo(vector, network.Dimension);
-        AtomicFile.WriteBytes(this[Parameters], to => Safetensors.Write(to, [.. network.Parameters, .. buffers.Select(constant => constant.Array)], vector, network.IsSingle), stop);
+        Put(Parameters, file => AtomicFile.WriteBytes(file, to => Safetensors.Write(to, [.. network.Parameters, .. buffers.Select(constant => constant.Array)], vector, network.IsSingle), stop));
         if (features is not null) WriteModelFile(ModelFile.ToJson(features, Parameters));
     }
 
@@ -232,7 +246,26 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     }
 
     /// <summary>Writes one of its files as a whole: nobody ever sees half of it.</summary>
-    public void Write(string file, Action<TextWriter> write) => AtomicFile.Write(this[file], write, stop);
+    public void Write(string file, Action<TextWriter> write) => Put(file, at => AtomicFile.Write(at, write, stop));
+
+    /// <summary>Has a file written at its path, and lists it as the run's.</summary>
+    internal void Put(string file, Action<string> write)
+    {
+        bool isListed = Claim(file);
+        write(this[file]);
+        // people edit the experiment to run it again, and measurements are added in place
+        if (isListed && file is not (Experiment or Metrics)) Written.Seal(file);
+    }
+
+    /// <summary>Lists a file before it is written; false where the folder has no list. A user's file that has come since the start is moved aside.</summary>
+    private bool Claim(string file)
+    {
+        if (!Written.Exists || !(s_files.Contains(file) || PlanName().IsMatch(file))) return false;
+        if (new FileInfo(this[file]) is { Exists: true, Length: > 0 } && !RunFiles.IsOwn(this, file))
+            DiskFile.Move(this[file], System.IO.Path.Combine(UnfinishedRun.NewFolderIn(Path, UnfinishedRun.Earlier), file));
+        Written.Add(file);
+        return true;
+    }
 
     [GeneratedRegex(@"^plan(-\d+)?\.json$")]
     private static partial Regex PlanName();

@@ -9,27 +9,41 @@ namespace Gossip.Experiments.Results;
 /// <summary>Keeps a run that can be resumed, or the result of a study, when a new run begins in its folder.</summary>
 internal static partial class UnfinishedRun
 {
+    /// <summary>How the subfolders of earlier results begin.</summary>
+    public const string Earlier = "earlier";
+
     private const string Name = "unfinished";
 
     /// <summary>Whether a folder has the checkpoints of a run in virtual time, or of a cluster in real time.</summary>
     public static bool IsIn(RunFolder folder) =>
         File.Exists(folder[RunFolder.Checkpoint])
         || File.Exists(folder[RunFolder.PreviousCheckpoint])
-        || NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]);
+        || (NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]) && !(RunFiles.HasStudy(folder) && File.Exists(folder[RunFolder.Summary])));
 
     /// <summary>Moves the run into a new subfolder, and returns that subfolder's name.</summary>
-    public static string SetAside(RunFolder folder) => SetAside(folder, Name, withNodes: true);
+    public static string SetAside(RunFolder folder) => SetAside(folder, Name, withNodes: true, []);
 
-    /// <summary>Moves the files of any run into a new subfolder, but not the nodes' checkpoints. Returns that subfolder's name.</summary>
-    public static string SetResultAside(RunFolder folder) => SetAside(folder, "earlier", withNodes: false);
+    /// <summary>Moves the files of any run into a new subfolder, and copies those that are staying. Returns that subfolder's name.</summary>
+    public static string SetResultAside(RunFolder folder, bool withNodes, string[] staying) =>
+        SetAside(folder, Earlier, withNodes, staying);
 
-    private static string SetAside(RunFolder folder, string stem, bool withNodes)
+    /// <summary>Makes a subfolder such as <c>earlier-2</c>, and returns its path.</summary>
+    public static string NewFolderIn(string folder, string stem) =>
+        Directory.CreateDirectory(Names(stem).Select(name => Path.Combine(folder, name)).First(path => !Path.Exists(path))).FullName;
+
+    /// <summary>Whether a subfolder has the name of a run that was moved aside.</summary>
+    public static bool IsAside(string name) => Regex.IsMatch(name, $@"^({Earlier}|{Name})(-\d+)?$");
+
+    private static string SetAside(RunFolder folder, string stem, bool withNodes, string[] staying)
     {
         folder.RequireClosed();
-        string name = Names(stem).First(each => !Path.Exists(folder[each]));
-        RunFolder aside = new(Directory.CreateDirectory(folder[name]).FullName);
-        foreach (string file in folder.Files().ToArray())
+        RunFolder aside = new(NewFolderIn(folder.Path, stem));
+        string[] files = [.. folder.Files()];
+        foreach (string file in files.Intersect(staying).Concat(folder.Written.Exists ? [WrittenFiles.Name] : []))
+            File.Copy(folder[file], aside[file]);
+        foreach (string file in files.Except(staying))
             DiskFile.Move(folder[file], aside[file]);
+        folder.Written.KeepOnly(staying);
         if (withNodes && NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]))
             DiskFile.MoveFolder(folder[RunFolder.Checkpoints], aside[RunFolder.Checkpoints]);
         if (File.Exists(aside[RunFolder.Experiment]))
@@ -40,7 +54,7 @@ internal static partial class UnfinishedRun
                 text.Write(experiment.Replace(PortablePaths.Here, $"{PortablePaths.Here}../", StringComparison.Ordinal))
             );
         }
-        return name;
+        return Path.GetFileName(aside.Path);
     }
 
     /// <summary>The folder of the last run that was set aside and can still be resumed; null for none.</summary>

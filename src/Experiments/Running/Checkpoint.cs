@@ -17,10 +17,16 @@ namespace Gossip.Experiments.Running;
 /// <param name="Seconds">Seconds it has computed.</param>
 internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, Fingerprint Fingerprint, int Rows, double Origin, double Seconds)
 {
-    private const string Mark = "gossip checkpoint 2", MarkWithoutInputs = "gossip checkpoint 1";
+    private const string Mark = "gossip checkpoint 3", MarkWithInputs = "gossip checkpoint 2", MarkWithoutInputs = "gossip checkpoint 1";
 
-    /// <summary>The hashes of the run's input files, by key; null in checkpoints of earlier releases.</summary>
-    public IReadOnlyDictionary<string, string>? Inputs { get; init; }
+    /// <summary>The hashes of the run's input files, by key; only in checkpoints of version 2.</summary>
+    public IReadOnlyDictionary<string, string>? Inputs { get; private init; }
+
+    /// <summary>The run's identity; null in checkpoints of versions 1 and 2.</summary>
+    public RunIdentity? Identity { get; init; }
+
+    /// <summary>Whether it knows the contents of the run's files, as all but those of version 1 do.</summary>
+    public bool HasHashes => Identity is not null || Inputs is not null;
 
     /// <summary>Writes it to a run's folder, with what the runtime has to say.</summary>
     public void Save(RunFolder folder, Action<BinaryWriter> runtime) =>
@@ -43,7 +49,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     public static void Restore(RunFolder folder, Action<BinaryReader> runtime) => Read(folder, from =>
     {
         Checkpoint fields = ReadFields(from);
-        if (fields.Inputs is null && fields.Settings.ContainsKey("problem.stream.input"))
+        if (!fields.HasHashes && fields.Settings.ContainsKey("problem.stream.input"))
         {
             // the first release saved less of a live learner, which tells so by the end of its state: there, the checksum must not follow
             long length = from.BaseStream.Length - from.BaseStream.Position - System.Security.Cryptography.SHA256.HashSizeInBytes;
@@ -59,7 +65,19 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
         new(experiment.Settings().ToDictionary(pair => pair.Key, pair => PortablePaths.Store(pair.Value, experiment.Folder)), StringComparer.Ordinal);
 
     /// <summary>Refuses to go on with another experiment than the one that was interrupted.</summary>
-    public void RequireSame(Experiment experiment, Fingerprint fingerprint, RunFolder folder)
+    public void RequireSame(Setup setup, RunFolder folder)
+    {
+        (Experiment experiment, Fingerprint fingerprint) = (setup.Experiment, setup.Fingerprint);
+        if (Identity is null) RequireSameSettings(experiment, folder);
+        // the files of a resumed run equal those of one that was never interrupted, so it must also record the same
+        else if ((setup.Identity.DifferenceFrom(Identity) ?? setup.Identity.ChangesFrom(Identity).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
+            throw difference.Refusal($"--resume {folder.Path}", "without --resume, a new run begins");
+        if (SameInputs.DifferingKey(this, experiment, fingerprint, folder) is { } changed)
+            throw InputException.At($"--resume {folder.Path}: {(experiment.Problem.Program is not null && changed == "problem.data" ? "problem.command" : changed)}", "different contents", "the contents of the interrupted run");
+    }
+
+    /// <summary>Compares the settings of a checkpoint that has no identity.</summary>
+    private void RequireSameSettings(Experiment experiment, RunFolder folder)
     {
         IReadOnlyDictionary<string, string> now = experiment.Settings();
         foreach (string key in Settings.Keys.Union(now.Keys).Order(StringComparer.Ordinal))
@@ -72,8 +90,6 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
             if (then != found && !isUsual && !isImplied)
                 throw InputException.At($"--resume {folder.Path}: {key}", $"'{found}'", $"'{then}', as in the interrupted run");
         }
-        if (SameInputs.DifferingKey(this, experiment, fingerprint, folder) is { } changed)
-            throw InputException.At($"--resume {folder.Path}: {(experiment.Problem.Program is not null && changed == "problem.data" ? "problem.command" : changed)}", "different contents", "the contents of the interrupted run");
     }
 
     /// <summary>The value of a key, also where the one word <c>method: dadao</c> stands for the section <c>method: { name: dadao }</c>, or the other way round.</summary>
@@ -111,7 +127,7 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
             ?? throw InputException.At(folder.Path, "damaged checkpoints", "an intact checkpoint.bin or checkpoint.previous.bin");
         BinaryReader reader = ChecksummedFile.Open(whole);
         long start = reader.BaseStream.Position;
-        if (reader.ReadString() is Mark or MarkWithoutInputs)
+        if (reader.ReadString() is Mark or MarkWithInputs or MarkWithoutInputs)
         {
             reader.BaseStream.Position = start;
             return reader;
@@ -122,9 +138,9 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
 
     private void WriteFields(BinaryWriter to)
     {
-        to.Write(Inputs is null ? MarkWithoutInputs : Mark);
+        to.Write(Identity is null ? MarkWithoutInputs : Mark);
         WritePairs(to, Settings);
-        if (Inputs is not null) WritePairs(to, Inputs);
+        Identity?.Write(to);
         to.Write(Fingerprint.Data);
         to.Write(Fingerprint.Start);
         to.Write(Fingerprint.Graph);
@@ -136,11 +152,12 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
 
     private static Checkpoint ReadFields(BinaryReader from)
     {
-        bool hasInputs = from.ReadString() == Mark;
+        string mark = from.ReadString();
         SortedDictionary<string, string> settings = ReadPairs(from);
-        SortedDictionary<string, string>? inputs = hasInputs ? ReadPairs(from) : null;
+        SortedDictionary<string, string>? inputs = mark == MarkWithInputs ? ReadPairs(from) : null;
+        RunIdentity? identity = mark == Mark ? RunIdentity.Read(from) : null;
         Fingerprint fingerprint = new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString());
-        return new(OldNames.Of(settings), fingerprint, from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Inputs = inputs };
+        return new(OldNames.Of(settings), fingerprint, from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Inputs = inputs, Identity = identity };
     }
 
     private static void WritePairs(BinaryWriter to, IReadOnlyDictionary<string, string> pairs)

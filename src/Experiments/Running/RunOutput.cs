@@ -15,8 +15,11 @@ internal static class RunOutput
     public static void Prepare(Setup setup, RunFolder folder, RunOptions options, bool isNew, bool keepsNodes = false)
     {
         Check(setup.Experiment, folder, isNew, atSite: setup.Study is not null);
+        if (setup.SavesTorchState)
+            RunFiles.RefuseToReplace(folder, [RunFolder.TorchState]);
         if (isNew)
             MakeRoom(folder, options, keepsResult: setup.Study is not null, keepsNodes);
+        ListFiles(setup, folder, isNew);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
         folder.Write(RunFolder.Experiment, text => text.Write(stamp + setup.Experiment.ResolvedFor(folder.Path)));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
@@ -26,7 +29,7 @@ internal static class RunOutput
         if (isNew && options.Notice is { } notice && FarFromOptimum.Before(setup) is { } expected)
             notice(expected);
         foreach ((int k, Plan plan) in setup.Plans.Index())
-            PlanFile.Write(folder[RunFolder.PlanOf(k, setup.Plans.Count)], plan);
+            folder.Put(RunFolder.PlanOf(k, setup.Plans.Count), path => PlanFile.Write(path, plan));
     }
 
     /// <summary>Refuses a folder in which the run would replace one of its inputs, or another file of the user, or one that is held open.</summary>
@@ -100,19 +103,21 @@ internal static class RunOutput
     {
         RunReport report = Summaries.Report(setup, run, summary);
         folder.Write(RunFolder.Plot, text => text.Write(ConvergencePlot.Svg(report.Figures!.Panels, summary.Name)));
-        ReportPage.Write(folder[RunFolder.Report], report);
+        folder.Put(RunFolder.Report, path => ReportPage.Write(path, report));
         folder.Write(RunFolder.Summary, text => text.WriteLine((summary with { Folder = StoredPath.OfOutput(summary.Folder) }).ToJson()));
         return summary;
     }
 
     /// <summary>Removes an earlier run. One that can be resumed or was edited is moved aside instead, and so is whatever a study leaves or finds.</summary>
-    /// <remarks>So are the results of its models, except those that the new run has <paramref name="written"/> already.</remarks>
+    /// <remarks>So are the results of its models, except those that the new run has <paramref name="written"/> already.
+    /// A run that goes on names the files that are <paramref name="staying"/>.</remarks>
     public static void MakeRoom(
         RunFolder folder,
         RunOptions options,
         bool keepsResult = false,
         bool keepsNodes = false,
-        IEnumerable<string>? written = null
+        IEnumerable<string>? written = null,
+        string[]? staying = null
     )
     {
         foreach (string model in RunFiles.ModelsOf(folder).Except(written ?? [], StringComparer.OrdinalIgnoreCase))
@@ -128,10 +133,19 @@ internal static class RunOutput
         }
         else if ((keepsResult || RunFiles.HasStudy(folder) || RunFiles.IsEdited(folder)) && folder.Files().Any())
         {
-            string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder));
+            string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder, withNodes: !keepsNodes, staying ?? []));
             options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");
         }
-        folder.Clear();
+        if (staying is null or [])
+            folder.Clear();
+    }
+
+    /// <summary>Begins the list of a run's files with those that grow in place, and those of a run that an earlier release began.</summary>
+    private static void ListFiles(Setup setup, RunFolder folder, bool isNew)
+    {
+        string[] growing = [RunFolder.Metrics, RunFolder.Cluster, RunFolder.Predictions];
+        string[] earlier = isNew || folder.Written.Exists ? [] : [.. folder.Files()];
+        folder.Written.Add([.. earlier, .. growing.Where(file => Writes(setup.Experiment, file, atSite: setup.Study is not null))]);
     }
 
     /// <summary>Whether a run of an experiment may write a file.</summary>

@@ -1,4 +1,6 @@
+using Gossip.Core;
 using Gossip.Experiments.Measures;
+using Gossip.Objectives;
 
 namespace Gossip.Experiments.Running;
 
@@ -40,12 +42,24 @@ internal static class SameInputs
             now.Clocks != checkpoint.Fingerprint.Clocks || experiment.Problem is { Program: not null } or { Stream.IsLive: true };
         if (isCertain)
             return suspect;
-        if (checkpoint.Inputs is { } then && !then.SequenceEqual(InputHashes.Of(experiment)))
+        if (checkpoint.Inputs is { } then && then.Any(stored => HashOf(experiment, stored.Key) != stored.Value))
             return suspect;
         // Secret noise cannot be repeated.
         if (experiment.HasSecretNoise)
-            return checkpoint.Inputs is null ? suspect : null;
+            return checkpoint.HasHashes ? null : suspect;
         return BeginsAlike(checkpoint, experiment, folder) ? null : suspect;
+    }
+
+    /// <summary>The hash of a key's files, as checkpoints of version 2 have it.</summary>
+    private static string? HashOf(Experiment experiment, string key)
+    {
+        string value = experiment.Settings().GetValueOrDefault(key, "");
+        IEnumerable<string> files =
+            key == "problem.data"
+                ? DataSource.Find(experiment.Locate(value)).Files
+                : value.Split(", ").Append(value).Distinct().Select(name => Path.Combine(experiment.Folder, name));
+        FileHashes hashes = new();
+        return hashes.Of(files.Where(file => hashes.Of(file) is not null));
     }
 
     /// <summary>Runs the experiment until its second measurement, and compares with metrics.csv.</summary>

@@ -46,8 +46,8 @@ public abstract class Setup : IDisposable
     /// <summary>What the run computes on, in hashes.</summary>
     public abstract Fingerprint Fingerprint { get; }
 
-    /// <summary>The hashes of its input files, for checkpoints; computed at first use.</summary>
-    internal IReadOnlyDictionary<string, string> InputHashes => field ??= Running.InputHashes.Of(Experiment);
+    /// <summary>The identity of a run in this one process; computed at first use.</summary>
+    internal RunIdentity Identity => field ??= new([.. IdentityParts.OfInputs(Experiment, new()), .. IdentityParts.OfBuilt(this, Data)]);
 
     /// <summary>The plans behind optimal rates, one for each different graph; none for other rates.</summary>
     public virtual IReadOnlyList<Plan> Plans => [];
@@ -63,6 +63,9 @@ public abstract class Setup : IDisposable
 
     /// <summary>What the nodes minimise; null for online learners.</summary>
     internal virtual Problem? Data => null;
+
+    /// <summary>Whether a program of the user writes a model.pt at the end.</summary>
+    internal virtual bool SavesTorchState => Data?.Objectives[0] is Objectives.Programs.ProgramObjective { IsOfTorch: true };
 
     /// <summary>The nodes whose data hardly reach the model.</summary>
     internal virtual IEnumerable<int> UnheardNodes => [];

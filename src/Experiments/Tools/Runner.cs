@@ -69,8 +69,10 @@ public static class Runner
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
         experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, Services = options.Services, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
+        // a program that has crashed can no longer be asked
+        if (experiment.Problem.Program is not null) _ = Interruptible.Run(() => setup.Identity, options.Stop);
         if (checkpoint is null) ExactStatistics.Refuse(setup.Experiment);
-        if (!(experiment.Serves && checkpoint is { IsOfService: true })) checkpoint?.RequireSame(setup.Experiment, setup.Fingerprint, folder);
+        if (!(experiment.Serves && checkpoint is { IsOfService: true })) checkpoint?.RequireSame(setup, folder);
         if (experiment.Runtime.IsVirtualCluster) VirtualCluster.Check(experiment, setup.Nodes, options);
         // processes read what they run from the folder
         bool isPrepared = experiment.Runtime.IsVirtualCluster;

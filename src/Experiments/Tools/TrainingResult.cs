@@ -22,7 +22,7 @@ public sealed class TrainingResult
     public IReadOnlyList<Row> Measurements { get; private init; } = [];
 
     /// <summary>What to know before trusting the numbers, a sentence each: the warnings of the report.</summary>
-    public IReadOnlyList<string> Warnings { get; private init; } = [];
+    public IReadOnlyList<string> Warnings { get; private set; } = [];
 
     internal static TrainingResult Of(Setup setup, Runnable run, Outcome outcome, Summary summary) =>
         Of(setup, run.Result[..setup.Dimension], outcome, summary);
@@ -41,6 +41,13 @@ public sealed class TrainingResult
             outcome,
             written ?? Summaries.Of(setup, outcome, "", outcome.Privacy ?? Trust.PrivacyFacts.Of(setup, default), default)
         );
+    }
+
+    /// <summary>Puts a warning, if any, before the others.</summary>
+    internal TrainingResult With(string? warning)
+    {
+        Warnings = warning is null ? Warnings : [warning, .. Warnings];
+        return this;
     }
 
     private static TrainingResult Of(Setup setup, double[] x, Outcome outcome, Summary summary)

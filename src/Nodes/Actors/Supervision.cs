@@ -48,6 +48,9 @@ internal sealed class Supervision : Setup
 /// <param name="IsExpected">Whether it is an accident of this process, such as the death of its objective's program.</param>
 internal sealed record ActorFailure(string Line, bool IsExpected)
 {
+    /// <summary>The exception as it was thrown, with its stack; null where the line says all.</summary>
+    public Exception? Cause { get; init; }
+
     public static ActorFailure Of(string actor, Exception failure)
     {
         (string what, Exception cause) = failure switch
@@ -56,7 +59,9 @@ internal sealed record ActorFailure(string Line, bool IsExpected)
             ActorInitializationException => ($"the actor '{actor}' could not start", failure.GetBaseException()),
             _ => ($"the actor '{actor}' failed", failure),
         };
-        return cause is RunFailedException ? new(cause.Message, true) : new($"{what}: {cause.GetType().Name}: {cause.Message}", false);
+        return cause is RunFailedException
+            ? new(cause.Message, true) { Cause = cause.InnerException }
+            : new($"{what}: {cause.GetType().Name}: {cause.Message}", false) { Cause = cause };
     }
 }
 

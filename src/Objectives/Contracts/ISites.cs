@@ -20,6 +20,9 @@ internal interface ISites
     /// <summary>The name of an invited site; else null.</summary>
     string? OwnName => null;
 
+    /// <summary>The hashes of the process's files.</summary>
+    Core.FileHashes Hashes => new();
+
     /// <summary>Whether the processes hide their sums from each other behind masks.</summary>
     bool IsMasked { get; }
 

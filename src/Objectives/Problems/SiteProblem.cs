@@ -174,7 +174,7 @@ internal static class SiteProblem
         ISites sites = options.Sites!;
         Dictionary<int, SiteRows> own = rows.ToDictionary(
             node => node.Key,
-            node => node.Value.BoundTo(DataFile.Hash(files[node.Key], options.Table))
+            node => node.Value.BoundTo(DataFile.Hash(files[node.Key], options.Table, sites.Hashes))
         );
         if (!sites.IsMasked)
             return sites.Gather(topic, node => own[node], misfits, IsOwn, kept: SiteRows.Kept);

@@ -85,6 +85,9 @@ public sealed class ObjectiveProgram : IDisposable
         }
     }
 
+    /// <summary>Whether all copies can still answer.</summary>
+    internal bool IsRunning => _copies.All(copy => copy.IsRunning);
+
     /// <summary>Whether copies in other processes answer <see cref="Ask"/>.</summary>
     internal bool IsRemote => _options.Remote is not null;
 

@@ -82,6 +82,8 @@ internal sealed class ProgramCopy : IDisposable
         }
     }
 
+    public bool IsRunning => !_process.HasExited;
+
     /// <summary>What it did wrong, in one line with node, draw and what it last said.</summary>
     public RunFailedException Failure(string what)
     {

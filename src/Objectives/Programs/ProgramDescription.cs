@@ -62,6 +62,9 @@ internal sealed record ProgramDescription
     /// <summary>Whether it keeps the model at the end.</summary>
     public bool Saves { get; init; }
 
+    /// <summary>Whether it is a module of PyTorch, which has automatic gradients and saves a model.pt.</summary>
+    public bool Torch { get; init; }
+
     /// <summary>The arrays that x is made of.</summary>
     public IReadOnlyList<NamedArray> Arrays => Parameters is null ? [new("x", [Dimension])] : [.. Parameters.Select(array => new NamedArray(array.Key, array.Value))];
 

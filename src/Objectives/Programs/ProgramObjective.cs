@@ -2,17 +2,15 @@ using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
+using Gossip.Core;
 using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Privacy;
 
 namespace Gossip.Objectives.Programs;
 
 /// <summary>The objective of a node, as a program serves it.</summary>
-internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IMeasured, ITrainer, IKeepingTrainer, ISaver, INamedParameters, IContentHashed, IClippedRows, IDisposable
+internal sealed class ProgramObjective(ObjectiveProgram program, int node, ProgramDescription said) : IUserObjective, IMeasured, ITrainer, IKeepingTrainer, ISaver, INamedParameters, IContentHashed, IClippedRows, IDisposable
 {
-    /// <summary>A method whose x is as large diverges, and a gradient that overflows there is no fault of the program.</summary>
-    private const double FarOut = 1e50;
-
     public ObjectiveProgram Program => program;
 
     private int Node => node;
@@ -47,12 +45,23 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public string? ContentHash { get; } = said.Hash is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{node} {said.Dimension} {said.Hash}")));
 
+    public string Place => $"the objective of node {node}";
+
+    /// <inheritdoc cref="ProgramDescription.Torch"/>
+    public bool IsOfTorch => said.Torch;
+
+    public double ProbeValue(ReadOnlySpan<double> x) => Probe(new(Operation.Measure, node), x, default);
+
+    public void ProbeGradient(ReadOnlySpan<double> x, long draw, Span<double> gradient) => Probe(new(Operation.Gradient, node, draw), x, gradient);
+
     public double Value(ReadOnlySpan<double> x) => Measure(x, new double[MeasureNames.Count]);
 
     public double Measure(ReadOnlySpan<double> x, Span<double> values)
     {
         values.Fill(double.NaN);
         (double value, string text) = program.Ask(new(Operation.Measure, node), "", x);
+        if (double.IsNaN(value) && !x.ContainsAnyExceptInRange(-IUserObjective.Moderate, IUserObjective.Moderate))
+            throw new RunFailedException($"{Place}: its loss is NaN at a finite point");
         Dictionary<string, double?> measured = program.Measures(text);
         foreach ((int k, string name) in MeasureNames.Index()) values[k] = measured.GetValueOrDefault(name) ?? double.NaN;
         return value;
@@ -133,6 +142,19 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
 
     public void Dispose() => program.Dispose();
 
+    private double Probe(Request request, ReadOnlySpan<double> x, Span<double> y)
+    {
+        try
+        {
+            return program.Ask(request, "", x, y).Value;
+        }
+        catch (RunFailedException) when (program.IsRunning)
+        {
+            y.Fill(double.NaN);
+            return double.NaN;
+        }
+    }
+
     /// <summary>What the program makes of x. Where x is no point any more that is NaN, and the run ends as diverged.</summary>
     private void Answer(Request request, ReadOnlySpan<double> x, Span<double> y, string text = "", Span<double> state = default)
     {
@@ -152,6 +174,6 @@ internal sealed class ProgramObjective(ObjectiveProgram program, int node, Progr
         int wrong = y.IndexOfAnyExceptInRange(double.MinValue, double.MaxValue);
         double largest = 0;
         foreach (double each in x) largest = Math.Max(largest, Math.Abs(each));
-        if (largest < FarOut) throw loan.Copy.Failure($" answered {y[wrong]} as number {wrong + 1} of {Dimension}, at an x with numbers up to {largest:G3}");
+        if (largest < IUserObjective.FarOut) throw loan.Copy.Failure($" answered {y[wrong]} as number {wrong + 1} of {Dimension}, at an x with numbers up to {largest:G3}");
     }
 }

@@ -23,13 +23,18 @@ namespace Gossip.Experiments;
 /// TrainingResult result = await node.RunAsync(stop);
 /// </code>
 /// </example>
-public sealed class GossipNode : IDisposable
+public sealed class GossipNode : IDisposable, IAsyncDisposable
 {
+    /// <summary>Whether this thread is inside a callback of the caller, for which a node may be waiting.</summary>
+    [ThreadStatic]
+    private static bool t_isInCallback;
+
     private readonly FolderLock? _held;
     private readonly TaskCompletionSource<TrainingResult> _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly CancellationTokenSource _disposed = new();
     private volatile SiteSight? _sight;
     private volatile IReadOnlyList<string> _members = [];
+    private volatile bool _runs;
     private int _starts;
 
     /// <summary>Prepares a member that hosts some nodes of an experiment, and locks its folder. It reads no files of data yet.</summary>
@@ -58,8 +63,9 @@ public sealed class GossipNode : IDisposable
     /// <summary>The d parameters of the common model at that measurement; empty before the first, and for <c>method: peers</c>.</summary>
     public IReadOnlyList<double> Parameters => _sight?.Parameters ?? [];
 
-    /// <summary>The same as a linear model, in the units of the data; null for other models.</summary>
-    public TrainedModel? Model => _sight?.Model;
+    /// <summary>The same as a linear model, in the units of the data; null for other models. A service gives the present model of its first node.</summary>
+    public TrainedModel? Model =>
+        Plan.Experiment.Serves ? (Services.All is [var first, ..] && Services.Ready.IsCompleted ? first.Model() : null) : _sight?.Model;
 
     /// <summary>The task of <see cref="RunAsync"/>, also before that is called, as by a hosted service.</summary>
     public Task<TrainingResult> Completion => _completion.Task;
@@ -100,12 +106,13 @@ public sealed class GossipNode : IDisposable
     /// </summary>
     /// <param name="stop">Makes this member save its nodes and leave. With a folder, the next start continues.</param>
     /// <exception cref="InputException">The data are wrong, the port is taken, or this member does not fit the others.</exception>
-    /// <exception cref="RunFailedException">The run diverged, an objective threw, or too few members came.</exception>
+    /// <exception cref="RunFailedException">The run diverged, too few members came, or an objective threw its inner exception.</exception>
     /// <exception cref="OperationCanceledException"><paramref name="stop"/> was cancelled, or the node disposed of.</exception>
     public Task<TrainingResult> RunAsync(CancellationToken stop = default)
     {
         if (Interlocked.Increment(ref _starts) > 1)
             throw new InvalidOperationException("this GossipNode has run or is disposed of; make a new one");
+        _runs = true;
         _ = Task.Run(() => Train(stop), CancellationToken.None).ContinueWith(_completion.SetFromTask, TaskScheduler.Default);
         return Completion;
     }
@@ -122,15 +129,21 @@ public sealed class GossipNode : IDisposable
     /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, or too many rows wait.</exception>
     public void Learn(LiveRow row) => ServiceRequests.Learn(ServiceOf(row), row.ToJson());
 
-    /// <summary>Frees the folder of a node that has not run. One that runs begins to leave; <see cref="Completion"/> says when it has.</summary>
-    public void Dispose()
+    /// <summary>Makes the node leave, and waits until it has saved and has freed its folder and its port. Inside one of its callbacks, it does not wait.</summary>
+    public void Dispose() => DisposeAsync().AsTask().GetAwaiter().GetResult();
+
+    /// <inheritdoc cref="Dispose"/>
+    public async ValueTask DisposeAsync()
     {
         _disposed.Cancel();
-        if (Interlocked.Increment(ref _starts) > 1)
-            return;
-        Remove(Unpacked);
-        _held?.Dispose();
-        _completion.SetCanceled();
+        if (Interlocked.Increment(ref _starts) == 1)
+        {
+            Remove(Unpacked);
+            _held?.Dispose();
+            _completion.SetCanceled();
+        }
+        if (_runs && !t_isInCallback)
+            await ((Task)Completion).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Prepares a site. Unless it allows programs, <paramref name="remedy"/> tells how to.</summary>
@@ -165,7 +178,6 @@ public sealed class GossipNode : IDisposable
         using FolderLock? held = _held;
         using Health health = Health;
         StudyCheckpoints? checkpoints = null;
-        Background.Failed += observer.Tell;
         try
         {
             checkpoints = ProcessFiles.CheckpointsOf(Plan);
@@ -174,18 +186,12 @@ public sealed class GossipNode : IDisposable
                 end = await Guarded(Withheld, new ProcessStages(Plan, files, observer, health, Services, stop).Run);
             if (end.Failure is { Code: ProcessEnd.BadInput })
                 Undo();
-            if (end.Work?.Summary is { StopReason: not StopReason.Diverged } && Plan.KeptCheckpoints is null)
-                NodeCheckpoints.Remove(checkpoints!.Folder);
             return end;
         }
         catch (InputException)
         {
             Undo();
             throw;
-        }
-        finally
-        {
-            Background.Failed -= observer.Tell;
         }
 
         void Undo()
@@ -202,6 +208,19 @@ public sealed class GossipNode : IDisposable
 
     private static T Guarded<T>(string? remedy, Func<T> work) => remedy is null ? work() : Consent.Withheld(remedy, work);
 
+    private static void CallBack(Action callback)
+    {
+        t_isInCallback = true;
+        try
+        {
+            callback();
+        }
+        finally
+        {
+            t_isInCallback = false;
+        }
+    }
+
     private static void Remove(string? folder)
     {
         if (Directory.Exists(folder))
@@ -211,14 +230,20 @@ public sealed class GossipNode : IDisposable
     private async Task<TrainingResult> Train(CancellationToken stop)
     {
         using CancellationTokenSource either = CancellationTokenSource.CreateLinkedTokenSource(stop, _disposed.Token);
-        ProcessObserver observer = new(Plan.Options.Notice + Log) { Measured = See, Members = names => _members = names };
+        if (Plan.Experiment.Problem is { Network: not null } or { Device: not null })
+            Torch.Libtorch.KeepsThreadsOfHost = true;
+        ProcessObserver observer = new(line => CallBack(() => (Plan.Options.Notice + Log)?.Invoke(line)))
+        {
+            Measured = See,
+            Members = names => _members = names,
+        };
         ProcessEnd end = await Run(observer, either.Token);
         _members = [];
         if (end.Failure is { } failure)
             throw Cluster.Peers.PeerStart.FailureOf(failure with { Line = failure.Line.ReplaceLineEndings(" ") });
         if (end.Work is not { Agreed: { } agreed } work)
             throw new OperationCanceledException(stop);
-        TrainingResult result = TrainingResult.OfStudy(work.Setup, agreed, work.Summary);
+        TrainingResult result = TrainingResult.OfStudy(work.Setup, agreed, work.Summary).With(work.Stored);
         return result.Summary.StopReason == StopReason.Diverged
             ? throw new RunFailedException($"{result.Summary.Name}: {result.Summary.Outcome}")
             : result;
@@ -227,6 +252,6 @@ public sealed class GossipNode : IDisposable
     private void See(SiteSight sight)
     {
         _sight = sight;
-        Plan.Options.Progress?.Report(sight.Progress);
+        CallBack(() => Plan.Options.Progress?.Report(sight.Progress));
     }
 }

@@ -139,6 +139,9 @@ public sealed record GossipNodeOptions
         init => Guards = Guards with { AllowedIds = value };
     }
 
+    /// <summary>Whether a hosted service whose node fails stops its host, and sets the exit code 1. Default: the host goes on.</summary>
+    public bool StopHostOnFailure { get; init; }
+
     /// <summary>Receives what a person should know, a line each, from any thread.</summary>
     public Action<string>? Notice { get; init; }
 

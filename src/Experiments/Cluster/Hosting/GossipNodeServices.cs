@@ -9,8 +9,9 @@ namespace Microsoft.Extensions.DependencyInjection;
 public static class GossipNodeServices
 {
     /// <summary>
-    /// Adds a node that starts and stops with the host, logs under <c>Gossip.Experiments.GossipNode</c>, and is part of the health check
-    /// <c>gossip</c>. The host goes on when the run ends or fails. Ask the services for the <see cref="GossipNode"/> to read its model.
+    /// Adds a node that starts and stops with the host, logs under <c>Gossip.Experiments.GossipNode</c>, and is part of the health checks
+    /// <c>gossip</c>, <c>gossip-ready</c> and <c>gossip-live</c>. The host goes on when the run ends; for a failure, see
+    /// <see cref="GossipNodeOptions.StopHostOnFailure"/>. Ask the services for the <see cref="GossipNode"/> to read its model.
     /// </summary>
     /// <param name="services">The program's services.</param>
     /// <param name="experiment">The experiment of all members.</param>
@@ -24,13 +25,20 @@ public static class GossipNodeServices
     public static IServiceCollection AddGossipNode(this IServiceCollection services, Func<IServiceProvider, GossipNode> make)
     {
         if (!services.Any(service => service.ServiceType == typeof(GossipNodeHealth)))
-            services.AddLogging().AddSingleton<GossipNodeHealth>().AddHealthChecks().AddCheck<GossipNodeHealth>("gossip");
+            services
+                .AddLogging()
+                .AddSingleton<GossipNodeHealth>()
+                .AddHealthChecks()
+                .AddCheck<GossipNodeHealth>("gossip")
+                .AddCheck<GossipNodeHealth>("gossip-ready", tags: [GossipNodeHealth.Ready])
+                .AddCheck<GossipNodeHealth>("gossip-live", tags: [GossipNodeHealth.Live]);
         object key = new();
         services.AddKeyedSingleton(key, (all, _) => make(all));
         services.AddSingleton(all => all.GetRequiredKeyedService<GossipNode>(key));
         return services.AddSingleton<IHostedService>(all => new GossipNodeService(
             all.GetRequiredKeyedService<GossipNode>(key),
-            all.GetRequiredService<ILogger<GossipNode>>()
+            all.GetRequiredService<ILogger<GossipNode>>(),
+            all.GetService<IHostApplicationLifetime>()
         ));
     }
 }

@@ -52,9 +52,7 @@ internal sealed class ProcessFiles : IDisposable
     public static StudyCheckpoints? CheckpointsOf(ProcessPlan plan)
     {
         string? beside = plan.Options.Folder is { } results ? Path.Combine(results, RunFolder.Checkpoints) : null;
-        return (plan.KeptCheckpoints ?? beside) is { } folder
-            ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation, plan.Data) { Given = plan.Experiment.Given }
-            : null;
+        return (plan.KeptCheckpoints ?? beside) is { } folder ? new(Path.GetFullPath(folder), plan.Name, plan.Invitation) : null;
     }
 
     public void Dispose()

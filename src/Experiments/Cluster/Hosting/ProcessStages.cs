@@ -56,7 +56,9 @@ internal sealed class ProcessStages(
     private readonly Experiment _experiment = plan.Experiment;
     private readonly GossipNodeOptions _asked = plan.Options;
     private readonly Task _stopped = Task.WhenAny(observer.Parent, Task.Delay(Timeout.Infinite, stop));
+    private readonly FileHashes _hashes = new();
     private bool _isAnnounced;
+    private bool _isIntroduced;
 
     /// <summary>Whether the process takes sums with the others. Else <c>gossip cluster</c> measures it from outside.</summary>
     private bool IsSite => _experiment.Profile.EndsByItself || !(_asked.WithParent || plan.IsVirtual);
@@ -81,19 +83,19 @@ internal sealed class ProcessStages(
         if (files.Checkpoints is { } checkpoints)
             services.Keep(checkpoints.Folder, _experiment.Cluster.CheckpointEvery);
         services.Notice = options.Notice;
-        for (bool isFirst = true; ; isFirst = false)
+        while (true)
         {
             if (options.Layout is { } layout && layout.Replica >= layout.Replicas)
                 return await StandBy($"process {layout.Replica} of {layout.Replicas} has no nodes; standing by");
-            (ProcessEnd end, HostOptions? next) = await Live(options, isFirst);
+            (ProcessEnd end, HostOptions? next) = await Live(options);
             if (next is null)
                 return end;
             options = next;
         }
     }
 
-    /// <summary>Goes through the stages once. Returns the options of the next time, where the process goes on with other nodes.</summary>
-    private async Task<(ProcessEnd End, HostOptions? Next)> Live(HostOptions options, bool isFirst)
+    /// <summary>Goes through the stages once. Returns the options of the next time, where the process goes on with other nodes, or anew.</summary>
+    private async Task<(ProcessEnd End, HostOptions? Next)> Live(HostOptions options)
     {
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Lobby lobby = new(options, health, Announce);
@@ -106,8 +108,16 @@ internal sealed class ProcessStages(
             if (!built.IsCompletedSuccessfully)
                 return (await GiveUp(lobby, first), null);
             NodeSetup setup = built.Result;
-            if (isFirst)
-                Introduce(setup, site);
+            if (site is { WasOver: true })
+            {
+                HostOptions own = options with { Nodes = setup.OwnNodes };
+                string note = await ConfirmResult(site, own, port => options = options with { Port = port });
+                if (_stopped.IsCompleted)
+                    return (new(), null);
+                site.Work!.Stored = note;
+                observer.Tell($"note: {note}");
+            }
+            Introduce(setup, site);
             if (site is { WasOver: true } && lobby.Host is null)
             {
                 await site.WriteAgain();
@@ -135,6 +145,10 @@ internal sealed class ProcessStages(
                 observer.Tell("left");
             return (new(FailureIn(exit), site?.Work), null);
         }
+        catch (StartAgainException)
+        {
+            return (new(), options);
+        }
         finally
         {
             await building.CancelAsync();
@@ -153,6 +167,7 @@ internal sealed class ProcessStages(
             Ends = (!_asked.IsEndless || _asked.WithParent) && !_experiment.Serves,
             WithParent = _asked.WithParent,
             Checkpoints = files.Checkpoints,
+            Hashes = _hashes,
             Ledger = files.Ledger,
             Invitation = plan.Invitation,
             Data = plan.Data,
@@ -171,8 +186,8 @@ internal sealed class ProcessStages(
     /// <summary>Builds the nodes on the calling thread. Where its own data do not suffice, the site first joins the others in the lobby.</summary>
     private NodeSetup Build(NodeAssignment? layout, Site? site, Action<string> progress, CancellationToken building)
     {
+        site?.CompareInputs();
         NodeSetup.Refuse(_experiment, files.Ledger);
-        site?.RequireSameFiles();
         bool isInvited = site?.Others is { IsInvited: true };
         MemoryNeeds needs = new(_experiment, layout, isInvited);
         SetupOptions setup = new()
@@ -201,6 +216,7 @@ internal sealed class ProcessStages(
             NodeSetup built = NodeSetup.Of(_experiment, plan.NodesIn(layout) ?? ((_, _) => site!.Others!.Own), setup);
             setup.Parsed?.Clear();
             site?.State.Roster = site.Others?.Seats;
+            CompareOrRelease(site, built);
             if (!NeedsHost(built, site))
                 site!.Begin(built);
             return built;
@@ -215,6 +231,50 @@ internal sealed class ProcessStages(
             progress("telling the other sites why this one cannot take part");
             site.Withdraw(trouble).Wait(s_withdrawalPatience, building);
             throw;
+        }
+    }
+
+    private static void CompareOrRelease(Site? site, NodeSetup built)
+    {
+        try
+        {
+            site?.CompareNodes(built);
+        }
+        catch
+        {
+            built.Release();
+            throw;
+        }
+    }
+
+    /// <summary>Makes sure, as far as the other members answer, that a stored result still holds. Returns what to say of it.</summary>
+    /// <exception cref="StartAgainException">Another member trains anew.</exception>
+    private async Task<string> ConfirmResult(Site site, HostOptions options, Action<int> keepPort)
+    {
+        const string Stored = "this is a stored result: the run has finished before";
+        (SiteHistory history, int nodes) = (site.History!, site.Work!.Setup.Nodes);
+        if (plan.Invitation is not null)
+            return $"{Stored}; a new invitation, or another --out at all sites, starts a new one";
+        bool? isSame = history.SeesAll(nodes) ? true : null;
+        if (isSame is null && site.IsSettled && history.MayTrainAnew)
+        {
+            observer.Progress("asking the other members whether their inputs are the same");
+            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll ? 3600 : FinishedMembers.UsualPatience);
+            Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), stop));
+            isSame = await FinishedMembers.Confirm(options, nodes, Listen, patience);
+            if (isSame == false)
+                history.Abandon("another member trains anew");
+            if (isSame is null && _asked.NeedsAll && !_stopped.IsCompleted)
+                throw new RunFailedException("not all processes have come to confirm the stored result; start all of them again");
+        }
+        return isSame == true
+            ? $"{Stored}, with the same settings, data and code"
+            : $"{Stored}, and only this member's inputs were compared; if those of another have changed, start all members together";
+
+        void Listen(ClusterHost host)
+        {
+            keepPort(options.OutboundOnly ? 0 : host.Address.Port);
+            Announce(host);
         }
     }
 
@@ -250,6 +310,9 @@ internal sealed class ProcessStages(
     /// <summary>Says what the user should know before the first training.</summary>
     private void Introduce(NodeSetup setup, Site? site)
     {
+        if (_isIntroduced)
+            return;
+        _isIntroduced = true;
         if (_asked.WithParent)
             DeviceServer.Offer(setup);
         // A parent has printed all notes, but it opens no device.
@@ -257,12 +320,6 @@ internal sealed class ProcessStages(
             observer.Tell($"note: {note}");
         if (site is { Request.Ends: false } && !_experiment.Serves)
             observer.Tell("note: without --out DIR, this process runs beyond the limits of stop, until it is stopped");
-        if (site is { WasOver: true })
-            observer.Tell(
-                plan.Invitation is null
-                    ? "note: this run has finished before, and the data that this process can check are the same; if others have changed, start all processes with new folders or claims"
-                    : "note: this run has finished before; a new invitation, or another --out at all sites, starts a new one"
-            );
     }
 
     /// <summary>Fetches the checkpoints that other processes have of these nodes.</summary>
@@ -320,7 +377,7 @@ internal sealed class ProcessStages(
         health.Wait(moves ? "it is switching to other nodes" : "it is leaving");
         await services.Stop();
         if (study.IsCompleted)
-            await Task.Delay(s_linger, _asked.TimeProvider, CancellationToken.None);
+            await Within(s_linger, _stopped);
         bool withAll = observer.Parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully;
         await Within((moves ? s_movePatience : s_endPatience) + saving, moves ? host.DisposeAsync().AsTask() : host.Stop(withAll));
         if (study.IsFaulted)

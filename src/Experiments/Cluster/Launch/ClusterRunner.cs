@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
+using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
@@ -35,6 +36,8 @@ internal static class ClusterRunner
         if (File.Exists(checkpoints)) throw InputException.At(checkpoints, "a file", "a folder for checkpoints");
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
+        (StudyCheckpoints stored, RunIdentity identity) = (new(checkpoints, "cluster"), setup.Identity);
+        if (options.Resume || kept is not null) new SecondStart(stored, launch.Told).MakeRoom(identity, isBuilt: true);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
         foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
@@ -65,6 +68,7 @@ internal static class ClusterRunner
                 if (kept is null) NodeCheckpoints.Remove(checkpoints);
                 throw;
             }
+            stored.Store(identity, RunPhase.Training);
             if (!security.IsRandom) launch.Told($"for gossip status, export and stop, use --seeds {string.Join(',', supervisor.Addresses)}");
             ClusterClient client = new(new()
             {
@@ -88,7 +92,9 @@ internal static class ClusterRunner
         if (experiment is { ProtectsRows: true, Profile.IsOnline: false } && new Ledger(checkpoints).All() is var spent)
             outcome = outcome with { Last = setup.Account!.Count(node => spent.GetValueOrDefault(node).Releases).AddTo(outcome.Last) };
         Summary summary = RunOutput.Conclude(setup, outcome, folder, options);
-        if (kept is null && outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum))
+        bool hasEnded = outcome.Reason is not (StopReason.Interrupted or StopReason.StoppedByOperator or StopReason.LostQuorum);
+        if (hasEnded && kept is not null) stored.Store(identity, outcome.Reason == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished);
+        if (hasEnded && kept is null)
         {
             folder.FlushToDisk();
             NodeCheckpoints.Remove(checkpoints);

@@ -180,7 +180,7 @@ public sealed class NodeSetup
                 Seed = experiment.Seed,
                 Outbox = experiment.Outbox,
                 Recorded = experiment.Clocks is { } clocks ? EventFile.ReadClocks(experiment.Locate(clocks), schedule) : null,
-                Digest = ClusterDigest.OfVirtual(experiment, schedule, problem.Mu, problem.L, problem.Dimension),
+                Digest = ClusterDigest.OfVirtual(experiment, schedule, problem),
             };
             return new(null, all, Hosted(parts, start), notes);
         }
@@ -202,7 +202,7 @@ public sealed class NodeSetup
             PooledMethod = (pooling, chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature.For(pooling), chi1, () => chi2),
             Dimension = problem.Dimension,
             Seed = experiment.Seed,
-            Digest = ClusterDigest.Of(experiment, rated, problem.Mu, problem.L, problem.Dimension),
+            Digest = ClusterDigest.Of(experiment, rated, problem),
         };
         return new(definition, null, Hosted(parts, start), [.. notes, .. RealTimeNotes.Of(experiment)]) { Model = SiteModel.Of(experiment, parts) };
     }
@@ -231,7 +231,7 @@ public sealed class NodeSetup
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         RoundRunDefinition part = RoundMethods.Of(experiment, problem.Curvature, parts.Objectives, schedule);
         using RoundState start = RoundState.Start(part, parts.Points);
-        byte[] digest = ClusterDigest.OfVirtual(experiment, schedule, problem.Mu, problem.L, problem.Dimension);
+        byte[] digest = ClusterDigest.OfVirtual(experiment, schedule, problem);
         return new(null, VirtualRounds.Of(part, digest), Hosted(parts, start), [.. parts.Notes(part.Notes, [], [])]);
     }
 

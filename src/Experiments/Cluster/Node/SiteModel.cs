@@ -69,6 +69,7 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
         bool testCounts = own.Contains(0) || all.Objectives.Any(f => f is RemoteObjective);
         Problem mine = new([.. own.Select(client => all.Objectives[client])], all.Mu, all.L, curvature: all.Curvature)
         {
+            Start = all.Start?[..own.Count],
             Features = all.Features,
             OfRows = all.OfRows,
             Test = testCounts ? all.Test : null,

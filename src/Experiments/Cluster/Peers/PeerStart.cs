@@ -38,7 +38,8 @@ internal static class PeerStart
     }
 
     /// <summary>What the loop hears of a node that has ended early.</summary>
-    public static Exception FailureOf(HostExit exit) => exit.Code == 2 ? new InputException(exit.Line) : new RunFailedException(exit.Line);
+    public static Exception FailureOf(HostExit exit) =>
+        exit.Code == 2 ? new InputException(exit.Line) : new RunFailedException(exit.Line, exit.Cause);
 
     private static HostOptions HostOptionsOf(PeerOptions options)
     {

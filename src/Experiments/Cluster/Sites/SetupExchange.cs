@@ -29,6 +29,8 @@ internal sealed class SetupExchange(
 
     public string? OwnName => IsInvited ? request.Name : null;
 
+    public FileHashes Hashes => request.Hashes;
+
     public bool IsMasked { get; init; }
 
     public bool IsReplica { get; init; }

@@ -25,7 +25,6 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>Seconds for which a site that is alone looks for the others, before it says that they are missing.</summary>
     private const double FirstContact = 4;
 
-    private readonly StudyStateFile? _file;
     private readonly StudyState? _earlier;
     private readonly SiteLog? _log;
     private readonly long _began;
@@ -34,19 +33,17 @@ internal sealed class Site : ISite, IDisposable
     private volatile Seat? _seat;
     private volatile SiteWork? _work;
     private bool _isLeaving;
+    private bool _isSetUpTogether;
     private string _standing = "";
 
-    /// <exception cref="InputException">The checkpoints belong to other data or keys, or the results would replace a file of the user.</exception>
+    /// <exception cref="InputException">The checkpoints are damaged, or the results would replace a file of the user.</exception>
     public Site(Experiment experiment, SiteRequest request)
     {
         (Experiment, Request, Digest, _began) = (experiment, request, StudyDigest.Of(experiment), request.Wall.GetTimestamp());
         Folder = request.Out is null ? null : new(request.Out);
-        string digest = StoredDigest() ?? Convert.ToHexStringLower(Digest);
-        string id = $"{digest} {request.Invitation} {(request.Ends ? StudyDigest.OfEnd(experiment) : "")}";
-        _file = request.Checkpoints is null ? null : new(request.Checkpoints.Folder, request.Name, id);
-        // A replica that was refused during its set-up has nothing to lose, and its data may have been mended since.
-        _earlier = _file?.Read(keepsUnfinished: request is not { Layout: not null, Checkpoints.HasTrained: false });
-        Id = StudyDigest.OfEnd(experiment, request.Invitation ?? digest);
+        History = request.Checkpoints is null ? null : new(experiment, request);
+        _earlier = History?.Study?.State;
+        Id = StudyDigest.Short($"{Convert.ToHexStringLower(Digest)} {request.Invitation}");
         _log = request is { Invitation: not null, Out: not null } ? new(experiment, request) : null;
         Continues = Folder is not null && HasOwnFiles(Folder);
         if (Folder is not null && !request.WithParent)
@@ -54,7 +51,6 @@ internal sealed class Site : ISite, IDisposable
             RunOutput.Check(experiment, Folder, isNew: !Continues, atSite: true);
             RunExports.Check(experiment);
         }
-        request.Checkpoints?.RequireSameData();
         State = new() { EndsWithResult = request.Ends, Pause = request.Ends ? SiteWords.Starting : null };
         if (SiteCount.Of(experiment) is { } nodes)
             Others = new(request, PlanOf(nodes), request.Given is { } given ? () => given(nodes) : null, Decided, Ask)
@@ -75,6 +71,9 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>What marks the files of this study.</summary>
     public string Id { get; }
 
+    /// <summary>The earlier starts; null without checkpoints.</summary>
+    public SiteHistory? History { get; }
+
     /// <summary>What the process's hosts know of the study.</summary>
     public SiteState State { get; }
 
@@ -89,6 +88,9 @@ internal sealed class Site : ISite, IDisposable
 
     /// <summary>Whether an earlier start of the same command has finished the run.</summary>
     public bool WasOver => _earlier is { IsOver: true };
+
+    /// <summary>Whether the study is over, and no member is known to lack its result.</summary>
+    public bool IsSettled => _earlier is { IsOver: true, Latecomers: [] };
 
     /// <summary>Whether an earlier start has told the other sites of the rows.</summary>
     public bool HasToldRows => Decided(Objectives.Shares.SiteRows.Topic) is not null;
@@ -106,32 +108,25 @@ internal sealed class Site : ISite, IDisposable
 
     public string? SettingsHash => _work?.SettingsHash;
 
-    /// <summary>
-    /// Holds the files that a process with given nodes is about to read against those of its checkpoints. A finished run meets no other
-    /// process, so it also looks at their files where it can. After a refusal, the output folder is marked, and its result is not exported.
-    /// </summary>
-    /// <exception cref="InputException">They differ.</exception>
-    public void RequireSameFiles()
+    /// <summary>Compares the inputs with those of the stored run. Then no result of another run stays in the output folder.</summary>
+    public void CompareInputs()
     {
-        if (Request is not { Invitation: null, WithParent: false, Checkpoints: { } checkpoints })
-            return;
-        string? mark = Folder is not null && File.Exists(Folder[RunFolder.Summary]) ? Folder[RunFolder.Outdated] : null;
-        try
-        {
-            if (WasOver && Request.Layout is not null)
-                Require(sites: null);
-            Require(Others);
-        }
-        catch (InputException) when (mark is not null)
-        {
-            AtomicFile.Write(mark, "The data have changed since this result was written.\n");
-            throw;
-        }
-        if (Folder is not null && File.Exists(Folder[RunFolder.Outdated]))
-            DiskFile.Delete(Folder[RunFolder.Outdated]);
+        History?.CompareInputs(Others);
+        // A site keeps its result until the next study trains, and so does a run that starts from that result.
+        bool mayWait = Request.Invitation is not null || Folder?.Replaces(Experiment.Locate(Experiment.Start.From)) == true;
+        if (!Continues && !mayWait)
+            SetResultAside();
+    }
 
-        void Require(SetupExchange? sites) =>
-            checkpoints.RequireSameFiles(() => ProcessData.Files(Experiment, sites), ProcessData.Reading(Experiment), _earlier is not null);
+    /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
+    public void CompareNodes(NodeSetup setup)
+    {
+        History?.CompareNodes(SetupOf(setup), setup.Model?.Problem, setup.OwnNodes);
+        RequireAgreedConstants(setup.Model?.Problem);
+        if (Continues && Decided(Decision.Result) is null)
+            SetResultAside();
+        if (_isSetUpTogether && !WasOver)
+            Join();
     }
 
     /// <summary>Tells the others why this site cannot take part; done when one of them has heard it.</summary>
@@ -149,10 +144,6 @@ internal sealed class Site : ISite, IDisposable
     /// </summary>
     public void Begin(NodeSetup setup)
     {
-        if (WasOver && Request.Checkpoints!.CheckUnhashedResult(setup, Folder?[RunFolder.Model]))
-            Request.Notice(
-                "note: an earlier release stored this result without a hash of its data; if these have changed, use new folders"
-            );
         SiteWork work = _work = new(this, SetupOf(setup), host: null);
         if (!WasOver)
         {
@@ -184,7 +175,7 @@ internal sealed class Site : ISite, IDisposable
     public void Store(StudyState state)
     {
         if (_seat is { KeepsState: true })
-            _file?.Write(state);
+            History?.Store(state, Digest);
     }
 
     public void Stand(Quorum quorum, double patience, bool ends)
@@ -247,9 +238,10 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>Blocks the builder until the members have decided on its question.</summary>
     private Decision Ask(Question question)
     {
-        if (WasOver)
-            return Decided(question.Topic)
-                ?? throw InputException.At(Request.Checkpoints!.Folder, "a finished run on other data", "another --out");
+        _isSetUpTogether = true;
+        if (Decided(question.Topic) is { } stored)
+            return stored;
+        History?.RequireOpenSetup(question.Topic);
         Seat seat = Join();
         Task<Decision> asked = seat.Lane.Run(() => seat.Study.Ask(question with { Sending = Sending }));
         return asked.WaitAsync(Request.Stop).GetAwaiter().GetResult();
@@ -301,11 +293,38 @@ internal sealed class Site : ISite, IDisposable
         };
     }
 
-    /// <summary>The digest by which an earlier release named this study in the checkpoints; null where none did.</summary>
-    private string? StoredDigest() =>
-        Request.Checkpoints is { } checkpoints && StudyStateFile.HashesIn(checkpoints.Folder, Request.Name) is { } stored
-            ? StudyDigest.Earlier(Experiment).Select(digest => Convert.ToHexStringLower(digest)).FirstOrDefault(stored.Contains)
-            : null;
+    /// <summary>A run that goes on to a later stop keeps its measurements.</summary>
+    private void SetResultAside()
+    {
+        if (Folder is null || Request.WithParent || !RunFiles.HasStudy(Folder) || !Folder.Files().Contains(RunFolder.Summary))
+            return;
+        RunOptions options = new() { Folder = Request.Out!, Notice = note => Request.Notice($"note: {note}") };
+        RunOutput.MakeRoom(
+            Folder,
+            options,
+            keepsResult: true,
+            keepsNodes: true,
+            staying: Continues ? [RunFolder.Experiment, RunFolder.Metrics] : []
+        );
+    }
+
+    /// <summary>A member with a new folder takes μ and L from the set-up of the others, which may have been for other code.</summary>
+    private void RequireAgreedConstants(Objectives.Problem? problem)
+    {
+        foreach (Objectives.Contracts.IUserObjective f in problem?.Objectives.OfType<Objectives.Contracts.IUserObjective>() ?? [])
+        {
+            bool fits = (Experiment.Problem.Mu ?? f.Mu) * 1.01 >= problem!.Mu && (Experiment.Problem.L ?? f.L) * 0.99 <= problem.L;
+            if (fits || Decided("L") is null)
+                continue;
+            if (WasOver)
+                History!.Abandon("mu or L has changed");
+            throw InputException.At(
+                f.Place,
+                $"mu {f.Mu} and L {f.L}",
+                $"at least {problem.Mu} and at most {problem.L}, as when this run began; or new folders at all members"
+            );
+        }
+    }
 
     /// <summary>Whether the files in the output folder are this study's. Earlier releases did not stamp them.</summary>
     private bool HasOwnFiles(RunFolder folder)
@@ -313,7 +332,10 @@ internal sealed class Site : ISite, IDisposable
         if (_earlier is null || !Directory.Exists(folder.Path))
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
-            return study == Id;
+            return study == Id
+                || StudyDigest
+                    .Earlier(Experiment)
+                    .Any(digest => study == EarlierClusterDigests.OfEnd(Experiment, Request.Invitation ?? digest));
         bool hasResult = _earlier.Log.On(Decision.Result) is not null;
         return RunFiles.IsOwn(folder, RunFolder.Metrics) && (hasResult || !File.Exists(folder[RunFolder.Experiment]));
     }

@@ -127,7 +127,8 @@ internal sealed class SiteMeter
         _score.Add(sums, x, IsServer ? [] : estimates, means, isLast);
         bool isExact = _hasExactGradients ??= _score.HasExactGradients(x);
         sums.Add("inexact", isExact ? 0 : 1);
-        double mu = _isNetwork || _model.Learner is not null ? 0 : _experiment.Problem.Mu ?? _model.Problem!.Objectives.Min(f => f.Mu);
+        bool hasNoBound = _isNetwork || _model.Learner is not null || _model.Problem!.Objectives.Any(Building.GradientCheck.HasFailed);
+        double mu = hasNoBound ? 0 : _experiment.Problem.Mu ?? _model.Problem!.Objectives.Min(f => f.Mu);
         return (sums, withGradient && isExact ? _score.Gradient(x) : [], mu);
     }
 

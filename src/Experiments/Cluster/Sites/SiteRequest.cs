@@ -45,6 +45,9 @@ internal sealed record SiteRequest(string Name, Action<string> Notice, Action<st
     /// <summary>The site's checkpoints; null keeps none.</summary>
     public StudyCheckpoints? Checkpoints { get; init; }
 
+    /// <summary>The hashes of the process's files.</summary>
+    public Core.FileHashes Hashes { get; init; } = new();
+
     /// <summary>The privacy that the site's nodes have spent; null without checkpoints.</summary>
     public Trust.Ledger? Ledger { get; init; }
 

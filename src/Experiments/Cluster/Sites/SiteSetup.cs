@@ -29,6 +29,8 @@ internal sealed class SiteSetup(SiteModel model, IReadOnlyList<string> warnings,
 
     internal override IReadOnlyList<string>? Classes => Features?.Classes is [_, ..] known ? known : null;
 
+    internal override bool SavesTorchState => model.Problem?.Objectives[0] is Objectives.Programs.ProgramObjective { IsOfTorch: true };
+
     internal override RunWords Words => new("time", "loss", "events", "site");
 
     internal override int Nodes => model.Nodes;

@@ -46,7 +46,7 @@ internal sealed class SiteTraining : ISiteRun
     }
 
     public IEnumerable<string> MustMatch =>
-        [$"{_model.Dimension}", .. _model.Features?.Columns ?? [], .. _meter.ProgramMeasures, .. Shapes];
+        [$"{_model.Dimension}", IdentityParts.Preparation(_model.Features), .. _meter.ProgramMeasures, .. Shapes];
 
     /// <summary>The shapes of a network's parameters, which tell two networks of one size apart.</summary>
     private IEnumerable<string> Shapes =>

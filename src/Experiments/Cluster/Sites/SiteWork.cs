@@ -41,6 +41,9 @@ internal sealed class SiteWork : ISiteContext
     /// <summary>The result that the members have agreed on; null before the end.</summary>
     public byte[]? Agreed { get; private set; }
 
+    /// <summary>Says that the result is a stored one; null where this start has trained.</summary>
+    public string? Stored { get; set; }
+
     /// <summary>The summary that was written; null before the end, and where the site has no folder.</summary>
     public Summary? Summary { get; private set; }
 
@@ -71,7 +74,7 @@ internal sealed class SiteWork : ISiteContext
         if (_hasOutput)
             return;
         _hasOutput = true;
-        _request.Checkpoints?.BindToData();
+        _site.History?.Store(RunPhase.Training);
         if (Folder is not null && !_request.WithParent)
             RunOutput.Prepare(Setup, Folder, Output(), isNew: !Continues, keepsNodes: true);
     }
@@ -84,6 +87,10 @@ internal sealed class SiteWork : ISiteContext
             AtomicFile.WriteBytes(Folder![SiteRequest.ResultFile], to => to.Write(result));
         else if (Folder is { } folder)
             Summary = await Task.Run(() => Setup.Conclude(result, folder, Output()));
+        if (!_request.WithParent)
+            _site.History?.Store(
+                (Summary?.StopReason ?? Setup.OutcomeOf(result).Reason) == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished
+            );
         Agreed = result;
         Progress("waiting until the other sites have their results");
     }

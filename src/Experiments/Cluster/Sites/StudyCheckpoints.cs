@@ -1,138 +1,115 @@
-using System.Security.Cryptography;
-using System.Text;
 using Gossip.Core;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
-using Gossip.Nodes.Live;
-using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
-/// The checkpoints of one site in one study, with the hashes of the data that they belong to. The first study uses the given folder. A study that finds the files of another
-/// one there takes a subfolder with the id of its invitation.
+/// A member's folder of checkpoints, with the identity that they belong to. The members of one run may share the folder.
+/// An invitation that finds the files of another study there takes a subfolder with its id.
 /// </summary>
 internal sealed class StudyCheckpoints
 {
-    private const string SameData =
-        "the same data; a run on new data needs new folders for --out and --checkpoint, or on Kubernetes a new claim for its checkpoints";
+    /// <summary>The folder may be the user's own, and a pod has no shell, so nobody is told to remove anything.</summary>
+    public const string Anew = "another folder for --out and --checkpoint starts a new run, and so does another name of the Helm release";
 
-    /// <summary>Sums in another order change a scaling by less than this share.</summary>
-    private const double Rounding = 1e-8;
+    private const string Mark = "gossip identity 1";
 
-    private static readonly FileMark s_hash = new("hash", @"[0-9a-fA-F]{64}(\s*\z| (node|table|test)\b)");
+    private static readonly TimeSpan s_turnPatience = TimeSpan.FromMinutes(1);
 
     private readonly string _site;
-    private readonly string? _data;
-    private readonly Lazy<string?> _dataHash;
     private bool _isUnused;
 
-    /// <summary>The hashes of the files of a process that was given its nodes, by the roles of <see cref="ProcessData"/>.</summary>
-    private Dictionary<string, string> _fileHashes = [];
-
     /// <param name="root">The folder that the user has named.</param>
-    /// <param name="site">The site's name.</param>
+    /// <param name="site">The member's name.</param>
     /// <param name="invitation">The id of the invitation; null for a process that was given its nodes.</param>
-    /// <param name="data">The site's table; null for none.</param>
-    public StudyCheckpoints(string root, string site, string? invitation, string? data)
+    public StudyCheckpoints(string root, string site, string? invitation = null)
     {
-        (_site, _data) = (site, data);
-        _dataHash = new(() => Given?.Hash() ?? (data is null ? null : InputHashes.OfFile(data)));
+        (_site, IsInvited) = (Uri.EscapeDataString(site), invitation is not null);
         Folder = invitation is null ? root : FolderOf(root, invitation);
-        _isUnused = invitation is not null && !StudyStateFile.IsIn(Folder, site);
+        _isUnused = IsInvited && !StudyStateFile.Exists(StudyFile);
     }
 
     public string Folder { get; }
 
-    /// <summary>What the hosting program brings in the place of a table.</summary>
-    public Config.GivenParts? Given { get; init; }
+    public bool IsInvited { get; }
 
-    /// <summary>Whether a training has begun in this folder.</summary>
-    public bool HasTrained => File.Exists(HashFile) || NodeCheckpoints.AreIn(Folder);
+    public string StudyFile => OwnFile(StudyStateFile.Ending);
 
-    private string HashFile => Path.Combine(Folder, $"{Uri.EscapeDataString(_site)}.sha256");
-
-    private string? StoredHash => File.Exists(HashFile) ? DiskFile.ReadText(HashFile).Trim() : null;
-
-    /// <exception cref="InputException">The site has trained on another table in this study, or a user's file is in the way.</exception>
-    public void RequireSameData()
+    /// <summary>Opens a file behind its mark; null where there is no such file.</summary>
+    /// <exception cref="InputException">The file is damaged, or of a later release.</exception>
+    public static BinaryReader? Open(string path, string mark)
     {
-        if ((_data ?? _dataHash.Value) is not null)
-            RequireOwnHashFile();
-        if (_dataHash.Value is { } now && !_isUnused && StoredHash is { } then && then != now)
-            throw _data is null
-                ? InputException.At(Folder, "the checkpoints of other rows or objectives", "the same ones, or new folders at all members")
-                : InputException.At(
-                    _data,
-                    "another table than this site had when the study began",
-                    "the same table; a study on changed data needs a new invitation"
-                );
+        if (ChecksummedFile.Newest(path, $"{path}.previous") is not { } whole)
+            return File.Exists(path)
+                ? throw InputException.At(path, "a damaged checkpoint, or another file of this name", $"an intact checkpoint; {Anew}")
+                : null;
+        BinaryReader from = ChecksummedFile.Open(whole);
+        if (from.ReadString() == mark)
+            return from;
+        from.Dispose();
+        throw InputException.At(path, "a checkpoint of another version", $"a '{mark}'");
     }
 
-    /// <summary>
-    /// The same for a process that was given its nodes. After scaling, it has files that another process has hashed, so the hashes of
-    /// all processes in the folder count.
-    /// </summary>
-    /// <param name="files">The files that the process reads, by their roles.</param>
-    /// <param name="reading">The keys that say how the files are read.</param>
-    /// <param name="hasStudy">Whether the folder has this process's state of this study.</param>
-    /// <exception cref="InputException">A file has changed, or a user's file is in the way.</exception>
-    public void RequireSameFiles(Func<IReadOnlyDictionary<string, string>> files, string reading, bool hasStudy)
+    public string OwnFile(string ending) => Path.Combine(Folder, _site + ending);
+
+    /// <summary>The files of all members of this run. An invited site has only its own, since its neighbour may be of another study.</summary>
+    public string[] FilesOfMembers(string ending) =>
+        [
+            .. Files($"{(IsInvited ? _site : "*")}{ending}*")
+                .Select(file => Path.GetExtension(file) == ".previous" ? Path.ChangeExtension(file, null) : file)
+                .Where(file => Path.GetExtension(file) == ending)
+                .Distinct(),
+        ];
+
+    /// <summary>What the folder holds at this moment.</summary>
+    public StoredRun Read()
     {
-        if (_dataHash.Value is not null)
-            return;
-        RequireOwnHashFile();
-        IEnumerable<string> hashFiles = hasStudy || NodeCheckpoints.AreIn(Folder) ? Directory.GetFiles(Folder, "*.sha256") : [];
-        Dictionary<string, string> stored = hashFiles
-            .OrderBy(file => file != HashFile)
-            .SelectMany(HashesIn)
-            .DistinctBy(each => each.Role)
-            .ToDictionary();
-        _fileHashes = [];
-        foreach ((string role, string file) in files())
-        {
-            if (InputHashes.OfTable(file) is not { } ofBytes)
-                continue;
-            string hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(ofBytes + reading)));
-            if (stored.GetValueOrDefault(role, hash) != hash || stored.Keys.Any(other => ProcessData.Exclude(role, other)))
-                throw InputException.At(file, $"other data than those of the checkpoints in {Folder}", SameData);
-            _fileHashes[role] = hash;
-        }
+        using FolderLock turn = TakeTurn();
+        return ReadInTurn();
     }
 
-    /// <summary>
-    /// Earlier releases stored no hashes with a result. What follows the data must then do: μ and L, which are in the digests of the
-    /// nodes' checkpoints, and the scaling in the written model. Returns whether the result is such a one; it gets no hashes now either.
-    /// </summary>
-    /// <param name="setup">The process's nodes, built from the present data.</param>
-    /// <param name="model">The <c>model.json</c> of the result, if it is still there.</param>
-    /// <exception cref="InputException">One of these differs.</exception>
-    public bool CheckUnhashedResult(Processes.NodeSetup setup, string? model)
-    {
-        if (File.Exists(HashFile) || _fileHashes.Count == 0)
-            return false;
-        if (setup.OwnNodes.Any(HasOtherDigest) || (File.Exists(model) && setup.Model?.Features is { } now && HasOtherScaling(model, now)))
-            throw InputException.At(Folder, "the result of other data", SameData);
-        _fileHashes = [];
-        return true;
-
-        bool HasOtherDigest(int node)
-        {
-            if (setup.Live is not { } live || ChecksummedFile.Newest(NodeCheckpoint.PathOf(Folder, node)) is not { } path)
-                return false;
-            using BinaryReader checkpoint = ChecksummedFile.Open(path);
-            return NodeCheckpoint.StampOf(checkpoint, live.Digest.Span) == default;
-        }
-    }
-
-    /// <summary>The training begins, so the checkpoints now depend on the table.</summary>
-    public void BindToData()
+    /// <summary>Stores the identity that this member's checkpoints belong to, and how far its run has come.</summary>
+    public void Store(RunIdentity? identity, RunPhase phase)
     {
         _isUnused = false;
-        if (_dataHash.Value is { } hash && hash != StoredHash)
-            AtomicFile.Write(HashFile, hash + "\n");
-        if (_fileHashes.Count > 0)
-            AtomicFile.Write(HashFile, string.Concat(_fileHashes.Select(each => $"{each.Value} {each.Key}\n")));
+        if (identity is null)
+            return;
+        using FolderLock turn = TakeTurn();
+        Write(new(OwnFile(NodeCheckpoints.Identity), identity, phase));
+    }
+
+    /// <summary>Moves a run that has ended into a subfolder, unless another member has done so. The counts of spent privacy stay.</summary>
+    public void SetAside()
+    {
+        using FolderLock turn = TakeTurn();
+        StoredRun run = ReadInTurn();
+        if (!run.HasEnded)
+            return;
+        string node = IsInvited && run.Own?.Identity.Nodes is [var seat] ? $"{seat}" : "*";
+        string aside = UnfinishedRun.NewFolderIn(Folder, UnfinishedRun.Earlier);
+        // What tells that the run has ended goes last, so the next start completes a move that a crash has cut short.
+        IEnumerable<string> ofMembers =
+        [
+            .. EarlierStudy.HashFiles(this),
+            .. FilesOfMembers(StudyStateFile.Ending),
+            .. run.Members.OrderBy(member => member.Phase).Select(member => member.File),
+        ];
+        foreach (string file in NodeCheckpoints.StatesIn(Folder, node).Concat(ofMembers.SelectMany(Copies)))
+            DiskFile.Move(file, Path.Combine(aside, Path.GetFileName(file)));
+    }
+
+    /// <summary>Takes back the result of a finished run, so that its members go on from their checkpoints.</summary>
+    public void Reopen()
+    {
+        using FolderLock turn = TakeTurn();
+        StoredRun run = ReadInTurn();
+        if (!run.HasEnded)
+            return;
+        foreach (string file in FilesOfMembers(StudyStateFile.Ending))
+            StudyStateFile.Read(file)!.Reopened().Write(file);
+        foreach (StoredMember member in run.Members)
+            Write(member with { Phase = RunPhase.Training });
     }
 
     /// <summary>Removes what a site has stored that was refused before it ever trained.</summary>
@@ -141,45 +118,69 @@ internal sealed class StudyCheckpoints
     {
         if (!_isUnused || !Directory.Exists(Folder))
             return;
-        StudyStateFile.Remove(Folder, _site);
-        if (!isShared || !Directory.EnumerateFiles(Folder, "*.study").Any())
+        DiskFile.DeleteAll([.. Copies(StudyFile)]);
+        if (!isShared || Files("*.study").Length == 0)
             NodeCheckpoints.Remove(Folder);
     }
 
-    private static bool HasOtherScaling(string model, FeatureMap now)
+    private static IEnumerable<string> Copies(string file) => new[] { $"{file}.previous", file }.Where(File.Exists);
+
+    private static void Write(StoredMember member)
     {
-        FeatureMap then = ModelFile.ReadNetwork(model)?.Features ?? ModelFile.Read(model).Features;
-        return then.Shifts.Count != now.Shifts.Count
-            || then.Factors.Zip(now.Factors).Any(factor => Math.Abs(factor.First - factor.Second) > Rounding * Math.Abs(factor.First))
-            || then.Shifts.Zip(now.Shifts, now.Factors).Any(shift => Math.Abs((shift.First - shift.Second) * shift.Third) > Rounding);
+        ChecksummedFile.Write(member.File, $"{member.File}.previous", to =>
+        {
+            to.Write(Mark);
+            to.Write((byte)member.Phase);
+            member.Identity.Write(to);
+        });
+        DiskFile.Delete($"{member.File}.previous");
     }
 
-    private static IEnumerable<(string Role, string Hash)> HashesIn(string file) =>
-        DiskFile
-            .ReadText(file)
-            .Split('\n')
-            .Select(line => line.Split(' ', 2))
-            .Where(words => words.Length == 2)
-            .Select(words => (words[1], words[0]));
-
-    private void RequireOwnHashFile()
+    private static StoredMember? ReadMember(string file)
     {
-        if (!s_hash.Admits(HashFile))
-            throw InputException.At(
-                HashFile,
-                "a file that no run has written",
-                "another folder for checkpoints, or another name for that file"
-            );
+        using BinaryReader? from = Open(file, Mark);
+        return from is null ? null : new(file, Phase: (RunPhase)from.ReadByte(), Identity: RunIdentity.Read(from));
     }
+
+    private StoredRun ReadInTurn()
+    {
+        StoredMember[] members = [.. FilesOfMembers(NodeCheckpoints.Identity).Select(ReadMember).OfType<StoredMember>()];
+        StoredMember? own = members.FirstOrDefault(member => member.File == OwnFile(NodeCheckpoints.Identity));
+        return new(members, own, StudyStateFile.Read(StudyFile));
+    }
+
+    /// <summary>No member has a name with a control character, so this lock is nobody's own.</summary>
+    private FolderLock TakeTurn() => FolderLock.Take(Folder, "\tturn", s_turnPatience);
+
+    private string[] Files(string pattern) => Directory.Exists(Folder) ? Directory.GetFiles(Folder, pattern) : [];
 
     private string FolderOf(string root, string invitation)
     {
         string own = Path.Combine(root, $"study-{invitation[..16]}");
-        if (StudyStateFile.IsIn(own, _site))
+        if (StudyStateFile.Exists(Path.Combine(own, _site + StudyStateFile.Ending)))
             return own;
-        if (StudyStateFile.IsIn(root, _site))
-            return StudyStateFile.IsOfOther(root, _site, invitation) ? own : root;
+        if (StudyStateFile.Read(Path.Combine(root, _site + StudyStateFile.Ending)) is { } stored)
+            return stored.Study.Split(' ').Contains(invitation) ? root : own;
         bool isTaken = Directory.Exists(root) && Directory.EnumerateFiles(root, "*-*.checkpoint*").Any();
         return isTaken ? own : root;
     }
+}
+
+/// <summary>What earlier starts have left in a folder of checkpoints.</summary>
+/// <param name="Members">The members that have trained there; none in folders of earlier releases.</param>
+/// <param name="Own">This member among them.</param>
+/// <param name="Study">This member's state of the study.</param>
+internal sealed record StoredRun(IReadOnlyList<StoredMember> Members, StoredMember? Own, StudyStateFile? Study)
+{
+    public bool HasEnded => Study is { HasResult: true } || Members.Any(member => member.Phase != RunPhase.Training);
+}
+
+internal sealed record StoredMember(string File, RunIdentity Identity, RunPhase Phase);
+
+/// <summary>How far a run has come. Stored files have these numbers.</summary>
+internal enum RunPhase
+{
+    Training = 0,
+    Finished = 1,
+    Diverged = 2,
 }

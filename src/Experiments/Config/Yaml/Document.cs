@@ -169,6 +169,9 @@ public sealed partial class Document
         }
     }
 
+    /// <summary>What the code declares of the keys that have been read.</summary>
+    internal DeclaredKeys Declared => field ??= new(_sections);
+
     /// <summary>The same without some keys where they have their defaults.</summary>
     internal SortedDictionary<string, string> ValuesWithout(Func<Entry, Key, bool> isOmitted)
     {

@@ -38,6 +38,9 @@ public sealed class Section
     /// <summary>What it is a section of.</summary>
     internal Document Document => _document;
 
+    /// <summary>The key that one word in its place stands for; null for none.</summary>
+    internal string? ShortKey => _shortKey;
+
     /// <summary>The types that were made of its keys.</summary>
     internal List<Entry> Owners { get; } = [];
 

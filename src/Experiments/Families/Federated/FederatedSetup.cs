@@ -259,7 +259,7 @@ public sealed class FederatedSetup : Setup
         Start = Point,
         Secure = Experiment.Exchange.SecureAggregation,
         IsMeasured = Experiment.Clients.IsMeasured,
-        Digest = ClusterDigest.OfFederated(Experiment, Federation, EarlierRate),
+        Digest = ClusterDigest.OfFederated(Experiment, Federation, Problem.Features, EarlierRate),
     };
 
     /// <summary>|x̃* − x*| for the optimum x̃* of Σ q̃ᵢ fᵢ; NaN where it is not known.</summary>

@@ -97,6 +97,8 @@ internal sealed class ModelsSetup : Setup
 
         public bool IsInvited => sites.IsInvited;
 
+        public Core.FileHashes Hashes => sites.Hashes;
+
         public bool IsMasked => sites.IsMasked;
 
         public IReadOnlyList<NodeShare<T>> Gather<T>(

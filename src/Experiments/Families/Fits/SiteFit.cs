@@ -21,7 +21,7 @@ internal sealed class SiteFit(FitSetup setup, Action begin, Action<string> progr
     private FitProgress _progress = new();
     private double[] _best = [];
 
-    public IEnumerable<string> MustMatch => [$"{setup.Dimension}", .. setup.Parts.Columns.Features.Columns];
+    public IEnumerable<string> MustMatch => [$"{setup.Dimension}", IdentityParts.Preparation(setup.Features)];
 
     /// <summary>Whether the histogram for the AUC stays here, since its bins may hold single rows.</summary>
     public bool WithholdsHistogram { get; init; }

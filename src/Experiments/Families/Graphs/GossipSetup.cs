@@ -118,8 +118,8 @@ public sealed class GossipSetup : Setup
 
     /// <inheritdoc/>
     internal override ReadOnlyMemory<byte> Digest => Experiment.Runtime.IsVirtualCluster
-        ? ClusterDigest.OfVirtual(Experiment, Schedule, Problem.Mu, Problem.L, Dimension)
-        : ClusterDigest.Of(Experiment, Schedule.Graphs[0], Problem.Mu, Problem.L, Dimension);
+        ? ClusterDigest.OfVirtual(Experiment, Schedule, Problem)
+        : ClusterDigest.Of(Experiment, Schedule.Graphs[0], Problem);
 
     /// <summary>Reads and checks all that an experiment names. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     public static new GossipSetup Of(Experiment experiment, SetupOptions? options = null)

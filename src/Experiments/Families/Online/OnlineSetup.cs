@@ -120,7 +120,7 @@ internal sealed class OnlineSetup : Setup
     internal override RatedGraph? Drawn => Graph?.Schedule.Graphs[0];
 
     /// <inheritdoc/>
-    internal override ReadOnlyMemory<byte> Digest => ClusterDigest.OfLearners(Experiment, Graph!.Schedule, Dimension, Rounds, Facts.Diameter);
+    internal override ReadOnlyMemory<byte> Digest => ClusterDigest.OfLearners(Experiment, Graph!.Schedule, Dimension, Rounds, Facts.Diameter, Features);
 
     /// <summary>The rows that are here; null for other losses.</summary>
     public TableReader? Table => _table;

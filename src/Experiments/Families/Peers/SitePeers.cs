@@ -25,7 +25,7 @@ internal sealed class SitePeers(PeerSetup setup, ISiteContext site) : ISiteRun
     private FinalMean? _mean;
     private volatile bool _isStopping;
 
-    public IEnumerable<string> MustMatch => [$"{Models[0].Fragments.Length}", .. setup.Features?.Columns ?? []];
+    public IEnumerable<string> MustMatch => [$"{Models[0].Fragments.Length}", IdentityParts.Preparation(setup.Features)];
 
     private PeerModel[] Models => _models ??= [.. Enumerable.Range(0, setup.Own.Count).Select(setup.ModelOf)];
 

@@ -26,7 +26,7 @@ internal sealed class Relay(ConnectionTable connections, Connector connector, Tr
     /// <exception cref="WireException">Another process has the name, or the relay is full.</exception>
     public void Hold(ServiceConnection connection, string instance)
     {
-        RelayReservation held = new(connection);
+        RelayReservation held = new(connection, options.Notice);
         lock (_holds)
         {
             if (!connection.Peer.IsHidden)

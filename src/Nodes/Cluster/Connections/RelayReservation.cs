@@ -7,7 +7,7 @@ namespace Gossip.Nodes.Cluster.Connections;
 /// Either end of the connection on which a relay rings a member that only dials out. Both ends send beats, which show a silent way and keep
 /// the entry of a NAT alive.
 /// </summary>
-internal sealed class RelayReservation(ServiceConnection connection)
+internal sealed class RelayReservation(ServiceConnection connection, Action<string> notice)
 {
     private const int BeatMilliseconds = 500;
 
@@ -28,7 +28,7 @@ internal sealed class RelayReservation(ServiceConnection connection)
     /// <summary>Hands on all that is no beat, until the connection breaks or is silent.</summary>
     public void Listen(Action<string> heard)
     {
-        Background.Start("keeping a connection open", Beat);
+        Background.Start("keeping a connection open", Beat, notice);
         try
         {
             while (true)

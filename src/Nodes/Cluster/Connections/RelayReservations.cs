@@ -36,7 +36,7 @@ internal sealed class RelayReservations(Switchboard board, ConnectionTable conne
             foreach (PeerAddress relay in relays.Except(_relays.Keys).ToArray())
             {
                 CancellationToken forgotten = (_relays[relay] = new()).Token;
-                Background.Start($"staying at the relay {relay}", () => Stay(relay, forgotten));
+                Background.Start($"staying at the relay {relay}", () => Stay(relay, forgotten), board.Notice);
             }
         }
     }
@@ -71,7 +71,9 @@ internal sealed class RelayReservations(Switchboard board, ConnectionTable conne
         ServiceConnection connection = Ask(relay, Service.Hold, board.Instance);
         using CancellationTokenRegistration forgetting = forgotten.Register(connection.Cut);
         _held[relay] = true;
-        new RelayReservation(connection).Listen(ring => Background.Start("answering a relayed call", () => Answer(relay, ring.Split(' '))));
+        new RelayReservation(connection, board.Notice).Listen(ring =>
+            Background.Start("answering a relayed call", () => Answer(relay, ring.Split(' ')), board.Notice)
+        );
         _held.TryRemove(relay, out _);
         connections.Cut(other => (other.Via ?? other.Peer) == relay);
     }

@@ -43,7 +43,7 @@ internal sealed class Switchboard : IDisposable
         Acceptor.Serve(Service.Answer, _relay.Answer);
         Acceptor.Serve(Service.Call, (connection, member) => _relay.Call(connection, PeerInfo.AddressOf(member)));
         if (_listener is not null)
-            Background.Start("accepting connections", _listener.Accept(socket => Take(socket, version)));
+            Background.Start("accepting connections", _listener.Accept(socket => Take(socket, version)), Notice);
         if (options.Reach == Reach.OutboundOnly)
             Hide();
         Meet([]);
@@ -133,6 +133,9 @@ internal sealed class Switchboard : IDisposable
 
     public void Tell(WireException why, string other) => Refused?.Invoke(why, other);
 
+    /// <inheritdoc cref="TransportOptions.Notice"/>
+    public void Notice(string line) => _options.Notice(line);
+
     public void Dispose()
     {
         _listener?.Dispose();
@@ -155,7 +158,7 @@ internal sealed class Switchboard : IDisposable
         };
         connection.After(_ => socket.NoDelay = true);
         Acceptor.Queue(connection);
-        Background.Start("greeting a caller", () => Acceptor.Greet(connection));
+        Background.Start("greeting a caller", () => Acceptor.Greet(connection), Notice);
     }
 
     /// <summary>In TLS 1.3 the dialler is done before its certificate is judged. Only the reply says that it is in.</summary>

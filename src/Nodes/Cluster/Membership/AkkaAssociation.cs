@@ -21,12 +21,12 @@ internal sealed class AkkaAssociation : AssociationHandle
     private readonly ServiceConnection _connection;
     private bool _hasEnded;
 
-    public AkkaAssociation(Address local, Address remote, ServiceConnection connection, CancellationToken ended)
+    public AkkaAssociation(Address local, Address remote, ServiceConnection connection, Action<string> notice, CancellationToken ended)
         : base(local, remote)
     {
         _connection = connection;
-        Background.Start("sending to a member", Send);
-        Background.Start("receiving from a member", () => Receive(ended));
+        Background.Start("sending to a member", Send, notice);
+        Background.Start("receiving from a member", () => Receive(ended), notice);
     }
 
     /// <summary>Never blocks. After false, Akka tries again later.</summary>

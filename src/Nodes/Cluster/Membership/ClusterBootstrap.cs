@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Core;
 using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
@@ -80,11 +81,11 @@ internal sealed class ClusterBootstrap : IMembership
         TellSwitchboard();
         if (_host.Board.Reservations.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
-        Background.Start("asking for the way into the cluster", Ask());
+        Background.Start("asking for the way into the cluster", Ask(), _host.Notice);
         ExplainLostRelays();
         if (IsMember || _admission.HasHeard || Now < 15 || _hasComplained || _host.Options.Seeds.All(IsSelf)) return;
         _hasComplained = true;
-        Background.Start("looking up the seeds", Complain());
+        Background.Start("looking up the seeds", Complain(), _host.Notice);
     }
 
     /// <summary>The cluster has given a member up for dead.</summary>
@@ -141,7 +142,9 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
-            if (!greeting.IsQuestion) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.OtherDigest}");
+            // A member that trains waits for a finished one, which gives its result up as soon as it hears of that training.
+            if (_host.Digest == SharedDigest.OfFinished) _host.Fail(0, "another member trains anew");
+            else if (!greeting.IsQuestion && greeting.Digest != SharedDigest.OfFinished) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.Difference(greeting.Digest)}");
             return;
         }
         _host.Remember(Akka.Actor.Address.Parse(greeting.Self));

@@ -55,6 +55,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Nodes = nodes,
             Incarnation = incarnation,
             Experiment = digest,
+            Notice = Notice,
             Secret = options.Secret,
             SecondSecret = options.SecondSecret,
             Certificate = options.Certificate,
@@ -110,7 +111,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     private protected MemberRoles Roles { get; set; }
 
     /// <summary>What is said of a process with another digest.</summary>
-    private protected virtual string OtherDigest => "runs another experiment; start both from the same file, data and plug-ins";
+    private protected virtual string Difference(string digest) =>
+        $"runs another experiment: it has {SharedDigest.Difference(_digest, digest)}; start both from the same file, data and plug-ins";
 
     /// <summary>Whether one of its actors has thrown an exception.</summary>
     private protected bool HasFault { get; private set; }
@@ -121,7 +123,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     string ICandidate.Digest => _digest;
 
-    string ICandidate.OtherDigest => OtherDigest;
+    string ICandidate.Difference(string digest) => Difference(digest);
 
     Switchboard ICandidate.Board => Board;
 
@@ -278,7 +280,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             {
                 _turn.Release();
             }
-        }));
+        }), Notice);
     }
 
     internal static ActorSystem StartSystem(HostOptions options, MemberRoles roles, Switchboard board) =>
@@ -347,7 +349,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     {
         if (_system != system) return;
         HasFault = true;
-        _ended.TrySetResult(new(1, failure.Line) { IsFault = !failure.IsExpected });
+        _ended.TrySetResult(new(1, failure.Line) { IsFault = !failure.IsExpected, Cause = failure.Cause });
     }
 
     /// <summary>Starts the actor that other processes address. After a handover, its name is free a moment later than the earlier actor has ended.</summary>

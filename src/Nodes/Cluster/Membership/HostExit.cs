@@ -11,4 +11,7 @@ public sealed record HostExit(int Code, string Line)
 
     /// <summary>Whether an actor has thrown an exception that nobody expects, which the same code would throw in other processes too.</summary>
     internal bool IsFault { get; init; }
+
+    /// <summary>The exception behind a failure; null for none.</summary>
+    internal Exception? Cause { get; init; }
 }

@@ -17,7 +17,7 @@ internal interface ICandidate
     string Digest { get; }
 
     /// <summary>What is said of a process with another digest.</summary>
-    string OtherDigest { get; }
+    string Difference(string digest);
 
     /// <summary>Its connections.</summary>
     Switchboard Board { get; }

@@ -54,7 +54,7 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
         using CancellationTokenSource deadline = new(TimeSpan.FromSeconds(Patience));
         try
         {
-            return new(_self, remote, _board.Dial(PeerAddress.Of(remote), Service.Membership, deadline.Token), _ended.Token);
+            return new(_self, remote, _board.Dial(PeerAddress.Of(remote), Service.Membership, deadline.Token), _board.Notice, _ended.Token);
         }
         catch (Exception cause) when (ServiceConnection.IsFailure(cause))
         {
@@ -68,7 +68,7 @@ internal sealed class SwitchboardTransport : Akka.Remote.Transport.Transport, ID
         if (connection.FirstFrame is null)
             connection.Welcome();
         Address caller = connection.Peer.Of(SchemeIdentifier, System.Name);
-        _akka.Task.Result.Notify(new InboundAssociation(new AkkaAssociation(_self, caller, connection, _ended.Token)));
+        _akka.Task.Result.Notify(new InboundAssociation(new AkkaAssociation(_self, caller, connection, _board.Notice, _ended.Token)));
     }
 
     /// <summary>How the transport finds the switchboard of its process.</summary>

@@ -74,7 +74,8 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
     }
 
     /// <summary>Peers have no experiment file, so another digest means another model.</summary>
-    private protected override string OtherDigest => "has another model; all peers need the same names, shapes and frozen weights";
+    private protected override string Difference(string digest) =>
+        "has another model; all peers need the same names, shapes and frozen weights";
 
     private protected override Props Populate(ActorSystem system) => Props.Create(() => new PeerActor(this));
 

@@ -67,7 +67,7 @@ internal sealed class SumLane : IDisposable
         _scheduler.Stop();
     }
 
-    private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work));
+    private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work), _notice);
 
     private void See(Akka.Cluster.Cluster cluster)
     {

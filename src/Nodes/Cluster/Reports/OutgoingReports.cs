@@ -34,7 +34,7 @@ internal sealed class OutgoingReports(ITransport lane, Func<bool, Task<ProcessRe
             held.Report = isInParts ? whole : null;
             SendNodes(asker, question, whole, isInParts);
             if (isInParts)
-                Background.Start("keeping a report", ForgetWhenAbandoned(asker, question.Query));
+                Background.Start("keeping a report", ForgetWhenAbandoned(asker, question.Query), lane);
             else
                 foreach (NodeReport node in whole.Nodes)
                     lane.TrySend(asker, HeaderOf(question, whole, node), node.Rows);

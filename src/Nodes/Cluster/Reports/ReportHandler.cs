@@ -29,7 +29,7 @@ internal sealed class ReportHandler
         {
             case { Ask: "report" } question:
                 if (question.Reached > 0) Reached(question.Reached);
-                Background.Start("sending a report", _reports.Answer(from, question));
+                Background.Start("sending a report", _reports.Answer(from, question), _lane);
                 break;
             case { Ask: "part" } question:
                 _reports.SendPart(from, question);
@@ -38,10 +38,10 @@ internal sealed class ReportHandler
                 _reports.Forget(from, question.Query);
                 break;
             case { Ask: "leave" }:
-                Background.Start("stopping", _stop());
+                Background.Start("stopping", _stop(), _lane);
                 break;
             case { Ask: "order", Order: { } order } question:
-                Background.Start("obeying an order", Task.Run(() => Take(from, question, order)));
+                Background.Start("obeying an order", Task.Run(() => Take(from, question, order)), _lane);
                 break;
         }
     }

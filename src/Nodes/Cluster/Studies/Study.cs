@@ -187,7 +187,8 @@ internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
         SiteStatus usual = all.GroupBy(member => member.SettingsHash).MaxBy(alike => alike.Count())!.First();
         if (all.FirstOrDefault(member => member.SettingsHash != usual.SettingsHash) is not { } other)
             return true;
-        string difference = $"{other.Name} has another 'stop', other measures, other columns or a model of another size than {usual.Name}";
+        string difference =
+            $"{other.Name} has another 'stop', other measures, another preparation of its data or a model of another size than {usual.Name}";
         if (ends && site.SettingsHash != usual.SettingsHash)
             throw new InputException($"{difference}; start both from the same file, with the same model");
         site.Tell(ends ? difference : $"{difference}, so the cluster does not measure its model");

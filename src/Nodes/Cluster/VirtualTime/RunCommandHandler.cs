@@ -22,7 +22,7 @@ internal sealed class RunCommandHandler(VirtualHost host, ITransport lane, uint 
     {
         if (order.Order is RunWire.Stop)
         {
-            Background.Start("stopping", host.Stop());
+            Background.Start("stopping", host.Stop(), lane);
             return;
         }
         Driver = from;
@@ -52,7 +52,7 @@ internal sealed class RunCommandHandler(VirtualHost host, ITransport lane, uint 
             if (order.Number < _current.Number && from == _current.From) return;
             (_current, _answer) = ((from, order.Number), null);
         }
-        Background.Start("obeying an order", Task.Run(() => CarryOut(from, order)));
+        Background.Start("obeying an order", Task.Run(() => CarryOut(from, order)), lane);
     }
 
     /// <summary>Tells the driver that the run has failed.</summary>

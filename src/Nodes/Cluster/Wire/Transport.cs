@@ -205,7 +205,7 @@ internal sealed class Transport : ITransport
     {
         if (peer.Dialling || _stop.IsCancellationRequested) return;
         peer.Dialling = true;
-        Background.Start($"dialling {peer.Address}", Task.Run(() => DialAsync(peer, pause)));
+        Background.Start($"dialling {peer.Address}", Task.Run(() => DialAsync(peer, pause)), Options.Notice);
     }
 
     private async Task DialAsync(Peer peer, bool pause)

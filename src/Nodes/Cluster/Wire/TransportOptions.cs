@@ -15,6 +15,9 @@ public sealed record TransportOptions
     /// <summary>Address or name to listen on.</summary>
     public string Host { get; init; } = "127.0.0.1";
 
+    /// <summary>Hears of work in the background that has failed.</summary>
+    internal Action<string> Notice { get; init; } = Console.Error.WriteLine;
+
     /// <summary>Port to listen on; 0 takes any free one.</summary>
     public int Port { get; init; }
 

@@ -65,12 +65,7 @@ public static class DataFile
     }
 
     /// <summary>The SHA-256 of a table.</summary>
-    internal static byte[] Hash(string path, ColumnOptions options)
-    {
-        if (options.GivenAs(path) is { } given) return given.Hash();
-        using FileStream table = DiskFile.OpenRead(path);
-        return System.Security.Cryptography.SHA256.HashData(table);
-    }
+    internal static byte[] Hash(string path, ColumnOptions options, FileHashes hashes) => options.GivenAs(path)?.Hash() ?? Convert.FromHexString(hashes.Of(path) ?? "");
 
     /// <summary>Whether a file holds samples by its name, and is not the labels to another file's samples.</summary>
     internal static bool IsFeatureFile(string path) => FileKind.OfName(path) is not null && !LabelFileLocator.IsLabels(path);

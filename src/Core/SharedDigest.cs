@@ -1,0 +1,36 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Gossip.Core;
+
+/// <summary>
+/// The part of a run's identity that all members share, as 32 bytes. It has four hashes, so that a refusal can say what differs:
+/// of the settings, of the nodes, of the preparation of the data, and of the constants that the steps follow.
+/// </summary>
+internal static class SharedDigest
+{
+    private const int PartBytes = 8;
+
+    private static readonly string[] s_differences =
+    [
+        "other settings or plug-ins",
+        "another graph, other rates, a model of another size, or only some of the files",
+        "another preparation of its data (columns, levels, classes, shifts or factors)",
+        "another mu, L, step size or stop",
+    ];
+
+    /// <summary>The digest of members that only ask each other whether their stored result still holds.</summary>
+    public static string OfFinished { get; } = Convert.ToHexStringLower(SHA256.HashData("gossip finished"u8));
+
+    public static byte[] Of(string settings, string nodes, string preparation = "", string constants = "") =>
+        [.. Hash(settings), .. Hash(nodes), .. Hash(preparation), .. Hash(constants)];
+
+    /// <summary>What checkpoints are bound to. They hold estimates, which suit other constants too, such as those of a later stop.</summary>
+    public static ReadOnlySpan<byte> WithoutConstants(ReadOnlySpan<byte> digest) => digest[..Math.Min(digest.Length, 3 * PartBytes)];
+
+    /// <summary>What a member with another digest has, in words. Both digests are in hexadecimal digits.</summary>
+    public static string Difference(string own, string other) =>
+        s_differences[Math.Min(own.AsSpan().CommonPrefixLength(other) / (2 * PartBytes), s_differences.Length - 1)];
+
+    private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text))[..PartBytes];
+}

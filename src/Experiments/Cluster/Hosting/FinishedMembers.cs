@@ -1,0 +1,57 @@
+using Gossip.Core;
+using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Experiments.Cluster.Hosting;
+
+/// <summary>
+/// A member cannot see the data and the code of the others. So before it hands out a stored result, it looks for them: those whose
+/// inputs are the same meet in a lobby of their own, and one whose inputs have changed is found training.
+/// </summary>
+internal static class FinishedMembers
+{
+    /// <summary>Seconds for which a member looks, unless it needs all others. These may have ended long ago.</summary>
+    public const double UsualPatience = 10;
+
+    /// <summary>How long the last total is given to reach the other members.</summary>
+    private static readonly TimeSpan s_linger = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>True if all members keep the result, false if one trains anew, and null if some have not answered.</summary>
+    /// <param name="options">The member, with its nodes.</param>
+    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="listening">Hears where the member listens.</param>
+    /// <param name="patience">Ends the waiting.</param>
+    public static async Task<bool?> Confirm(HostOptions options, int nodes, Action<ClusterHost> listening, Task patience)
+    {
+        HostOptions own = options.For(nodes, options.Nodes.Count, 0) with { Site = new() };
+        await using LobbyHost host = await LobbyHost.Start(own, nodes, Convert.FromHexString(SharedDigest.OfFinished));
+        listening(host);
+        using SumLane lane = new(host, attempt: 0);
+        Task all = lane.Run(() => WaitForAll(lane.Sums, nodes));
+        await Task.WhenAny(all, host.Ended, patience);
+        bool? isConfirmed =
+            all.IsCompletedSuccessfully ? true
+            : host.Ended is { IsCompletedSuccessfully: true, Result.Code: 0 } ? false
+            : null;
+        if (isConfirmed == true)
+            await Task.Delay(s_linger);
+        await host.Stop(withAll: isConfirmed == true);
+        return isConfirmed;
+    }
+
+    private static async Task WaitForAll(MemberSums sums, int nodes)
+    {
+        while (true)
+        {
+            SumRound round = sums.Round;
+            bool isComplete = round.Members.SelectMany(member => member.Nodes).Distinct().Count() >= nodes;
+            try
+            {
+                await (isComplete ? round.Sum(new()) : Task.Delay(Timeout.Infinite, round.Over));
+                return;
+            }
+            catch (OperationCanceledException) when (round.Over.IsCancellationRequested) { }
+        }
+    }
+}
