@@ -92,7 +92,8 @@ internal static class ResultFiles
 
     /// <summary>Whether a run has written to the folder. The files of a script may have any names.</summary>
     private static bool IsOfRun(string folder) =>
-        RunFiles.IsOwn(new(folder), RunFolder.Experiment)
+        (File.Exists(Path.Combine(folder, RunFolder.Experiment)) && File.Exists(Path.Combine(folder, RunFolder.Summary)))
+        || RunFiles.IsOwn(new(folder), RunFolder.Experiment)
         || RunFiles.IsOwn(new(Path.Combine(folder, UnfinishedRun.Earlier)), RunFolder.Experiment);
 
     private static bool IsOfResult(string file) =>

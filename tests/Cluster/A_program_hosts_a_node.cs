@@ -186,6 +186,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         GossipNodeOptions options = Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(1) { ThrowsFrom = draw }] };
         RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(new GossipNode(Parse(Pair + Endless), options)));
         failure.Message.ShouldBe("Objectives[1]: its gradient failed: FormatException: a mistake");
+        failure.InnerException.ShouldBeOfType<FormatException>().StackTrace!.ShouldContain("Bowl.Gradient");
     }
 
     [Fact]
@@ -194,14 +195,17 @@ public sealed class A_program_hosts_a_node : IDisposable
         Experiment own = Parse(Pair + "stop: { time: 5 }");
         GossipNode OfBowls(int second) => new(own, Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(second)], Folder = _lab["a"] });
         IReadOnlyList<double> first = (await Ends(OfBowls(1)))[0].Parameters;
-        (await Ends(OfBowls(1)))[0].Parameters.ShouldBe(first);
-        (await Should.ThrowAsync<InputException>(Ends(OfBowls(2)))).Message.ShouldContain("the checkpoints of other rows or objectives");
+        TrainingResult stored = (await Ends(OfBowls(1)))[0];
+        stored.Parameters.ShouldBe(first);
+        stored.Warnings[0].ShouldStartWith("this is a stored result");
+        (await Ends(OfBowls(2)))[0].Parameters.ShouldNotBe(first);
 
         string keys = "clients: { count: 2, weights: samples }\nmethod: fedavg\nstop: { time: 5 }";
         Experiment rows = Parse("problem: { loss: least-squares, data: given, l2: 4 }\n" + keys);
         GossipNode OfRows(int second) => new(rows, Options(0, 1) with { Rows = [RowsOf(0), RowsOf(second)], Folder = _lab["b"] });
-        await Ends(OfRows(1));
-        (await Should.ThrowAsync<InputException>(Ends(OfRows(2)))).Message.ShouldContain("the checkpoints of other rows or objectives");
+        first = (await Ends(OfRows(1)))[0].Parameters;
+        (await Ends(OfRows(2)))[0].Parameters.ShouldNotBe(first);
+        _notices.ShouldContain(line => line.EndsWith("Rows (node 1) has changed"));
     }
 
     [FullFact]
@@ -218,8 +222,8 @@ public sealed class A_program_hosts_a_node : IDisposable
         GossipNode With(bool bias) => new(experiment, options with { Module = () => nn.Linear(Lab.Dimension, 1, hasBias: bias) });
         await Ends(With(bias: true));
         byte[] model = File.ReadAllBytes(_lab["out/model.safetensors"]);
-        (await Should.ThrowAsync<InputException>(Ends(With(bias: false)))).Message.ShouldContain($"with {Lab.Dimension + 1} parameters");
-        File.ReadAllBytes(_lab["out/model.safetensors"]).ShouldBe(model);
+        (await Ends(With(bias: false)))[0].Parameters.Count.ShouldBe(Lab.Dimension);
+        File.ReadAllBytes(_lab["out/earlier/model.safetensors"]).ShouldBe(model);
     }
 
     [FullFact]
@@ -322,6 +326,145 @@ public sealed class A_program_hosts_a_node : IDisposable
         _notices.ShouldContain($"Gossip.Experiments.GossipNode n0: n0 listens at 127.0.0.1:{_port}");
     }
 
+    [FullFact]
+    public async Task Trains_anew_when_only_another_member_has_changed()
+    {
+        Experiment experiment = Parse(Pair + "stop: { error: 1e-10 }\ncluster: { wait-to-start: 600 }");
+        GossipNode With(int node, int bowl) =>
+            new(experiment, Options(node) with { Objectives = [new Bowl(bowl)], Folder = _lab[$"{node}"] });
+        await Ends(With(0, 0), With(1, 1));
+
+        (await Ends(With(0, 0), With(1, 1))).ShouldAllBe(result => result.Warnings[0].EndsWith("with the same settings, data and code"));
+        (await Ends(With(0, 0), With(1, 2)))[0].Parameters.ShouldBe([1.5, 3], 1e-3);
+        (await Ends(With(0, 1), With(1, 2)))[1].Parameters.ShouldBe([1.6, 3.2], 1e-3);
+
+        experiment = Parse(Pair + "stop: { error: 1e-10 }\ncluster: { wait-to-start: 0 }");
+        (await Ends(With(1, 2)))[0].Warnings[0].ShouldContain("only this member's inputs were compared");
+    }
+
+    [FullTheory]
+    [InlineData("clients: 2\nmethod: { name: async-fedavg, local: { step-size: 0.01 } }\n" + Endless)]
+    [InlineData("graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.01 }\n" + Endless)]
+    [InlineData("graph: complete:2\nmethod: newton")]
+    public async Task Never_trains_with_a_member_that_has_scaled_its_rows_otherwise(string keys)
+    {
+        GossipNode WithOwnCopy(int node)
+        {
+            for (int k = 0; k < 2; k++)
+                _lab.Write($"copy-{node}/{k}.csv", k == node ? $"a,y\n{node},1\n3,7\n9,19\n" : "a,y\n0,1\n1,3\n2,5\n");
+            return new(Parse($"problem: {{ loss: least-squares, data: copy-{node}, l2: 1, standardise: true }}\n{keys}"), Options(node));
+        }
+        await using GossipNode first = WithOwnCopy(0);
+        await using GossipNode second = WithOwnCopy(1);
+
+        Task refused = await Task.WhenAny(first.RunAsync(Never), second.RunAsync(Never)).WaitAsync(Effort.Patience(20), Never);
+        (await Should.ThrowAsync<InputException>(refused)).Message.ShouldContain("another preparation of its data");
+    }
+
+    [FullFact]
+    public async Task Never_spends_its_privacy_twice_in_one_folder()
+    {
+        GossipNode With(double l2) =>
+            new(
+                Parse(
+                    $"problem: {{ loss: least-squares, data: shards, l2: {l2} }}\ngraph: ring:8\nmethod: {{ name: ad-psgd, step-size: 0.01 }}\nprivacy: {{ epsilon: 2 }}\nstop: {{ time: 5 }}"
+                ),
+                Options([.. Enumerable.Range(0, 8)]) with
+                {
+                    Folder = _lab["out"],
+                }
+            );
+        IReadOnlyList<double> first = (await Ends(With(1)))[0].Parameters;
+
+        (await Should.ThrowAsync<InputException>(Ends(With(2)))).Message.ShouldContain("has spent its privacy, and problem.l2 has changed");
+        (await Ends(With(1)))[0].Parameters.ShouldBe(first);
+    }
+
+    /// <summary>The constant that fits 0, 1 and 11 is their mean 4 by the squared error, and their median 1 by the absolute one.</summary>
+    [FullFact]
+    public async Task Trains_anew_for_another_loss_and_gives_the_weights_back_to_a_module()
+    {
+        string keys = "clients: 2\nmethod: { name: fedavg, local: { step-size: 0.02 } }\nstop: { time: 300 }";
+        Experiment experiment = Parse(
+            "problem: { loss: torch, data: given, module: given, returns: loss, batch: full, scale: 1 }\n" + keys
+        );
+        GivenRows rows = new([.. Enumerable.Repeat<double[]>([2], 3)], [0, 1, 11]);
+        GossipNodeOptions options = Options(0, 1) with { Rows = [rows, rows], Module = () => nn.Linear(1, 1), Folder = _lab["out"] };
+        async Task<double> Fit(Func<Tensor, Tensor> loss)
+        {
+            GossipNode node = new(experiment, options with { Loss = (outputs, targets) => loss(outputs.squeeze(1) - targets) });
+            TrainingResult result = (await Ends(node))[0];
+            using var module = options.Module!();
+            using Tensor weights = tensor(result.Parameters.ToArray(), float32);
+            nn.utils.vector_to_parameters(weights, module.parameters().Where(each => each.requires_grad));
+            return module.forward(full(1, 1, 2f)).item<float>();
+        }
+
+        (await Fit(error => error.square())).ShouldBe(4, 0.01);
+        (await Fit(error => error.abs())).ShouldBe(1, 0.1);
+    }
+
+    [Fact]
+    public async Task Has_saved_and_freed_its_folder_when_it_is_disposed_of_and_claims_no_bound_for_a_wrong_gradient()
+    {
+        GossipNodeOptions options = Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(1) { Factor = 3 }], Folder = _lab["out"] };
+        using (GossipNode node = new(Parse(Pair + Endless), options))
+        {
+            _ = node.RunAsync(Never);
+            Until(() => node.Progress?.Time > 0);
+        }
+
+        TrainingResult result = (await Ends(new GossipNode(Parse(Pair + "stop: { error: 0.1, time: 100 }"), options)))[0];
+        _notices.ShouldContain(line => line.StartsWith("node 1 resumes from its checkpoint"));
+        result.Warnings.ShouldContain(line => line.StartsWith("Objectives[1]: its gradient gives the slope"));
+        result.Measurements.ShouldAllBe(row => double.IsNaN(row["error_bound"]));
+    }
+
+    [Fact]
+    public async Task Stops_its_host_after_a_failure_which_no_other_node_hears()
+    {
+        ConcurrentQueue<string> log = [];
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        builder.Logging.AddProvider(new Lines(log));
+        IObjective[] objectives = [new Bowl(0), new Bowl(1) { ThrowsFrom = 4 }];
+        builder.Services.AddGossipNode(
+            Parse(Pair + Endless),
+            new()
+            {
+                Nodes = [0, 1],
+                Objectives = objectives,
+                StopHostOnFailure = true,
+            }
+        );
+        await using GossipNode other = Member(Parse(Pair + Endless), 0);
+        _ = other.RunAsync(Never);
+
+        await builder.Build().RunAsync(Never).WaitAsync(Effort.Patience(20), Never);
+
+        (int code, Environment.ExitCode) = (Environment.ExitCode, 0);
+        code.ShouldBe(1);
+        log.ShouldContain(line => line.Contains("Bowl.Gradient"));
+        _notices.ShouldNotContain(line => line.Contains("failed"));
+    }
+
+    [Fact]
+    public async Task As_a_service_that_is_alive_at_once_and_ready_with_its_model()
+    {
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        string keys = "problem: { stream: { input: http, loss: logistic, features: [a] } }\nmethod: sea-omd\ngraph: complete:2";
+        builder.Services.AddGossipNode(Parse(keys), Options(0, 1));
+        using IHost host = builder.Build();
+        HealthCheckService checks = host.Services.GetRequiredService<HealthCheckService>();
+        HealthStatus Status(string tag) =>
+            checks.CheckHealthAsync(check => check.Tags.Contains(tag), Never).GetAwaiter().GetResult().Status;
+        (Status("live"), Status("ready")).ShouldBe((HealthStatus.Healthy, HealthStatus.Unhealthy));
+
+        await host.StartAsync(Never);
+        Until(() => Status("ready") == HealthStatus.Healthy);
+        host.Services.GetRequiredService<GossipNode>().Model.ShouldNotBeNull();
+        await host.StopAsync(Never);
+    }
+
     private static int FreePort()
     {
         using TcpListener listener = new(IPAddress.Loopback, 0);
@@ -372,13 +515,14 @@ public sealed class A_program_hosts_a_node : IDisposable
     {
         public int Dimension { get; init; } = 2;
 
+        public double Factor { get; init; } = 1;
         public long ThrowsFrom { get; init; } = long.MaxValue;
 
         public double Mu => 1 + node;
 
         public double L => 1 + node;
 
-        public double Value(ReadOnlySpan<double> x) => L / 2 * (Math.Pow(x[0] - node, 2) + Math.Pow(x[1] - 2 * node, 2));
+        public double Value(ReadOnlySpan<double> x) => Factor * L / 2 * (Math.Pow(x[0] - node, 2) + Math.Pow(x[1] - 2 * node, 2));
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
         {
@@ -399,7 +543,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         public bool IsEnabled(LogLevel logLevel) => true;
 
         public void Log<TState>(LogLevel level, EventId id, TState state, Exception? error, Func<TState, Exception?, string> format) =>
-            lines.Enqueue($"{category} {format(state, error)}");
+            lines.Enqueue($"{category} {format(state, error)}{error}");
 
         public void Dispose() { }
     }

@@ -94,7 +94,7 @@ public sealed class Shares_that_follow_the_number_of_processes : IDisposable
         first.Code(30).ShouldBe(0, first.Said);
         Running changed = _lab.Start("node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept", "--set", "problem.l2=5");
         changed.Code(60).ShouldBe(2, changed.Said);
-        changed.Error.Single(l => l.StartsWith("error: ", StringComparison.Ordinal)).ShouldContain("node-0.checkpoint: found a checkpoint of another experiment, expected one of this");
+        changed.Error.Single(l => l.StartsWith("error: ", StringComparison.Ordinal)).ShouldContain("kept: problem.l2: found '5', expected '4', as in the interrupted run");
         Running same = _lab.Start("node", "lab.yaml", "--nodes", "0-7", "--checkpoint", "kept", "--set", "stop.error=1e-3");
         same.Tells("^node 7 resumes from its checkpoint");
     }

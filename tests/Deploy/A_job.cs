@@ -10,7 +10,7 @@ public sealed class A_job(TestCluster cluster)
     private const string DistanceByNumPy = """
         import glob, json, sys, numpy
         tables = [numpy.loadtxt(file, delimiter=",", skiprows=1) for file in glob.glob(f"{sys.argv[1]}/*.csv")]
-        hessian = sum(2 * rows[:, :-1].T @ rows[:, :-1] / len(rows) + 4 * numpy.eye(3) for rows in tables)
+        hessian = sum(2 * rows[:, :-1].T @ rows[:, :-1] / len(rows) + float(sys.argv[2]) * numpy.eye(3) for rows in tables)
         optimum = numpy.linalg.solve(hessian, sum(2 * rows[:, :-1].T @ rows[:, -1] / len(rows) for rows in tables))
         found = json.load(open("model/model.json"))["outputs"][0]["coefficients"]
         print(numpy.abs(numpy.array([found[name] for name in "abc"]) - optimum).max())
@@ -20,7 +20,6 @@ public sealed class A_job(TestCluster cluster)
     public void Trains_on_another_users_files_survives_a_deleted_pod_and_gives_the_coefficients_of_NumPy()
     {
         using Operator user = new(cluster.Real, "usual");
-        string python = Python.With("numpy");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
         string rights = user.Rights("patients");
         // The run needs at least 15 s, and stands still while a pod is missing.
@@ -35,8 +34,7 @@ public sealed class A_job(TestCluster cluster)
 
         user.Follow("Fetch the model");
         user.Unpack();
-        user.Files.Write("distance.py", DistanceByNumPy);
-        double.Parse(user.Run($"{python} distance.py shards"), CultureInfo.InvariantCulture).ShouldBeLessThan(1e-6);
+        ShouldBeFitOfNumPy(user, "shards", l2: 4, tolerance: 1e-6);
         user.Rights("patients").ShouldBe(rights);
     }
 
@@ -74,6 +72,13 @@ public sealed class A_job(TestCluster cluster)
 
         user.Follow("Download the model");
         user.Unpack().ToJsonString().ShouldBe(summary.ToJsonString());
+    }
+
+    internal static void ShouldBeFitOfNumPy(Operator user, string tables, double l2, double tolerance)
+    {
+        user.Files.Write("distance.py", DistanceByNumPy);
+        string distance = user.Run($"{Python.With("numpy")} distance.py {tables} {l2}");
+        double.Parse(distance, CultureInfo.InvariantCulture).ShouldBeLessThan(tolerance);
     }
 
     /// <summary>The problem of <see cref="Lab"/> with its data at /data. Its L is not given, so the pods must set up together.</summary>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Formats.Tar;
 using System.Globalization;
 using System.Net;
@@ -39,22 +40,61 @@ public sealed class A_process_in_a_container : IDisposable
     }
 
     [FullFact]
-    public void Refuses_other_data_beside_a_stored_result_and_writes_that_result_again_for_the_same()
+    public void Writes_a_stored_result_again_for_the_same_data_and_trains_anew_on_others()
     {
         _lab.Write("job.yaml", $"problem: {{ loss: least-squares, data: shards, l2: 4, mu: 4, l: 10 }}\n{ShortRun}");
         string[] job = ["node", "job.yaml", "--nodes", "0-7", "--checkpoint", "kept", "--out", "out"];
         ShouldEndWith(0, _lab.Start(job));
         (string model, string table) = (File.ReadAllText(_lab["out/model.json"]), File.ReadAllText(_lab["shards/node-05.csv"]));
 
-        _lab.Write("shards/node-05.csv", table + "1,0,0,7\n");
-        ShouldEndWith(2, _lab.Start(job)).ShouldMatch("node-05.csv: found other data than those of the checkpoints in .*kept, expected");
-
-        _lab.Write("shards/node-05.csv", table);
-        ShouldEndWith(2, _lab.Start([.. job, "--set", "problem.data=shards/node-05.csv"])).ShouldContain("found other data");
-        ShouldEndWith(2, _lab.Start([.. job, "--set", "problem.drop=a"])).ShouldContain("found other data");
         File.Delete(_lab["out/model.json"]);
-        ShouldEndWith(0, _lab.Start(job));
+        ShouldEndWith(0, _lab.Start(job)).ShouldContain("this is a stored result");
         File.ReadAllText(_lab["out/model.json"]).ShouldBe(model);
+
+        _lab.Write("shards/node-05.csv", table + "1,0,0,7\n");
+        ShouldEndWith(0, _lab.Start(job));
+        File.ReadAllText(_lab["out/earlier/model.json"]).ShouldBe(model);
+        _lab.Start("export", "--results", "out", "--out", "copy").Code().ShouldBe(0);
+        File.ReadAllText(_lab["copy/model.json"]).ShouldNotBe(model);
+        Directory.GetDirectories(_lab["copy"]).ShouldBeEmpty();
+    }
+
+    [FullFact]
+    public void Offers_a_result_only_to_the_job_that_has_written_it()
+    {
+        _lab.Write("job.yaml", Standardised);
+        ShouldEndWith(0, _lab.Start(Variables(("GOSSIP_JOB", "one")), "node", "job.yaml", "--nodes", "0-7", "--out", "out"));
+        string[] export = ["export", "--results", "out", "--out", "copy"];
+        ShouldEndWith(1, _lab.Start(Variables(("GOSSIP_JOB", "two")), export)).ShouldContain("is that of an earlier job");
+        _lab.Start(Variables(("GOSSIP_JOB", "one")), export).Code().ShouldBe(0);
+    }
+
+    [FullFact]
+    public void Listens_on_both_IP_families()
+    {
+        Assert.SkipUnless(Socket.OSSupportsIPv6, "this machine has no ::1");
+        // A network namespace of its own has only the two loopback addresses.
+        _lab.Write(
+            "both.sh",
+            $$"""
+            ip link set lo up
+            export GOSSIP_SECRET={{Old}} GOSSIP_HTTP_TOKEN=token
+            gossip={{Repository.PathOf("src/Cli/bin/Release/net10.0/gossip")}}
+            $gossip node lab.yaml --nodes 0-7 --host :: --public-host localhost --port 4053 --http '[::]:8080' &
+            trap "kill $!" EXIT
+            for host in 127.0.0.1 ::1; do
+              [[ $host = *:* ]] && name="[$host]" || name=$host
+              curl --noproxy '*' --fail --silent --retry 100 --retry-delay 1 --retry-all-errors "http://$name:8080/health/ready"
+              : < /dev/tcp/$host/4053
+            done
+            """
+        );
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "network namespaces need root");
+        using Process shell = Process.Start(
+            new ProcessStartInfo("unshare", ["--net", "bash", "-c", "bash -e both.sh > both.log 2>&1"]) { WorkingDirectory = _lab.Folder }
+        )!;
+        shell.WaitForExit(Effort.Patience(30)).ShouldBeTrue();
+        shell.ExitCode.ShouldBe(0, File.ReadAllText(_lab["both.log"]));
     }
 
     [FullFact]
@@ -63,11 +103,11 @@ public sealed class A_process_in_a_container : IDisposable
         _lab.Write("job.yaml", Federated);
         string[] run = ["node", "job.yaml", "--nodes", "0-7", "--name", "old", "--checkpoint", "kept"];
         Running first = _lab.Start(run);
-        Wait.Until(() => File.Exists(_lab["kept/old.sha256"]), 60, () => first.Said);
+        Wait.Until(() => File.Exists(_lab["kept/old.gossip-identity"]), 60, () => first.Said);
         first.Signal(Running.Terminate);
         first.Code().ShouldBe(0, first.Said);
         File.AppendAllText(_lab["shards/node-05.csv"], "1,0,0,7\n");
-        ShouldEndWith(2, _lab.Start(run)).ShouldContain("node-05.csv: found other data");
+        ShouldEndWith(2, _lab.Start(run)).ShouldContain("the contents of the interrupted run (node-05.csv)");
     }
 
     [FullFact]
@@ -83,13 +123,8 @@ public sealed class A_process_in_a_container : IDisposable
         string table = File.ReadAllText(_lab["shards/node-07.csv"]);
 
         _lab.Write("shards/node-07.csv", table + "1,0,0,7\n");
-        ShouldEndWith(2, _lab.Start(Replica(0))).ShouldContain("node-07.csv: found other data");
-        string[] export = ["export", "--results", "out-0", "--out", "copy"];
-        ShouldEndWith(1, _lab.Start(export)).ShouldContain("is that of earlier data");
-
-        _lab.Write("shards/node-07.csv", table);
-        ShouldEndWith(0, _lab.Start(Replica(0)));
-        _lab.Start(export).Code().ShouldBe(0);
+        _lab.Start(Replica(0)).Tells("are kept in out-0.earlier");
+        ShouldEndWith(1, _lab.Start("export", "--results", "out-0", "--out", "copy")).ShouldContain("has no files yet");
     }
 
     [FullFact]
@@ -109,16 +144,15 @@ public sealed class A_process_in_a_container : IDisposable
     [FullTheory]
     [InlineData(Standardised)]
     [InlineData(Federated)]
-    public void Refuses_other_data_beside_a_result_that_was_stored_without_hashes(string experiment)
+    public void Trains_anew_beside_a_result_that_was_stored_without_hashes(string experiment)
     {
         _lab.Write("job.yaml", experiment);
         string[] job = ["node", "job.yaml", "--nodes", "0-7", "--name", "old", "--checkpoint", "kept", "--out", "out"];
         ShouldEndWith(0, _lab.Start(job));
-        File.Delete(_lab["kept/old.sha256"]);
-        ShouldEndWith(0, _lab.Start(job));
-
-        File.AppendAllText(_lab["shards/node-05.csv"], "1,0,0,7\n");
-        ShouldEndWith(2, _lab.Start(job)).ShouldContain("kept: found the result of other data");
+        File.Delete(_lab["kept/old.gossip-identity"]);
+        Running second = _lab.Start(job);
+        ShouldEndWith(0, second);
+        second.Said.ShouldContain("nothing shows that node-00.csv is the same");
     }
 
     [FullFact]

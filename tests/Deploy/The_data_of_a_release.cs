@@ -6,7 +6,7 @@ public sealed class The_data_of_a_release(TestCluster cluster)
     private const string Goal = "{ error: 1.0e-12, time: 5000 }";
 
     [LongFact]
-    public void Are_refused_with_the_cure_while_they_cannot_be_read_and_after_they_have_changed()
+    public void Are_refused_with_the_cure_while_they_cannot_be_read()
     {
         using Operator user = new(cluster.Real, "closed");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
@@ -25,12 +25,44 @@ public sealed class The_data_of_a_release(TestCluster cluster)
         user.Unpack();
         A_job.ShouldBeOptimum(user);
         user.Rights("patients").ShouldBe(rights);
+    }
 
-        File.AppendAllText($"{folder}/node-07.csv", "1,0,0,7\n");
-        user.Run("helm uninstall study; kubectl wait pod --all --for=delete --timeout=1h");
-        user.Run($"{Readme.Commands["Your experiment and data"].TrimEnd()} --set 'podSecurityContext.supplementalGroups={{3000}}'");
+    [LongFact]
+    public void Give_their_own_model_after_files_are_added_after_a_failed_job_and_after_a_rollback()
+    {
+        const string Delete = "kubectl delete job study-gossip --cascade=foreground";
+        using Operator user = new(cluster.Real, "again");
+        string[] tables = [.. Directory.GetFiles(user.Files["shards"]).Order()];
+        user.Claim("patients", tables[..5]);
+        string folder = user.Volume("patients");
+        string experiment = $"problem: {{ loss: least-squares, data: /data, l2: 4 }}\nmethod: fedavg\nstop: {Goal}\n";
+        user.Files.Write("my.yaml", experiment);
+        user.Follow("Your experiment and data");
+        ShouldExportTheFit(l2: 4);
+
+        user.Run($"install -m 644 {string.Join(' ', tables[5..])} {folder}");
+        user.Follow("Run a job again");
+        ShouldExportTheFit(l2: 4);
+
+        user.Files.Write("my.yaml", experiment.Replace("l2: 4", "l2: 1"));
+        user.Follow("Run a job again");
+        ShouldExportTheFit(l2: 1);
+
+        user.Files.Write("my.yaml", experiment.Replace("l2: 4", "l3: 4"));
+        user.Follow("Run a job again");
         user.End("study-gossip").ShouldBe("Failed");
-        user.Logs("study-gossip").ShouldContain(log => log.Contains("error: /data/node-07.csv: found other data than those of the"));
+        user.Try(Readme.Commands["Fetch the model"]).Code.ShouldNotBe(0);
+
+        user.Run($"{Delete}; helm rollback study 2; kubectl rollout status deploy/study-gossip-results");
+        ShouldExportTheFit(l2: 4);
+
+        void ShouldExportTheFit(double l2)
+        {
+            user.End("study-gossip").ShouldBe("Complete");
+            user.Follow("Fetch the model");
+            user.Unpack();
+            A_job.ShouldBeFitOfNumPy(user, folder, l2, tolerance: 1e-5);
+        }
     }
 
     [LongFact]

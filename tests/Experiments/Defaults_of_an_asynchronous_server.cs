@@ -65,14 +65,15 @@ public sealed class Defaults_of_an_asynchronous_server : IDisposable
 
         TakesCheckpoint(present, of: earlier).ShouldBeTrue();
         Should.Throw<InputException>(() => TakesCheckpoint(present, of: other));
-        StudyDigest.Earlier(now).ShouldContain(digest => digest.SequenceEqual(StudyDigest.Of(then)));
+        StudyDigest.Earlier(now).ShouldContain(StudyDigest.Earlier(then).First());
     }
 
     private bool TakesCheckpoint(FederatedSetup setup, FederatedSetup of)
     {
         Replica replica = new(numbers: 1, mail: null!);
         replica.Keep(term: 1, version: 1, [0]);
-        ServerCheckpoint.Write(_bench["kept"], seat: 0, of.Digest, replica);
+        byte[] digest = Running.EarlierClusterDigests.OfFederated(of.Experiment, of.Federation, of.Federation.Method.Local.Rate).First();
+        ServerCheckpoint.Write(_bench["kept"], seat: 0, digest, replica);
         return ServerCheckpoint.Find(_bench["kept"], seat: 0, setup.Digest.Span, replica, tallySize: 0);
     }
 }

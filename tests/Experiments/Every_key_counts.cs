@@ -81,7 +81,7 @@ public sealed class Every_key_counts : IDisposable
     };
 
     /// <summary>The same with goals that every run has reached at its start, or soon.</summary>
-    private static readonly Dictionary<string, string> s_all = s_values.Concat(Column.All.Where(column => column.IsGoal)
+    internal static readonly Dictionary<string, string> s_all = s_values.Concat(Column.All.Where(column => column.IsGoal)
         .Select(column => KeyValuePair.Create($"stop.{column.Key}", column.IsCount || column.Name == "epsilon" ? "1" : column.Reaches(-1e9, 0) ? "1e9" : "-1e9"))).ToDictionary();
 
     private const string Rows = "problem: { data: rows.csv, loss: ";

@@ -53,15 +53,13 @@ internal sealed class GradientCheck
     /// <summary>Whether an objective has got a warning.</summary>
     public static bool HasFailed(IObjective f) => s_faults.TryGetValue(f, out _);
 
-    /// <summary>What is wrong with an objective; null where nothing shows.</summary>
-    public static string? FaultOf(IUserObjective f, double[]? start, double μ, double l)
+    /// <summary>What is wrong with an <see cref="IUserObjective"/>; null where nothing shows.</summary>
+    public static string? FaultOf(IObjective f, double[]? start, double μ, double l)
     {
-        foreach (double distance in (double[])[ObjectiveProbe.Near, ObjectiveProbe.Far])
+        foreach (double distance in (double[])[ObjectiveProbe.Far, ObjectiveProbe.Near])
         {
-            GradientCheck check = new(f, ObjectiveProbe.Point(f, start, distance));
-            if (!check.IsExact(draws: 1))
-                return null;
-            if (check.Fault(μ, l) is { } fault)
+            GradientCheck check = new((IUserObjective)f, ObjectiveProbe.Point(f, start, distance));
+            if (check.IsExact(draws: 1) && check.Fault(μ, l) is { } fault)
                 return check.IsExact(Draws) ? fault : null;
         }
         return null;
@@ -95,7 +93,7 @@ internal sealed class GradientCheck
     private string? FaultOfSlope(double[] v, double[] change, double value)
     {
         double excess = Excess(v, change, value, _h);
-        if (excess == 0 || !AreAlike(excess, Excess(v, Change(v, 3 * _h), value, 3 * _h)))
+        if (excess == 0 || _f.ProbeValue(_x) != value || !AreAlike(excess, Excess(v, Change(v, 3 * _h), value, 3 * _h)))
             return null;
         (string claimed, string found) = (NumberFormat.Number(Vectors.Dot(_g, v)), NumberFormat.Number(Vectors.Dot(_g, v) + excess));
         return $"its gradient gives the slope {claimed} where its values give {found}, so one of the two has a mistake";
