@@ -417,7 +417,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         TrainingResult result = (await Ends(new GossipNode(Parse(Pair + "stop: { error: 0.1, time: 100 }"), options)))[0];
         _notices.ShouldContain(line => line.StartsWith("node 1 resumes from its checkpoint"));
         result.Warnings.ShouldContain(line => line.StartsWith("Objectives[1]: its gradient gives the slope"));
-        result.Measurements.ShouldAllBe(row => double.IsNaN(row["error_bound"]));
+        result.Measurements.Select(row => row["error_bound"]).ShouldAllBe(bound => double.IsNaN(bound));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Config.Yaml;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Yaml;
 
 namespace Gossip.EndToEnd.Tests;
@@ -17,7 +18,7 @@ public sealed class A_new_key
     public void Leaves_the_digests_in_the_stored_checkpoints(string study, string ofSetup, string ofEnd)
     {
         Experiment experiment = Experiment.Read(Repository.Data("releases", "c2a6ad55", "files", $"{study}.yaml"));
-        (Convert.ToHexStringLower(StudyDigest.Of(experiment)), StudyDigest.OfEnd(experiment)).ShouldBe((ofSetup, ofEnd));
+        (StudyDigest.Earlier(experiment).First(), EarlierClusterDigests.OfEnd(experiment)).ShouldBe((ofSetup, ofEnd));
     }
 
     /// <summary>The key <c>tolerance</c> plays a new one. Without it, the section is the one word that it was before.</summary>

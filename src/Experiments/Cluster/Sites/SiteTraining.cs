@@ -31,6 +31,7 @@ internal sealed class SiteTraining : ISiteRun
     private double _startLoss = double.NaN;
     private RunCounts _counts;
     private RunCounts _reported;
+    private bool _hasCheckedEnd;
     private double _time;
     private double _seconds;
     private double _measuringSeconds;
@@ -204,11 +205,12 @@ internal sealed class SiteTraining : ISiteRun
         Host.Diverge($"the model {size} at time {NumberFormat.Number(row.Time)} (a smaller method.local.step-size may help)");
     }
 
-    /// <summary>Refuses, at its first measurement, a run that asks for a measure which sites do not have, or that nothing would end.</summary>
+    /// <summary>Refuses, at the first measurement of a start, a run that asks for a measure which sites do not have, or that nothing would end.</summary>
     private void RequireEnd(Row row)
     {
-        if (Experiment.Privacy is not null || !double.IsFinite(row["loss"]) || (row.Time > 0 && !double.IsNaN(_startLoss)))
+        if (Experiment.Privacy is not null || !double.IsFinite(row["loss"]) || _hasCheckedEnd)
             return;
+        _hasCheckedEnd = true;
         if (Experiment.Stop.Goals?.Keys.FirstOrDefault(name => double.IsNaN(row[name])) is { } unknown)
         {
             IEnumerable<string> keys = row.Cells().Keys.Select(Column.Of).Where(column => column.IsGoal).Select(column => column.Key);
