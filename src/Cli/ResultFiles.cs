@@ -9,19 +9,16 @@ namespace Gossip.Cli;
 /// <summary>The files of an output folder, without hidden ones such as locks, and without the checkpoints and earlier results of a run.</summary>
 internal static class ResultFiles
 {
-    /// <summary>The file with the word of the job that has written or confirmed the result.</summary>
-    private const string JobFile = ".gossip-job";
-
     /// <summary>What 0.3.0 has left beside a result whose data had changed.</summary>
     private const string Outdated = ".outdated";
 
     private static string? Job => ProcessSettings.ValueOf("job");
 
-    /// <summary>Takes a folder's result off offer, until the job that now starts has confirmed or replaced it.</summary>
-    public static void Withdraw(string? folder)
+    /// <summary>Takes a folder's result off offer, until the job that now starts has confirmed or replaced it. Replicas count as a job.</summary>
+    public static void Withdraw(string? folder, bool isReplica = false)
     {
-        if (Job is not null && folder is not null && File.Exists(Path.Combine(folder, RunFolder.Summary)))
-            AtomicFile.Write(Path.Combine(folder, JobFile), "");
+        if ((Job is not null || isReplica) && folder is not null && File.Exists(Path.Combine(folder, RunFolder.Summary)))
+            AtomicFile.Write(Path.Combine(folder, RunFolder.Job), "");
     }
 
     /// <summary>Marks a folder's result as that of this process's job.</summary>
@@ -29,14 +26,17 @@ internal static class ResultFiles
     {
         DiskFile.Delete(Path.Combine(folder, Outdated));
         if (Job is { } job)
-            AtomicFile.Write(Path.Combine(folder, JobFile), job);
+            AtomicFile.Write(Path.Combine(folder, RunFolder.Job), job);
+        else
+            DiskFile.Delete(Path.Combine(folder, RunFolder.Job));
     }
 
     /// <summary>Whether nothing says that a folder's result is that of another job.</summary>
     public static bool IsOfThisJob(string folder)
     {
-        string mark = Path.Combine(folder, JobFile);
-        return !File.Exists(Path.Combine(folder, Outdated)) && (Job is null || !File.Exists(mark) || DiskFile.ReadText(mark) == Job);
+        string mark = Path.Combine(folder, RunFolder.Job);
+        string? owner = File.Exists(mark) ? DiskFile.ReadText(mark) : null;
+        return !File.Exists(Path.Combine(folder, Outdated)) && owner != "" && (Job is null || owner is null || owner == Job);
     }
 
     /// <exception cref="RunFailedException">The folder has no model, or that of another job.</exception>

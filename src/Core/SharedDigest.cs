@@ -20,7 +20,13 @@ internal static class SharedDigest
     ];
 
     /// <summary>The digest of members that only ask each other whether their stored result still holds.</summary>
-    public static string OfFinished { get; } = Convert.ToHexStringLower(SHA256.HashData("gossip finished"u8));
+    public static byte[] OfFinished(string settings) => Of(settings, "finished");
+
+    /// <summary>Whether a digest in hexadecimal digits is such a one.</summary>
+    public static bool IsOfFinished(string digest) =>
+        digest.EndsWith(Convert.ToHexStringLower(OfFinished("").AsSpan(PartBytes)), StringComparison.Ordinal);
+
+    public static bool HaveSameSettings(string own, string other) => own.AsSpan().CommonPrefixLength(other) >= 2 * PartBytes;
 
     public static byte[] Of(string settings, string nodes, string preparation = "", string constants = "") =>
         [.. Hash(settings), .. Hash(nodes), .. Hash(preparation), .. Hash(constants)];

@@ -338,8 +338,23 @@ public sealed class A_program_hosts_a_node : IDisposable
         (await Ends(With(0, 0), With(1, 2)))[0].Parameters.ShouldBe([1.5, 3], 1e-3);
         (await Ends(With(0, 1), With(1, 2)))[1].Parameters.ShouldBe([1.6, 3.2], 1e-3);
 
-        experiment = Parse(Pair + "stop: { error: 1e-10 }\ncluster: { wait-to-start: 0 }");
-        (await Ends(With(1, 2)))[0].Warnings[0].ShouldContain("only this member's inputs were compared");
+        experiment = Parse(Pair + "stop: { error: 1e-11 }");
+        (await Ends(With(0, 1), With(1, 1)))[0].Parameters.ShouldBe([1, 2], 1e-3);
+        _notices.ShouldNotContain(line => line.Contains("resumes"));
+        experiment = Parse(Pair + "stop: { error: 1e-14 }");
+        await Ends(With(0, 1), With(1, 1));
+        _notices.Count(line => line.Contains("resumes")).ShouldBe(2);
+
+        // The folder of member 0 comes back from before the last run.
+        Directory.Move(_lab["0"], _lab["backup"]);
+        await Ends(With(0, 1), With(1, 2));
+        Directory.Delete(_lab["0"], recursive: true);
+        Directory.Move(_lab["backup"], _lab["0"]);
+        experiment = Parse(Pair + "stop: { error: 1e-14 }\ncluster: { wait-to-start: 600 }");
+        (await Ends(With(0, 1), With(1, 2)))[0].Parameters.ShouldBe([1.6, 3.2], 1e-3);
+
+        experiment = Parse(Pair + "stop: { error: 1e-14 }\ncluster: { wait-to-start: 0 }");
+        (await Ends(With(1, 2)))[0].Warnings[0].ShouldContain("not all inputs could be compared");
     }
 
     [FullTheory]
@@ -465,6 +480,17 @@ public sealed class A_program_hosts_a_node : IDisposable
         await host.StopAsync(Never);
     }
 
+    [Fact]
+    public async Task Goes_on_when_a_gradient_that_was_no_number_is_mended()
+    {
+        GossipNode With(Bowl f) =>
+            new(Parse(Pair + "stop: { error: 1e-10 }"), Options(0, 1) with { Objectives = [new Bowl(0), f], Folder = _lab["out"] });
+        RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(With(new(1) { NaNFrom = 0.3 })));
+        failure.Message.ShouldStartWith("Objectives[1]: its gradient is not finite");
+
+        (await Ends(With(new(1))))[0].Parameters.ShouldBe([2.0 / 3, 4.0 / 3], 1e-4);
+    }
+
     private static int FreePort()
     {
         using TcpListener listener = new(IPAddress.Loopback, 0);
@@ -516,6 +542,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         public int Dimension { get; init; } = 2;
 
         public double Factor { get; init; } = 1;
+        public double NaNFrom { get; init; } = double.PositiveInfinity;
         public long ThrowsFrom { get; init; } = long.MaxValue;
 
         public double Mu => 1 + node;
@@ -529,7 +556,7 @@ public sealed class A_program_hosts_a_node : IDisposable
             if (draw >= ThrowsFrom)
                 throw new FormatException("a mistake");
             for (int k = 0; k < gradient.Length; k++)
-                gradient[k] = L * (x[k] - (k + 1) * node);
+                gradient[k] = x[0] > NaNFrom ? double.NaN : L * (x[k] - (k + 1) * node);
         }
     }
 

@@ -20,16 +20,16 @@ public sealed class A_run_leaves_its_numbers : IDisposable
     public void The_folder_holds_the_files_of_the_map_and_no_other()
     {
         _shell.Inside("run", "linear.yaml").Code.ShouldBe(0);
-        Files("runs/linear").ShouldBe(["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"]);
+        Files("runs/linear").ShouldBe([".gossip-files", "convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"]);
 
         // with everything recorded, into the same folder
         _shell.Inside("run", "linear.yaml", "--set", "record={events: true, state: true}").Code.ShouldBe(0);
-        Files("runs/linear").ShouldBe(["convergence.svg", "events.csv", "experiment.yaml", "metrics.csv", "model.json", "report.html", "state.csv", "summary.json"]);
+        Files("runs/linear").ShouldBe([".gossip-files", "convergence.svg", "events.csv", "experiment.yaml", "metrics.csv", "model.json", "report.html", "state.csv", "summary.json"]);
 
         // a new run takes away what an earlier one left, and touches nothing else
         _shell.Write("runs/linear/notes.txt", "mine");
         _shell.Inside("run", "linear.yaml").Code.ShouldBe(0);
-        Files("runs/linear").ShouldBe(["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "notes.txt", "report.html", "summary.json"]);
+        Files("runs/linear").ShouldBe([".gossip-files", "convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "notes.txt", "report.html", "summary.json"]);
     }
 
     [Fact]
@@ -106,7 +106,7 @@ public sealed class A_run_leaves_its_numbers : IDisposable
         finished.Error.ShouldStartWith("error: linear diverged: the error is ");
         finished.Error.ShouldContain("the limit is 1e12");
         finished.Error.Trim().Split('\n').Length.ShouldBe(1);
-        Files("runs/linear").ShouldBe(["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"]);
+        Files("runs/linear").ShouldBe([".gossip-files", "convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "report.html", "summary.json"]);
         _shell.Read("runs/linear/metrics.csv").Count(c => c == '\n').ShouldBeGreaterThan(2);
         JsonNode.Parse(_shell.Read("runs/linear/summary.json"))!["stop_reason"]!.GetValue<string>().ShouldBe("diverged");
 

@@ -105,7 +105,9 @@ public sealed class Second_runs : IDisposable
         {
             bool mustRun = change is Nothing or Later || (first != First.Interrupted && !(way == Way.Sites && change == Edited));
             (mustRun && fresh.Failure is null).ShouldBeFalse(refusal.Message);
-            (isUnchanged || fresh.Failure is not null).ShouldBeTrue($"a refusal has changed files: {refusal.Message}");
+            // Only a measurement shows that a goal does not exist, and only the other site that a table does not fit.
+            bool isLate = fresh.Failure is not null && (change.StartsWith("stop.") || way == Way.Sites);
+            (isUnchanged || isLate).ShouldBeTrue($"a refusal has changed files: {refusal.Message}");
             return;
         }
         (second.Failure is null).ShouldBe(fresh.Failure is null, $"{second.Failure} {fresh.Failure}");

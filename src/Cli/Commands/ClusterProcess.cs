@@ -70,7 +70,8 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         using Signals signals = new(ignoreInterrupt: _withParent);
         using ProgressView view = new();
         _view = view;
-        ResultFiles.Withdraw(_out);
+        if (node.Plan.Invitation is not null)
+            ResultFiles.Withdraw(_out);
         ProcessEnd end = _out is null ? Live(signals, progress: null) : Show(progress => Live(signals, progress));
         bool isInterrupted = signals.First is { IsCompletedSuccessfully: true, Result: PosixSignal.SIGINT };
         int code = end.Failure?.Code ?? (isInterrupted ? ExitCode.Interrupted : ExitCode.Done);

@@ -38,6 +38,7 @@ internal static class NodeCommand
         string file = parsed.GetValue(File)!;
         Options.RefuseAsArgument(file, parsed.CommandResult.Command);
         NodeAssignment? layout = NodeOptions.LayoutOf(parsed);
+        ResultFiles.Withdraw(parsed.GetValue(Out), isReplica: layout is not null);
         Experiment experiment = Experiment.Read(file, [.. (parsed.GetValue(Execution.Set) ?? []).Select(Change.OfOption), Invitations.OnCluster("gossip node")]);
         bool isVirtual = experiment.Runtime.IsVirtualCluster;
         if (layout is not null && isVirtual) throw InputException.At(NodeOptions.Replicas.Place(parsed), "a number of processes", "--nodes, as required in virtual time");

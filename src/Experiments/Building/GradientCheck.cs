@@ -20,7 +20,8 @@ internal sealed class GradientCheck
     /// <summary>So many draws must give the same gradient before it counts as exact.</summary>
     private const int Draws = 24;
 
-    private static readonly ConditionalWeakTable<IObjective, string> s_faults = [];
+    /// <summary>The objectives with a warning. Each run wraps the user's code in objectives of its own.</summary>
+    private static readonly ConditionalWeakTable<IObjective, object?> s_failed = [];
 
     private readonly IUserObjective _f;
     private readonly double[] _x;
@@ -44,14 +45,14 @@ internal sealed class GradientCheck
                 break;
             if (FaultOf(f, start, experiment.Problem.Mu ?? f.Mu, experiment.Problem.L ?? f.L) is not { } fault)
                 continue;
-            s_faults.AddOrUpdate(f, fault);
+            s_failed.AddOrUpdate(f, null);
             warnings.Add($"{f.Place}: {fault}; the result may be wrong, and has no error bound");
         }
         return warnings;
     }
 
     /// <summary>Whether an objective has got a warning.</summary>
-    public static bool HasFailed(IObjective f) => s_faults.TryGetValue(f, out _);
+    public static bool HasFailed(IObjective f) => s_failed.TryGetValue(f, out _);
 
     /// <summary>What is wrong with an <see cref="IUserObjective"/>; null where nothing shows.</summary>
     public static string? FaultOf(IObjective f, double[]? start, double μ, double l)

@@ -31,13 +31,14 @@ internal static class ObjectiveProbe
         List<string> words = [$"{f.Dimension}", Text(f.Mu), Text(f.L), Text(Projection(start ?? [], 1)), HashOf(f)];
         for (int k = 0; k < near.Length; k++)
             words.AddRange(AreClose(near[k], again[k], Rounding) ? [Text(near[k]), Text(far[k])] : [Unknown, Unknown]);
-        return string.Join(' ', words);
+        // Without any gradient, the answers say nothing of the code.
+        return string.Join(' ', double.IsFinite(near[1]) ? words : [.. words, Unknown]);
     }
 
     /// <summary>Whether all answers of a fingerprint repeat, so that an equal fingerprint shows the same objective.</summary>
     public static bool IsComplete(string fingerprint) => !fingerprint.Contains(Unknown, StringComparison.Ordinal);
 
-    /// <summary>Whether two fingerprints agree within a relative tolerance, in all answers that repeat.</summary>
+    /// <summary>Whether two fingerprints agree within a relative tolerance, in all answers that repeat. Code that has failed at a point may have been mended.</summary>
     public static bool Agree(string one, string other, double tolerance) =>
         one.Split(' ').Zip(other.Split(' '), (a, b) => WordsAgree(a, b, tolerance)).All(agrees => agrees);
 
@@ -74,7 +75,7 @@ internal static class ObjectiveProbe
     private static string HashOf(IObjective f) => $"#{(f is IUserObjective and IContentHashed said ? said.ContentHash : "")}";
 
     private static bool WordsAgree(string a, string b, double tolerance) =>
-        a == b || a == Unknown || b == Unknown || (Number(a) is { } x && Number(b) is { } y && AreClose(x, y, tolerance));
+        a == b || a is Unknown or "NaN" || b is Unknown or "NaN" || (Number(a) is { } x && Number(b) is { } y && AreClose(x, y, tolerance));
 
     private static bool AreClose(double a, double b, double tolerance) =>
         a.Equals(b) || Math.Abs(a - b) <= tolerance * Math.Min(Math.Abs(a), Math.Abs(b));

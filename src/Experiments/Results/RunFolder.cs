@@ -54,6 +54,9 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     /// <summary>The state of a module of <c>from_torch</c>, as PyTorch saves it.</summary>
     internal const string TorchState = "model.pt";
 
+    /// <summary>The word of the job that has written or confirmed the result; empty while another job has begun.</summary>
+    internal const string Job = ".gossip-job";
+
     /// <summary>The price and the output of each node.</summary>
     public const string Dispatch = "dispatch.csv";
 
@@ -133,7 +136,8 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     {
         // what a user's program has saved under names of its own is the user's to delete
         DiskFile.DeleteAll([.. Files().Intersect(Named()).Select(file => this[file]), .. WorthPaths()]);
-        Written.KeepOnly([]);
+        DiskFile.Delete(this[Job]);
+        Written.KeepOnly([.. Files()]);
     }
 
     /// <summary>Removes the files of <c>gossip worth</c>, since they would describe another model.</summary>
@@ -197,7 +201,7 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     {
         if (program is Objectives.Programs.ProgramObjective { IsOfTorch: true }) Claim(TorchState);
         Claim(Parameters);
-        string[] before = [.. Visible().Except([TorchState, Parameters]), .. RunFiles.IsOwn(this, TorchState) ? [] : Visible().Intersect([TorchState])];
+        string[] before = [.. Visible().Except([TorchState, Parameters, .. Written.Names.Except(Named())]), .. RunFiles.IsOwn(this, TorchState) ? [] : Visible().Intersect([TorchState])];
         program.Save(x, Path);
         if (Written.Exists) Written.Seal(Visible().Except(before));
 

@@ -18,14 +18,13 @@ internal static partial class UnfinishedRun
     public static bool IsIn(RunFolder folder) =>
         File.Exists(folder[RunFolder.Checkpoint])
         || File.Exists(folder[RunFolder.PreviousCheckpoint])
-        || (NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]) && !(RunFiles.HasStudy(folder) && File.Exists(folder[RunFolder.Summary])));
+        || (NodeCheckpoints.AreIn(folder[RunFolder.Checkpoints]) && !HasFinishedStudy(folder));
 
     /// <summary>Moves the run into a new subfolder, and returns that subfolder's name.</summary>
     public static string SetAside(RunFolder folder) => SetAside(folder, Name, withNodes: true, []);
 
     /// <summary>Moves the files of any run into a new subfolder, and copies those that are staying. Returns that subfolder's name.</summary>
-    public static string SetResultAside(RunFolder folder, bool withNodes, string[] staying) =>
-        SetAside(folder, Earlier, withNodes, staying);
+    public static string SetResultAside(RunFolder folder, string[] staying) => SetAside(folder, Earlier, withNodes: false, staying);
 
     /// <summary>Makes a subfolder such as <c>earlier-2</c>, and returns its path.</summary>
     public static string NewFolderIn(string folder, string stem) =>
@@ -60,6 +59,12 @@ internal static partial class UnfinishedRun
     /// <summary>The folder of the last run that was set aside and can still be resumed; null for none.</summary>
     public static string? LastSetAside(RunFolder folder) =>
         Names(Name).Select(name => folder[name]).TakeWhile(Path.Exists).LastOrDefault(path => IsIn(new(path)));
+
+    /// <summary>A finished study keeps its nodes' checkpoints for a later stop, and its counts of spent privacy.</summary>
+    private static bool HasFinishedStudy(RunFolder folder) =>
+        RunFiles.HasStudy(folder)
+        && File.Exists(folder[RunFolder.Summary])
+        && !File.Exists(Path.Combine(folder[RunFolder.Checkpoints], NodeCheckpoints.Launcher + NodeCheckpoints.Identity));
 
     private static IEnumerable<string> Names(string stem) =>
         Enumerable.Range(1, int.MaxValue).Select(number => number == 1 ? stem : $"{stem}-{number}");

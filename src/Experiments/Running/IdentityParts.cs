@@ -44,7 +44,8 @@ internal static class IdentityParts
         yield return new(PartKind.Built, "the preparation of the data", Preparation(setup.Features));
         if (CodeOf(setup.Experiment) is not { } key)
             yield break;
-        if (problem is null)
+        // A probe of a program's own optimizer could change that optimizer's state.
+        if (problem is null || setup.Experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer })
             yield return new(PartKind.Code, key, ObjectiveProbe.Unknown);
         foreach ((int k, IObjective f) in (problem?.Objectives ?? []).Index())
             yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(f, problem!.Start?[k]), $"node {own?[k] ?? k}");

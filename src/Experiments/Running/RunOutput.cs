@@ -133,7 +133,7 @@ internal static class RunOutput
         }
         else if ((keepsResult || RunFiles.HasStudy(folder) || RunFiles.IsEdited(folder)) && folder.Files().Any())
         {
-            string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder, withNodes: !keepsNodes, staying ?? []));
+            string kept = Path.Combine(options.Folder, UnfinishedRun.SetResultAside(folder, staying ?? []));
             options.Notice?.Invoke($"the files of an earlier run were here, and are kept in {kept}");
         }
         if (staying is null or [])

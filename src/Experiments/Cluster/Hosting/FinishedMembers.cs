@@ -1,4 +1,6 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Live;
@@ -17,30 +19,32 @@ internal static class FinishedMembers
     /// <summary>How long the last total is given to reach the other members.</summary>
     private static readonly TimeSpan s_linger = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>True if all members keep the result, false if one trains anew, and null if some have not answered.</summary>
+    /// <summary>True if all members have the same result, false if one has another or trains anew, and null if some have not answered.</summary>
     /// <param name="options">The member, with its nodes.</param>
-    /// <param name="nodes">The number of all nodes.</param>
+    /// <param name="site">The member as a site, with its stored result.</param>
     /// <param name="listening">Hears where the member listens.</param>
     /// <param name="patience">Ends the waiting.</param>
-    public static async Task<bool?> Confirm(HostOptions options, int nodes, Action<ClusterHost> listening, Task patience)
+    public static async Task<bool?> Confirm(HostOptions options, Site site, Action<ClusterHost> listening, Task patience)
     {
+        int nodes = site.Work!.Setup.Nodes;
+        byte[] digest = SharedDigest.OfFinished(IdentityParts.Text(site.Experiment, KeyScope.Shared));
         HostOptions own = options.For(nodes, options.Nodes.Count, 0) with { Site = new() };
-        await using LobbyHost host = await LobbyHost.Start(own, nodes, Convert.FromHexString(SharedDigest.OfFinished));
+        await using LobbyHost host = await LobbyHost.Start(own, nodes, digest);
         listening(host);
         using SumLane lane = new(host, attempt: 0);
-        Task all = lane.Run(() => WaitForAll(lane.Sums, nodes));
+        Task<bool> all = lane.Run(() => CompareWithAll(lane.Sums, nodes, site.HashOfResult));
         await Task.WhenAny(all, host.Ended, patience);
         bool? isConfirmed =
-            all.IsCompletedSuccessfully ? true
+            all.IsCompletedSuccessfully ? await all
             : host.Ended is { IsCompletedSuccessfully: true, Result.Code: 0 } ? false
             : null;
-        if (isConfirmed == true)
+        if (all.IsCompleted)
             await Task.Delay(s_linger);
-        await host.Stop(withAll: isConfirmed == true);
+        await host.Stop(withAll: all.IsCompleted);
         return isConfirmed;
     }
 
-    private static async Task WaitForAll(MemberSums sums, int nodes)
+    private static async Task<bool> CompareWithAll(MemberSums sums, int nodes, string result)
     {
         while (true)
         {
@@ -48,8 +52,9 @@ internal static class FinishedMembers
             bool isComplete = round.Members.SelectMany(member => member.Nodes).Distinct().Count() >= nodes;
             try
             {
-                await (isComplete ? round.Sum(new()) : Task.Delay(Timeout.Infinite, round.Over));
-                return;
+                if (isComplete)
+                    return (await round.Union(result)).All(other => other == result);
+                await Task.Delay(Timeout.Infinite, round.Over);
             }
             catch (OperationCanceledException) when (round.Over.IsCancellationRequested) { }
         }

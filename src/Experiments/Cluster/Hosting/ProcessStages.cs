@@ -59,6 +59,7 @@ internal sealed class ProcessStages(
     private readonly FileHashes _hashes = new();
     private bool _isAnnounced;
     private bool _isIntroduced;
+    private Verdict? _verdict;
 
     /// <summary>Whether the process takes sums with the others. Else <c>gossip cluster</c> measures it from outside.</summary>
     private bool IsSite => _experiment.Profile.EndsByItself || !(_asked.WithParent || plan.IsVirtual);
@@ -145,8 +146,9 @@ internal sealed class ProcessStages(
                 observer.Tell("left");
             return (new(FailureIn(exit), site?.Work), null);
         }
-        catch (StartAgainException)
+        catch (StartAgainException again)
         {
+            _verdict = again.Verdict;
             return (new(), options);
         }
         finally
@@ -168,6 +170,7 @@ internal sealed class ProcessStages(
             WithParent = _asked.WithParent,
             Checkpoints = files.Checkpoints,
             Hashes = _hashes,
+            Verdict = Interlocked.Exchange(ref _verdict, null),
             Ledger = files.Ledger,
             Invitation = plan.Invitation,
             Data = plan.Data,
@@ -186,7 +189,7 @@ internal sealed class ProcessStages(
     /// <summary>Builds the nodes on the calling thread. Where its own data do not suffice, the site first joins the others in the lobby.</summary>
     private NodeSetup Build(NodeAssignment? layout, Site? site, Action<string> progress, CancellationToken building)
     {
-        site?.CompareInputs();
+        site?.History?.CompareInputs(site.Others);
         NodeSetup.Refuse(_experiment, files.Ledger);
         bool isInvited = site?.Others is { IsInvited: true };
         MemoryNeeds needs = new(_experiment, layout, isInvited);
@@ -248,7 +251,7 @@ internal sealed class ProcessStages(
     }
 
     /// <summary>Makes sure, as far as the other members answer, that a stored result still holds. Returns what to say of it.</summary>
-    /// <exception cref="StartAgainException">Another member trains anew.</exception>
+    /// <exception cref="StartAgainException">The run trains anew, or goes on to a later stop.</exception>
     private async Task<string> ConfirmResult(Site site, HostOptions options, Action<int> keepPort)
     {
         const string Stored = "this is a stored result: the run has finished before";
@@ -256,20 +259,22 @@ internal sealed class ProcessStages(
         if (plan.Invitation is not null)
             return $"{Stored}; a new invitation, or another --out at all sites, starts a new one";
         bool? isSame = history.SeesAll(nodes) ? true : null;
-        if (isSame is null && site.IsSettled && history.MayTrainAnew)
+        if (history.MustAskOthers(nodes))
         {
             observer.Progress("asking the other members whether their inputs are the same");
-            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll ? 3600 : FinishedMembers.UsualPatience);
+            double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll || history.Reopens ? 3600 : FinishedMembers.UsualPatience);
             Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), stop));
-            isSame = await FinishedMembers.Confirm(options, nodes, Listen, patience);
+            isSame = await FinishedMembers.Confirm(options, site, Listen, patience);
             if (isSame == false)
-                history.Abandon("another member trains anew");
+                history.Abandon("the inputs of another member have changed");
             if (isSame is null && _asked.NeedsAll && !_stopped.IsCompleted)
                 throw new RunFailedException("not all processes have come to confirm the stored result; start all of them again");
+            if (!_stopped.IsCompleted)
+                history.ReopenIfDecided();
         }
         return isSame == true
             ? $"{Stored}, with the same settings, data and code"
-            : $"{Stored}, and only this member's inputs were compared; if those of another have changed, start all members together";
+            : $"{Stored}, but not all inputs could be compared; if those of another member have changed, start all members together";
 
         void Listen(ClusterHost host)
         {

@@ -36,10 +36,12 @@ internal static class ClusterRunner
         if (File.Exists(checkpoints)) throw InputException.At(checkpoints, "a file", "a folder for checkpoints");
         if (options.Resume) RequireCheckpoints(folder, checkpoints);
         else if (kept is null || new Ledger(checkpoints).IsNew) ExactStatistics.Refuse(experiment);
-        (StudyCheckpoints stored, RunIdentity identity) = (new(checkpoints, "cluster"), setup.Identity);
-        if (options.Resume || kept is not null) new SecondStart(stored, launch.Told).MakeRoom(identity, isBuilt: true);
+        (StudyCheckpoints stored, RunIdentity identity) = (new(checkpoints, NodeCheckpoints.Launcher), setup.Identity);
+        Verdict verdict = options.Resume || kept is not null ? new SecondStart(stored).Decide(identity, isBuilt: true) : new();
+        if (verdict.WhyAnew is not null) ExactStatistics.Refuse(experiment);
         IReadOnlyList<Measures.Row> earlier = options.Resume ? RecordedRows.Read(folder, setup.Columns) : [];
         RunOutput.Prepare(setup, folder, options, isNew: !options.Resume, keepsNodes: kept is not null && checkpoints == folder[RunFolder.Checkpoints]);
+        verdict.CarryOut(stored, launch.Told);
         foreach (string note in RealTimeNotes.Of(experiment)) options.Notice?.Invoke(note);
         if (options.Resume && experiment.Record.Events) options.Notice?.Invoke($"{RunFolder.Events} has only the events after the interruption");
         if (kept is null && !options.Resume) NodeCheckpoints.Remove(checkpoints);

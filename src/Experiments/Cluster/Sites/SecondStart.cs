@@ -9,8 +9,7 @@ namespace Gossip.Experiments.Cluster.Sites;
 /// continues. A run of another identity is moved aside if it has ended, and refused if it has not.
 /// </summary>
 /// <param name="checkpoints">The folder.</param>
-/// <param name="notice">Hears why a run begins anew.</param>
-internal sealed class SecondStart(StudyCheckpoints checkpoints, Action<string> notice)
+internal sealed class SecondStart(StudyCheckpoints checkpoints)
 {
     public const string Cure = $"undo the change to continue; {StudyCheckpoints.Anew}";
 
@@ -25,44 +24,44 @@ internal sealed class SecondStart(StudyCheckpoints checkpoints, Action<string> n
     /// <summary>Whether the run has spent privacy, which a new run in its place would spend again.</summary>
     public bool IsPrivate => Found.Members.Any(member => member.Identity.IsPrivate) || NodeCheckpoints.HaveSpending(checkpoints.Folder);
 
-    /// <summary>Compares a start with the stored run. Returns whether that run has been moved aside or reopened, so that the start repeats.</summary>
+    /// <summary>Compares a start with the stored run. It changes nothing.</summary>
     /// <param name="now">The start's identity.</param>
     /// <param name="isBuilt">Whether it has the parts of the built nodes too. Before that, only a difference decides.</param>
-    /// <exception cref="InputException">The start is refused, and nothing has changed.</exception>
-    public bool MakeRoom(RunIdentity now, bool isBuilt)
+    /// <exception cref="InputException">The start is refused.</exception>
+    public Verdict Decide(RunIdentity now, bool isBuilt)
     {
         Difference? difference = Related(now).Select(now.DifferenceFrom).FirstOrDefault(found => found is not null);
-        bool hasDiverged = Found.Members.Any(member => member.Phase == RunPhase.Diverged);
-        if (checkpoints.IsInvited && Found.Own is { } own && !LacksData(now, difference))
-            RequireSameData(now, own.Identity, hasDiverged);
-        if (difference is not null && Found.HasEnded && !(checkpoints.IsInvited && LacksData(now, difference)))
-            return SetAside($"{difference.Part.Name} has changed");
         // Of data that cannot be found at all, the builder says more.
+        if (!isBuilt && LacksData(now, difference))
+            return new();
+        bool hasDiverged = Found.Members.Any(member => member.Phase == RunPhase.Diverged);
+        if (checkpoints.IsInvited && Found.Own is { } own)
+            RequireSameData(now, own.Identity, hasDiverged);
         if (difference is not null)
-            return LacksData(now, difference) && !isBuilt ? false : throw difference.Refusal(checkpoints.Folder, Cure);
+            return Found.HasEnded ? Anew($"{difference.Part.Name} has changed") : throw difference.Refusal(checkpoints.Folder, Cure);
         if (hasDiverged)
-            return SetAside("it has diverged");
-        return isBuilt && Found.HasEnded && MakeRoomAfterResult(now);
+            return Anew("it has diverged");
+        return isBuilt && Found.HasEnded ? DecideAfterResult(now) : new();
     }
 
-    /// <summary>Moves the run aside, for a reason; returns true.</summary>
-    /// <exception cref="InputException">The run is private.</exception>
-    public bool SetAside(string reason)
+    /// <summary>The verdict that a new run takes the place of the stored one, for a reason.</summary>
+    /// <exception cref="InputException">The stored run is private, or has not ended.</exception>
+    public Verdict Anew(string reason)
     {
+        if (!Found.HasEnded)
+            throw InputException.At(checkpoints.Folder, $"an unfinished run, and {reason}", $"the same run; {Cure}");
         if (IsPrivate)
             throw InputException.At(
                 checkpoints.Folder,
                 $"a run that has spent its privacy, and {reason}",
                 $"the same run; {StudyCheckpoints.Anew}, but its epsilon adds to the spent one"
             );
-        checkpoints.SetAside();
-        notice($"note: this run trains anew, and the earlier one is moved aside: {reason}");
-        return true;
+        return new(WhyAnew: reason);
     }
 
     /// <summary>Whether this process has seen the inputs of all nodes of the stored run.</summary>
     public bool SeesAll(RunIdentity now, int nodes) =>
-        Related(now).Where(now.Sees).Append(now).SelectMany(seen => seen.Nodes ?? []).Distinct().Count() >= nodes;
+        now.Unknown is null && Related(now).Where(now.Sees).Append(now).SelectMany(seen => seen.Nodes ?? []).Distinct().Count() >= nodes;
 
     private static bool LacksData(RunIdentity now, Difference? difference) =>
         difference is { Now: null, Then: { Kind: PartKind.Contents } then } && now.Parts.All(part => part.Key != then.Key);
@@ -85,26 +84,20 @@ internal sealed class SecondStart(StudyCheckpoints checkpoints, Action<string> n
         );
 
     /// <summary>The same run has finished. It goes on to a later stop, and keeps its result only where nothing at all has changed.</summary>
-    private bool MakeRoomAfterResult(RunIdentity now)
+    private Verdict DecideAfterResult(RunIdentity now)
     {
         if (!WantsResult)
-            return Reopen();
+            return new(Reopens: true);
         if (Found.Own is not { Identity: var stored } || !now.HasNodesOf(stored))
-            return SetAside("it had other members");
-        // An invitation and a budget of privacy allow only one training, so a mere doubt does not start another.
-        bool heedsDoubts = !checkpoints.IsInvited && !IsPrivate && Found.Study is { State.IsOver: true };
+            return Anew("it had other members");
+        // A mere doubt does not hold back the members of an invitation, or those that wait for this one's farewell.
+        bool heedsDoubts = !checkpoints.IsInvited && Found.Study is { State.IsOver: true };
         Difference[] changes = [.. now.ChangesFrom(stored).Where(change => heedsDoubts || change.Part.Kind == PartKind.End)];
         if (changes.Length > 0 && changes.All(change => change.IsLaterStop) && NodeCheckpoints.AreIn(checkpoints.Folder))
-            return Reopen();
+            return new(Reopens: true);
         if (changes is [var first, ..])
-            return SetAside($"{first.Part.Name} has changed");
-        return heedsDoubts && now.Unknown is { } unknown && SetAside($"nothing shows that {unknown.Name} is the same");
-    }
-
-    private bool Reopen()
-    {
-        checkpoints.Reopen();
-        return true;
+            return Anew($"{first.Part.Name} has changed");
+        return heedsDoubts && !IsPrivate && now.Unknown is { } unknown ? Anew($"nothing shows that {unknown.Name} is the same") : new();
     }
 
     /// <summary>The stored identities that have nodes of this process, or its command.</summary>
@@ -116,4 +109,20 @@ internal sealed class SecondStart(StudyCheckpoints checkpoints, Action<string> n
 
     private bool Overlap(IReadOnlyList<int>? own, IReadOnlyList<int>? other) =>
         own is null ? Found.Own is null : other?.Intersect(own).Any() != false;
+}
+
+/// <summary>What becomes of a stored run. Without either property, it stays as it is.</summary>
+/// <param name="WhyAnew">Why it is moved aside for a new run.</param>
+/// <param name="Reopens">Whether it goes on beyond its result.</param>
+internal sealed record Verdict(string? WhyAnew = null, bool Reopens = false)
+{
+    public void CarryOut(StudyCheckpoints checkpoints, Action<string> notice)
+    {
+        if (Reopens)
+            checkpoints.Reopen();
+        if (WhyAnew is null)
+            return;
+        checkpoints.SetAside();
+        notice($"note: this run trains anew, and the earlier one is moved aside: {WhyAnew}");
+    }
 }

@@ -89,8 +89,9 @@ internal sealed class Site : ISite, IDisposable
     /// <summary>Whether an earlier start of the same command has finished the run.</summary>
     public bool WasOver => _earlier is { IsOver: true };
 
-    /// <summary>Whether the study is over, and no member is known to lack its result.</summary>
-    public bool IsSettled => _earlier is { IsOver: true, Latecomers: [] };
+    /// <summary>A hash of the stored result, and of the stop that this start asks for.</summary>
+    public string HashOfResult =>
+        StudyDigest.OfEnd(Experiment, [Convert.ToHexString(System.Security.Cryptography.SHA256.HashData(Decided(Decision.Result)!.Value))]);
 
     /// <summary>Whether an earlier start has told the other sites of the rows.</summary>
     public bool HasToldRows => Decided(Objectives.Shares.SiteRows.Topic) is not null;
@@ -108,24 +109,15 @@ internal sealed class Site : ISite, IDisposable
 
     public string? SettingsHash => _work?.SettingsHash;
 
-    /// <summary>Compares the inputs with those of the stored run. Then no result of another run stays in the output folder.</summary>
-    public void CompareInputs()
-    {
-        History?.CompareInputs(Others);
-        // A site keeps its result until the next study trains, and so does a run that starts from that result.
-        bool mayWait = Request.Invitation is not null || Folder?.Replaces(Experiment.Locate(Experiment.Start.From)) == true;
-        if (!Continues && !mayWait)
-            SetResultAside();
-    }
-
     /// <summary>Compares the built nodes with those of the stored run. Then it takes the seat that a stored set-up has not needed so far.</summary>
     public void CompareNodes(NodeSetup setup)
     {
         History?.CompareNodes(SetupOf(setup), setup.Model?.Problem, setup.OwnNodes);
         RequireAgreedConstants(setup.Model?.Problem);
-        if (Continues && Decided(Decision.Result) is null)
-            SetResultAside();
-        if (_isSetUpTogether && !WasOver)
+        if (WasOver)
+            return;
+        MakeRoom();
+        if (_isSetUpTogether)
             Join();
     }
 
@@ -260,6 +252,7 @@ internal sealed class Site : ISite, IDisposable
         if (_seat is { } seat)
             return seat;
         Request.Stop.ThrowIfCancellationRequested();
+        MakeRoom();
         int nodes = SiteCount.Of(Experiment)!.Value;
         State.Pause = SiteWords.Starting;
         return Attend(Request.Enter(this, Request.Given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);
@@ -293,9 +286,14 @@ internal sealed class Site : ISite, IDisposable
         };
     }
 
-    /// <summary>A run that goes on to a later stop keeps its measurements.</summary>
-    private void SetResultAside()
+    /// <summary>Moves the checkpoints and the result of another run aside. A run that goes on to a later stop keeps its measurements.</summary>
+    private void MakeRoom()
     {
+        History?.MakeRoom();
+        // A site keeps its result until the next study trains, and so does a run that starts from that result.
+        bool mayWait = Request.Invitation is not null || Folder?.Replaces(Experiment.Locate(Experiment.Start.From)) == true;
+        if (Continues ? Decided(Decision.Result) is not null : mayWait)
+            return;
         if (Folder is null || Request.WithParent || !RunFiles.HasStudy(Folder) || !Folder.Files().Contains(RunFolder.Summary))
             return;
         RunOptions options = new() { Folder = Request.Out!, Notice = note => Request.Notice($"note: {note}") };

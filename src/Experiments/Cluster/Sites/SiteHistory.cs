@@ -18,23 +18,29 @@ internal sealed class SiteHistory
     private readonly SiteRequest _request;
     private readonly StudyCheckpoints _checkpoints;
     private readonly SecondStart _start;
+    private readonly bool _beginsAnew;
     private RunIdentity? _identity;
+    private Verdict? _pending;
 
     public SiteHistory(Experiment experiment, SiteRequest request)
     {
         (_experiment, _request, _checkpoints) = (experiment, request, request.Checkpoints!);
-        _start = new(_checkpoints, request.Notice) { IsReplica = request.Layout is not null, WantsResult = request.Ends };
+        _start = new(_checkpoints) { IsReplica = request.Layout is not null, WantsResult = request.Ends };
         bool hasTrained =
             Found.Members.Count > 0 || NodeCheckpoints.AreIn(_checkpoints.Folder) || EarlierStudy.HashFiles(_checkpoints).Any();
         // A member that was refused during its set-up has nothing to lose, and its data may have been mended since.
-        Study = hasTrained || Found.HasEnded || _checkpoints.IsInvited || !HasIdentity ? Found.Study : null;
+        bool keepsStudy = hasTrained || Found.HasEnded || _checkpoints.IsInvited || !HasIdentity;
+        _pending = Found.HasEnded ? request.Verdict : null;
+        _beginsAnew = _pending is not null;
+        request.Ledger?.ReplacesRun = _beginsAnew;
+        Study = keepsStudy && !_beginsAnew ? Found.Study : null;
     }
 
     /// <summary>The stored state of the study; null for none.</summary>
     public StudyStateFile? Study { get; }
 
-    /// <summary>Whether the run may be replaced by a new one in the same folder, when another member's inputs have changed.</summary>
-    public bool MayTrainAnew => HasIdentity && !_checkpoints.IsInvited && !_start.IsPrivate;
+    /// <summary>Whether the finished run is to go on to a later stop.</summary>
+    public bool Reopens => _pending is { Reopens: true };
 
     private StoredRun Found => _start.Found;
 
@@ -43,15 +49,21 @@ internal sealed class SiteHistory
 
     /// <summary>Compares the settings, the files and the arrays.</summary>
     /// <exception cref="InputException">The start is refused.</exception>
-    /// <exception cref="StartAgainException">The stored run has made room.</exception>
+    /// <exception cref="StartAgainException">A new run takes the place of the stored one.</exception>
     public void CompareInputs(ISites? sites)
     {
         if (!HasIdentity)
             return;
-        IEnumerable<IdentityPart> inputs = IdentityParts.OfInputs(_experiment, _request.Hashes, Found.HasEnded ? null : OwnFiles(sites));
+        IEnumerable<IdentityPart> inputs = IdentityParts.OfInputs(
+            _experiment,
+            _request.Hashes,
+            Found.HasEnded && !_beginsAnew ? null : OwnFiles(sites)
+        );
         if (_experiment.Problem.Program is not null && _request.Hashes.Of(_request.Data ?? "") is { } table)
             inputs = inputs.Append(IdentityParts.Contents("--data", table));
         _identity = new([.. inputs], _checkpoints.IsInvited ? null : sites?.Own);
+        if (_beginsAnew)
+            return;
         if (Found.Members.Count > 0)
             Decide(isBuilt: false);
         else if (new EarlierStudy(_experiment, _request, sites).Difference(Study) is { } reason)
@@ -64,8 +76,26 @@ internal sealed class SiteHistory
         if (_identity is null)
             return;
         _identity = new([.. _identity.Parts, .. IdentityParts.OfBuilt(setup, problem, own)], own);
-        if (Found.Members.Count > 0)
+        if (Found.Members.Count > 0 && !_beginsAnew)
             Decide(isBuilt: true);
+        if (!MustAskOthers(setup.Nodes))
+            ReopenIfDecided();
+    }
+
+    /// <summary>Whether only the other members can tell that a stored result still holds, and all could train anew if it does not.</summary>
+    public bool MustAskOthers(int nodes) =>
+        Study is { State: { IsOver: true, Latecomers: [] } } && !_checkpoints.IsInvited && !_start.IsPrivate && !SeesAll(nodes);
+
+    /// <summary>Carries out the verdict on the stored run. A mistake that the builder finds before this has changed nothing.</summary>
+    public void MakeRoom() => Interlocked.Exchange(ref _pending, null)?.CarryOut(_checkpoints, _request.Notice);
+
+    /// <exception cref="StartAgainException">The finished run goes on.</exception>
+    public void ReopenIfDecided()
+    {
+        if (!Reopens)
+            return;
+        MakeRoom();
+        throw new StartAgainException(null);
     }
 
     /// <summary>The builder has a question that the stored set-up does not answer. A run that has trained had asked all of its own.</summary>
@@ -81,14 +111,8 @@ internal sealed class SiteHistory
     /// <summary>Whether this process alone can tell that the inputs of all nodes are the same.</summary>
     public bool SeesAll(int nodes) => _identity is null || _start.SeesAll(_identity, nodes);
 
-    /// <summary>Moves a run aside that has ended, and refuses to replace one that has not.</summary>
-    public void Abandon(string reason)
-    {
-        if (!Found.HasEnded)
-            throw InputException.At(_checkpoints.Folder, $"an unfinished run, and {reason}", $"the same run; {SecondStart.Cure}");
-        _start.SetAside(reason);
-        throw new StartAgainException();
-    }
+    /// <summary>Gives up a run that has ended, and refuses to give up one that has not.</summary>
+    public void Abandon(string reason) => throw new StartAgainException(_start.Anew(reason));
 
     /// <summary>Binds the checkpoints to this start's identity. A stored result keeps the identity that it was trained with.</summary>
     public void Store(RunPhase phase)
@@ -105,8 +129,9 @@ internal sealed class SiteHistory
 
     private void Decide(bool isBuilt)
     {
-        if (_start.MakeRoom(_identity!, isBuilt))
-            throw new StartAgainException();
+        _pending = _start.Decide(_identity!, isBuilt);
+        if (_pending.WhyAnew is not null)
+            throw new StartAgainException(_pending);
     }
 
     /// <summary>The files of the own nodes, where the process reads no others; else null.</summary>
@@ -124,5 +149,9 @@ internal sealed class SiteHistory
     }
 }
 
-/// <summary>The stored run has been moved aside or reopened, so the process reads its folder once more.</summary>
-internal sealed class StartAgainException : Exception;
+/// <summary>The stored run is given up or reopened, so the process builds its nodes once more.</summary>
+internal sealed class StartAgainException(Verdict? verdict) : Exception
+{
+    /// <summary>The verdict that is still to be carried out; null for none.</summary>
+    public Verdict? Verdict => verdict;
+}

@@ -45,6 +45,9 @@ internal sealed record SiteRequest(string Name, Action<string> Notice, Action<st
     /// <summary>The site's checkpoints; null keeps none.</summary>
     public StudyCheckpoints? Checkpoints { get; init; }
 
+    /// <summary>The verdict that a new run replaces the stored one, where the process has come to it; else null.</summary>
+    public Verdict? Verdict { get; init; }
+
     /// <summary>The hashes of the process's files.</summary>
     public Core.FileHashes Hashes { get; init; } = new();
 

@@ -142,11 +142,29 @@ internal sealed class StudyCheckpoints
         return from is null ? null : new(file, Phase: (RunPhase)from.ReadByte(), Identity: RunIdentity.Read(from));
     }
 
+    private static bool HasResult(string study)
+    {
+        try
+        {
+            return StudyStateFile.Read(study) is { HasResult: true };
+        }
+        catch (Exception error) when (error is IOException or InputException)
+        {
+            // Its member is replacing the file, and so has not ended.
+            return false;
+        }
+    }
+
     private StoredRun ReadInTurn()
     {
         StoredMember[] members = [.. FilesOfMembers(NodeCheckpoints.Identity).Select(ReadMember).OfType<StoredMember>()];
         StoredMember? own = members.FirstOrDefault(member => member.File == OwnFile(NodeCheckpoints.Identity));
-        return new(members, own, StudyStateFile.Read(StudyFile));
+        StudyStateFile? study = StudyStateFile.Read(StudyFile);
+        bool hasEnded =
+            members.Length > 0
+                ? study is { HasResult: true } || members.Any(member => member.Phase != RunPhase.Training)
+                : FilesOfMembers(StudyStateFile.Ending).Any(HasResult);
+        return new(members, own, study, hasEnded);
     }
 
     /// <summary>No member has a name with a control character, so this lock is nobody's own.</summary>
@@ -170,10 +188,8 @@ internal sealed class StudyCheckpoints
 /// <param name="Members">The members that have trained there; none in folders of earlier releases.</param>
 /// <param name="Own">This member among them.</param>
 /// <param name="Study">This member's state of the study.</param>
-internal sealed record StoredRun(IReadOnlyList<StoredMember> Members, StoredMember? Own, StudyStateFile? Study)
-{
-    public bool HasEnded => Study is { HasResult: true } || Members.Any(member => member.Phase != RunPhase.Training);
-}
+/// <param name="HasEnded">Whether a member has the run's result.</param>
+internal sealed record StoredRun(IReadOnlyList<StoredMember> Members, StoredMember? Own, StudyStateFile? Study, bool HasEnded);
 
 internal sealed record StoredMember(string File, RunIdentity Identity, RunPhase Phase);
 

@@ -24,8 +24,11 @@ public sealed class Ledger(string folder)
     /// <summary>What these releases cost; null without privacy.</summary>
     internal PrivacyAccount? Account { get; set; }
 
-    /// <summary>Whether no run has left anything in the folder.</summary>
-    internal bool IsNew => !Directory.Exists(folder) || !Directory.EnumerateFiles(folder, "*-*.checkpoint*").Any();
+    /// <summary>Whether the checkpoints in the folder are those of a finished run without privacy, whose place this one takes.</summary>
+    internal bool ReplacesRun { get; set; }
+
+    /// <summary>Whether no run has left anything in the folder, or that run is about to be moved aside.</summary>
+    internal bool IsNew => ReplacesRun || !Directory.Exists(folder) || !Directory.EnumerateFiles(folder, "*-*.checkpoint*").Any();
 
     /// <summary>
     /// Shares the counts with the members of a cluster, and returns the table that the process's host needs; null where no rows are protected.

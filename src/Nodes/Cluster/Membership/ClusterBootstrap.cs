@@ -143,8 +143,9 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Digest != _host.Digest)
         {
             // A member that trains waits for a finished one, which gives its result up as soon as it hears of that training.
-            if (_host.Digest == SharedDigest.OfFinished) _host.Fail(0, "another member trains anew");
-            else if (!greeting.IsQuestion && greeting.Digest != SharedDigest.OfFinished) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.Difference(greeting.Digest)}");
+            bool isFinished = SharedDigest.IsOfFinished(_host.Digest), isOfThisRun = SharedDigest.HaveSameSettings(_host.Digest, greeting.Digest);
+            if (isFinished && isOfThisRun) _host.Fail(0, "another member trains anew");
+            else if (!greeting.IsQuestion && !(isOfThisRun && SharedDigest.IsOfFinished(greeting.Digest))) _host.Fail(2, $"{_host.Name}: the process at {greeting.Self} {_host.Difference(greeting.Digest)}");
             return;
         }
         _host.Remember(Akka.Actor.Address.Parse(greeting.Self));
