@@ -336,6 +336,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
         (await Ends(With(0, 0), With(1, 1))).ShouldAllBe(result => result.Warnings[0].EndsWith("with the same settings, data and code"));
         (await Ends(With(0, 0), With(1, 2)))[0].Parameters.ShouldBe([1.5, 3], 1e-3);
+        _notices.ShouldContain(line => line.EndsWith("the inputs of another member have changed"));
         (await Ends(With(0, 1), With(1, 2)))[1].Parameters.ShouldBe([1.6, 3.2], 1e-3);
 
         experiment = Parse(Pair + "stop: { error: 1e-11 }");
@@ -491,6 +492,16 @@ public sealed class A_program_hosts_a_node : IDisposable
         (await Ends(With(new(1))))[0].Parameters.ShouldBe([2.0 / 3, 4.0 / 3], 1e-4);
     }
 
+    [FullFact]
+    public async Task Trains_anew_for_code_that_differs_only_far_from_the_start()
+    {
+        GossipNode With(Bowl f) =>
+            new(Parse(Pair + "stop: { time: 200 }"), Options(0, 1) with { Objectives = [f, f], Folder = _lab["out"] });
+        (await Ends(With(new(20))))[0].Parameters[0].ShouldBe(20, 1e-3);
+
+        (await Ends(With(new(20) { PushedFrom = 15 })))[0].Parameters[0].ShouldBe(19, 1e-3);
+    }
+
     private static int FreePort()
     {
         using TcpListener listener = new(IPAddress.Loopback, 0);
@@ -543,6 +554,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
         public double Factor { get; init; } = 1;
         public double NaNFrom { get; init; } = double.PositiveInfinity;
+        public double PushedFrom { get; init; } = double.PositiveInfinity;
         public long ThrowsFrom { get; init; } = long.MaxValue;
 
         public double Mu => 1 + node;
@@ -556,7 +568,7 @@ public sealed class A_program_hosts_a_node : IDisposable
             if (draw >= ThrowsFrom)
                 throw new FormatException("a mistake");
             for (int k = 0; k < gradient.Length; k++)
-                gradient[k] = x[0] > NaNFrom ? double.NaN : L * (x[k] - (k + 1) * node);
+                gradient[k] = x[0] > NaNFrom ? double.NaN : L * (x[k] - (k + 1) * node + (x[k] > PushedFrom ? 1 : 0));
         }
     }
 

@@ -112,7 +112,7 @@ public sealed class No_command_replaces_a_file_of_the_user : IDisposable
     }
 
     [Theory]
-    [InlineData("bern.study"), InlineData("bern.sha256")]
+    [InlineData("bern.study"), InlineData("bern.gossip-identity")]
     public void Nor_a_file_with_the_name_of_a_checkpoint(string file)
     {
         _shell.Inside("invite", "run.yaml", "--seeds", "127.0.0.1:4053").Code.ShouldBe(0);

@@ -33,7 +33,7 @@ public sealed class A_folder_in_use : IDisposable
             Folder = folder,
             Planning = _ => Refused(() => FolderLock.Take(folder, stop: TestContext.Current.CancellationToken)),
         }).Summary.StopReason.ShouldBe(StopReason.Time);
-        Directory.EnumerateFiles(folder, ".*").ShouldBeEmpty();
+        Directory.EnumerateFiles(folder, ".*").Select(Path.GetFileName).ShouldBe([".gossip-files"]);
     }
 
     [Fact]

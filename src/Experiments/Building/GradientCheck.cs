@@ -14,9 +14,6 @@ namespace Gossip.Experiments.Building;
 /// </summary>
 internal sealed class GradientCheck
 {
-    /// <summary>All nodes of a program run the same code, so a few of them are enough.</summary>
-    private const int NodesOfProgram = 4;
-
     /// <summary>So many draws must give the same gradient before it counts as exact.</summary>
     private const int Draws = 24;
 
@@ -35,20 +32,20 @@ internal sealed class GradientCheck
         _h = 1e-3 * Math.Max(1, x.Max(Math.Abs));
     }
 
-    /// <summary>A warning for each of some objectives that fails. Private runs are not checked, since the warning would tell of their rows.</summary>
+    /// <summary>A warning if some objectives fail. Private runs are not checked, since the warning would tell of their rows.</summary>
     public static List<string> Warnings(Experiment experiment, IEnumerable<IObjective> objectives, double[]? start)
     {
-        List<string> warnings = [];
-        foreach ((int k, IUserObjective f) in objectives.OfType<IUserObjective>().Index())
+        List<string> faults = [];
+        foreach (IUserObjective f in experiment.Privacy is null ? objectives.OfType<IUserObjective>() : [])
         {
-            if (experiment.Privacy is not null || (f is ProgramObjective program && (program.IsOfTorch || k >= NodesOfProgram)))
-                break;
-            if (FaultOf(f, start, experiment.Problem.Mu ?? f.Mu, experiment.Problem.L ?? f.L) is not { } fault)
+            (double μ, double l) = (experiment.Problem.Mu ?? f.Mu, experiment.Problem.L ?? f.L);
+            if (f is ProgramObjective { IsOfTorch: true } || FaultOf(f, start, μ, l) is not { } fault)
                 continue;
             s_failed.AddOrUpdate(f, null);
-            warnings.Add($"{f.Place}: {fault}; the result may be wrong, and has no error bound");
+            faults.Add($"{f.Place}: {fault}");
         }
-        return warnings;
+        string further = faults.Count > 1 ? $" ({faults.Count} objectives fail this check)" : "";
+        return [.. faults.Take(1).Select(first => $"{first}{further}; the result may be wrong, and has no error bound")];
     }
 
     /// <summary>Whether an objective has got a warning.</summary>

@@ -35,6 +35,9 @@ internal static class ObjectiveProbe
         return string.Join(' ', double.IsFinite(near[1]) ? words : [.. words, Unknown]);
     }
 
+    /// <summary>The answers at a result. They show a change of the code that matters there, however far that is from the start.</summary>
+    public static string FingerprintAt(IObjective f, double[] result) => string.Join(' ', Answers(f, Padding.Copy(result)).Select(Text));
+
     /// <summary>Whether all answers of a fingerprint repeat, so that an equal fingerprint shows the same objective.</summary>
     public static bool IsComplete(string fingerprint) => !fingerprint.Contains(Unknown, StringComparison.Ordinal);
 

@@ -11,7 +11,7 @@ internal static class NodeCheckpoints
     /// <summary>The name under which <c>gossip cluster</c> stores the identity of all its processes.</summary>
     public const string Launcher = "gossip-cluster";
 
-    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", $"*{Identity}", ".*.lock"];
+    private static readonly string[] s_all = ["node-*.checkpoint*", "server-*.checkpoint*", Launcher + Identity, ".*.lock"];
 
     /// <summary>Whether a folder has the state of a node or of a server.</summary>
     public static bool AreIn(string folder) => StatesIn(folder).Length > 0;

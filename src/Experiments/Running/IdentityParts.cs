@@ -51,6 +51,12 @@ internal static class IdentityParts
             yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(f, problem!.Start?[k]), $"node {own?[k] ?? k}");
     }
 
+    /// <summary>What the user's code answers at the model of a finished run.</summary>
+    public static IEnumerable<IdentityPart> AtResult(string key, Problem problem, IReadOnlyList<int> own, double[] model) =>
+        problem.Objectives.Zip(own, (f, node) =>
+            new IdentityPart(PartKind.Code, key, ObjectiveProbe.FingerprintAt(f, model), $"node {node}, at the result")
+        );
+
     /// <summary>The settings of a scope that differ from their defaults, as text. A key that a release adds leaves the text as it is.</summary>
     public static string Text(Experiment experiment, KeyScope scope) =>
         string.Concat(Settings(experiment, scope).Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));

@@ -177,7 +177,8 @@ public sealed partial class One_row_among_private_ones : IDisposable
         JsonObject model = JsonNode.Parse(File.ReadAllText(bench["out/model.json"]))!.AsObject();
         string stamp = model["privacy"]!.ToJsonString();
         model.Remove("privacy");
-        string[] unprotected = ["summary.json", "metrics.csv", "report.html", "convergence.svg", "predictions.csv"];
+        // The list of files has the hashes of the others, and no export contains it.
+        string[] unprotected = ["summary.json", "metrics.csv", "report.html", "convergence.svg", "predictions.csv", ".gossip-files"];
         string[] files = [.. Directory.GetFiles(bench["out"]).Select(file => Path.GetFileName(file)).Except(unprotected).Order()];
         files.ShouldContain("state.csv");
         return

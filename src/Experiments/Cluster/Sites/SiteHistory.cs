@@ -21,6 +21,7 @@ internal sealed class SiteHistory
     private readonly bool _beginsAnew;
     private RunIdentity? _identity;
     private Verdict? _pending;
+    private Problem? _problem;
 
     public SiteHistory(Experiment experiment, SiteRequest request)
     {
@@ -76,6 +77,9 @@ internal sealed class SiteHistory
         if (_identity is null)
             return;
         _identity = new([.. _identity.Parts, .. IdentityParts.OfBuilt(setup, problem, own)], own);
+        _problem = problem;
+        if (Study is { State.IsOver: true })
+            AddAnswersAt(Study.State.Log.On(Decision.Result)!.Value);
         if (Found.Members.Count > 0 && !_beginsAnew)
             Decide(isBuilt: true);
         if (!MustAskOthers(setup.Nodes))
@@ -115,10 +119,13 @@ internal sealed class SiteHistory
     public void Abandon(string reason) => throw new StartAgainException(_start.Anew(reason));
 
     /// <summary>Binds the checkpoints to this start's identity. A stored result keeps the identity that it was trained with.</summary>
-    public void Store(RunPhase phase)
+    public void Store(RunPhase phase, byte[]? result = null)
     {
-        if (Study is not { State.IsOver: true })
-            _checkpoints.Store(_identity, phase);
+        if (Study is { State.IsOver: true })
+            return;
+        if (phase == RunPhase.Finished)
+            AddAnswersAt(result!);
+        _checkpoints.Store(_identity, phase);
     }
 
     public void Store(StudyState state, byte[] digest) =>
@@ -126,6 +133,17 @@ internal sealed class SiteHistory
             Study is { HasResult: true } ? Study.Study : $"{Convert.ToHexStringLower(digest)} {_request.Invitation}",
             state
         ).Write(_checkpoints.StudyFile);
+
+    /// <summary>Near an optimum, rounding alone changes a gradient much. So only a run that could train anew compares these answers.</summary>
+    private void AddAnswersAt(byte[] result)
+    {
+        bool mayTrainAnew = !_checkpoints.IsInvited && _experiment.Privacy is null;
+        if (!mayTrainAnew || _problem is null || _identity is not { Unknown: null } || IdentityParts.CodeOf(_experiment) is not { } key)
+            return;
+        double[] model = SiteResult.Parse(result).Model;
+        if (model.Length == _problem.Dimension)
+            _identity = _identity with { Parts = [.. _identity.Parts, .. IdentityParts.AtResult(key, _problem, _identity.Nodes!, model)] };
+    }
 
     private void Decide(bool isBuilt)
     {

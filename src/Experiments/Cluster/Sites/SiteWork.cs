@@ -89,7 +89,8 @@ internal sealed class SiteWork : ISiteContext
             Summary = await Task.Run(() => Setup.Conclude(result, folder, Output()));
         if (!_request.WithParent)
             _site.History?.Store(
-                (Summary?.StopReason ?? Setup.OutcomeOf(result).Reason) == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished
+                (Summary?.StopReason ?? Setup.OutcomeOf(result).Reason) == StopReason.Diverged ? RunPhase.Diverged : RunPhase.Finished,
+                result
             );
         Agreed = result;
         Progress("waiting until the other sites have their results");
