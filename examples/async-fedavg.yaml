@@ -11,9 +11,7 @@ problem:
 clients: { count: 20, round-times: F80, distribution: exponential }   # client 0 is five times as slow as client 19
 method:
   name: async-fedavg
-  concurrency: 10                 # so many clients train at once
-  max-staleness: 40               # older updates are dropped
-  # staleness-exponent: 0.5       # would trust old updates less, and so favour the data of fast clients
+  combine: latest-models          # an update replaces its client's share of the model; `differences` is the paper's rule
   local: { steps: 5, step-size: 0.02 }
 stop: { time: 300 }
 record: { every: 2 }

@@ -53,6 +53,7 @@ public sealed class Defaults_never_diverge
     [InlineData("fedavg, sampling: uniform, sample: 1")]
     [InlineData("fedavg, sampling: multinomial, sample: 2")]
     [InlineData("async-fedavg")]
+    [InlineData("fedavg, sampling: uniform, sample: 1, aggregation-weights: normalised")]
     [InlineData("async-fedavg, aggregation-weights: estimated")]
     [InlineData("fedfix, interval: 0.1, aggregation-weights: estimated")]
     [InlineData("fedbuff, buffer: 2, aggregation-weights: estimated")]

@@ -47,6 +47,7 @@ public sealed class Every_key_counts : IDisposable
         ["method.shared"] = "true", ["method.particles"] = "5", ["method.alpha"] = "0.5", ["method.lambda"] = "2", ["method.dt"] = "0.2", ["method.sigma"] = "0.5", ["method.isotropic"] = "true", ["method.spread"] = "1", ["method.gossip-steps"] = "2",
         ["method.steps"] = "3", ["method.queries"] = "4", ["method.radius"] = "0.1", ["method.window"] = "5", ["method.length"] = "2", ["method.nugget"] = "0.01", ["method.features"] = "10", ["method.directions"] = "2",
         ["graph.spec"] = "star:4", ["graph.schedule"] = "[ring:4, star:4]", ["graph.every"] = "2", ["graph.draws"] = "3", ["graph.link-failure"] = "0.3",
+        ["method.combine"] = "latest-models", ["method.momentum"] = "0.5",
         ["method.max-staleness"] = "0", ["method.staleness-exponent"] = "1", ["method.concurrency"] = "1", ["graph.parallel"] = "sum", ["graph.part"] = "largest", ["graph.weight"] = "cost",
         ["edge-rates.kind"] = "optimal|uniform", ["edge-rates.total"] = "50", ["edge-rates.objective"] = "connectivity", ["edge-rates.gap"] = "0.5", ["edge-rates.costs"] = "edges.txt", ["edge-rates.caps"] = "edges.txt", ["edge-rates.budgets"] = "nodes.txt",
         ["method.name"] = "extra", ["method.chi1"] = "9", ["method.falling-mu"] = "true", ["method.constants"] = "tuned", ["method.multi-consensus"] = "true", ["method.as-published"] = "true", ["method.step-size"] = "0.001", ["method.interval"] = "0.3", ["method.buffer"] = "2",

@@ -15,7 +15,7 @@ internal sealed class StopRule(Experiment experiment)
         : experiment.Stop.IsReached(now) ? StopReason.Goal
         : null;
 
-    /// <summary>Why the run ends with a measurement; null while it goes on. A run beyond <see cref="Divergence.Above"/> has diverged.</summary>
+    /// <summary>Why the run ends with a measurement; null while it goes on. A run beyond <see cref="Divergence.Above"/> has diverged, and so has one that ends far above its first loss.</summary>
     /// <param name="start">The first measurement.</param>
     /// <param name="now">The measurement.</param>
     /// <param name="largest">The model's largest entry. It counts where no loss and no error may be used.</param>
@@ -24,6 +24,20 @@ internal sealed class StopRule(Experiment experiment)
     {
         bool isMeasured = !double.IsNaN(start["loss"]) || !double.IsNaN(start["relative_squared_distance"]);
         double size = isMeasured && !experiment.HasSecretNoise ? Divergence.Of(start, now) : largest();
-        return size <= Divergence.Above ? otherwise : StopReason.Diverged;
+        bool hasFailed = IsPlannedEnd(otherwise, now) && HasOvershot(start["loss"], now["loss"]);
+        return size <= Divergence.Above && !hasFailed ? otherwise : StopReason.Diverged;
     }
+
+    /// <summary>Whether a run ends by its time or by a count, which says nothing of its model.</summary>
+    public bool IsPlannedEnd(StopReason? reason, Row last) =>
+        reason == StopReason.Time || (reason == StopReason.Goal && experiment.Stop.Reached(last) is { IsCount: true });
+
+    /// <summary>
+    /// Whether a given step size has left the loss far above its start. With default steps such a rise passes, and with noise or lies
+    /// it is what the run measures. Those runs end with a warning instead.
+    /// </summary>
+    private bool HasOvershot(double first, double last) =>
+        last - first > Math.Max(1, Math.Abs(first))
+        && experiment is { Privacy: null, Nodes.Attack: null }
+        && (experiment.Profile.StepSize ?? experiment.Profile.Local?.Rate) is not null;
 }

@@ -65,7 +65,9 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop) with { RateGain = GainOf(setup.Plans) };
-        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop) };
+        string? advice = StaleUpdates.Advice(experiment, run) ?? summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop);
+        if (Worse(setup, run) is not null) advice = $"the run made its model worse{(advice is null ? "" : $": {advice}")}";
+        return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
 
     /// <summary>The page of a run.</summary>

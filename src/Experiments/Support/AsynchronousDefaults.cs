@@ -20,11 +20,13 @@ internal static class AsynchronousDefaults
         if (experiment is not { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0 })
             yield break;
         Document file = experiment.Source;
-        bool hasWeights = file.Root.Child("method").Has("aggregation-weights");
+        // latest models count by clients.weights alone, whatever the times are
+        bool needsWeights = !experiment.Profile.KeepsLatestModels;
+        bool hasWeights = needsWeights && file.Root.Child("method").Has("aggregation-weights");
         bool measures = !file.Root.Child("clients").Has("round-times") && !NeedsKnownTimes(experiment, hasWeights);
         if (measures)
             yield return file.Default(Times, ClientSettings.Measured);
-        if (!hasWeights && (measures || experiment.Clients.IsMeasured))
+        if (needsWeights && !hasWeights && (measures || experiment.Clients.IsMeasured))
             yield return file.Default(Weights, Estimated);
     }
 

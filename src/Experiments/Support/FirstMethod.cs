@@ -101,6 +101,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         Line named = (
             method switch
             {
+                AsyncFedAvg => "method: { name: async-fedavg, combine: latest-models }",
                 FedBuff => $"method: {{ name: fedbuff, buffer: {Math.Max(1, nodes / 2)} }}",
                 FedFix => "method: { name: fedfix, interval: 0.5 }",
                 _ => $"method: {method.Name}",

@@ -59,6 +59,22 @@ internal static class ServerRules
                         ? new("method.local.correction", "another one with exchange.secure: the controls would show each client's gradient")
                         : null,
             },
+            new Rule<ServerOptions>("normalised-weights-without-cohort", Reason.NotBuilt)
+            {
+                Example = Example.Server("method={ name: fedbuff, buffer: 2, aggregation-weights: normalised }"),
+                Check = (e, method) =>
+                    method.Weights is NormalisedWeights && (method is not FedAvg { Protocol: null } || e.Graph.Specs.Count > 0)
+                        ? new("method.aggregation-weights", "unbiased: normalised weights need fedavg with one server and no protocol")
+                        : null,
+            },
+            new Rule<ServerOptions>("normalised-weights-of-hidden-clients", Reason.Unsound)
+            {
+                Example = Example.Server("method.aggregation-weights=normalised", "privacy={ noise: 1, protects: clients }"),
+                Check = (e, method) =>
+                    method.Weights is NormalisedWeights && (e.Privacy is { IsOfRows: false } || e.Exchange.Secure == true)
+                        ? new("method.aggregation-weights", "unbiased: private clients and secure sums need weights that are known in advance")
+                        : null,
+            },
             new Rule<ServerOptions>("growing-batches-on-cluster", Reason.NotBuilt)
             {
                 Where = RunsOn.Processes,
@@ -120,7 +136,7 @@ internal static class ServerRules
                 Where = RunsOn.RealTime,
                 Example = Example.Server("method={ name: async-fedavg, aggregation-weights: unbiased }", "clients.round-times=measured"),
                 Check = (e, method) =>
-                    e.Clients.IsMeasured && method is { Weights: UnbiasedWeights or GivenWeights } and not FedAvg
+                    e.Clients.IsMeasured && !e.Profile.KeepsLatestModels && method is { Weights: UnbiasedWeights or GivenWeights } and not FedAvg
                         ? new("method.aggregation-weights", "estimated: the times are unknown in advance")
                         {
                             Found = $"{e.Source.Found("method.aggregation-weights")} with clients.round-times: measured",

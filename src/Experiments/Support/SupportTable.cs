@@ -19,6 +19,7 @@ internal static class SupportTable
         .. PeerRules.All,
         .. CommonRules.All,
         .. ServerRules.All,
+        .. LatestModelsRules.All,
         .. ServiceRules.All,
         .. LearnerRules.All,
         .. GraphRules.All,

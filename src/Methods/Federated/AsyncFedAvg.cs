@@ -6,6 +6,14 @@ namespace Gossip.Methods.Federated;
 [Choice("async-fedavg", "asynchronous FedAvg: the server applies each update as it arrives (Fraboni et al., 2023)")]
 public sealed record AsyncFedAvg : ServerOptions
 {
+    /// <summary>See <see cref="FederatedMethod.Combine"/>; null means differences.</summary>
+    [Key("latest-models: an update replaces its client's share of the model, which settles at fedavg's model with fedavg's step size | differences (default): updates are added, as in the paper")]
+    public CombineRule? Combine { get; init; }
+
+    /// <summary>See <see cref="FederatedMethod.Momentum"/>; null means 0.9.</summary>
+    [Key("the largest momentum of the server; default 0.9. With 0, the rule is slower, but proven for any delays", Least = 0, Most = FederatedMethod.UsualMomentum, Beside = "combine: latest-models")]
+    public double? Momentum { get; init; }
+
     /// <summary>See <see cref="BufferTrigger.MaxStaleness"/>.</summary>
     [Key("drop an update whose model is more rounds old; default: no limit", Least = 0)]
     public int? MaxStaleness { get; init; }

@@ -8,13 +8,15 @@ namespace Gossip.Methods.Federated;
 /// A federated method as a value: a server owns the model x, clients work on copies of it and send differences back.
 /// With ωᵢ what client i's update counts, a round of the server is
 /// <code>x ← x + η_g Σᵢ ωᵢ (x_K,ᵢ − x_base,ᵢ)</code>
-/// where x_base,ᵢ is the model that client i started from and x_K,ᵢ the one it ended at. Only differences travel, so the server
-/// never needs old models. When a round ends, what an update counts and what a client does are three independent choices.
+/// where x_base,ᵢ is the model that client i started from and x_K,ᵢ the one it ended at. <see cref="Combine"/> offers
+/// another rule. When a round ends, what an update counts and what a client does are three independent choices.
 /// (Fraboni, Vidal, Kameni and Lorenzi, <i>A general theory for federated optimization with asynchronous and heterogeneous
 /// clients updates</i>, JMLR 24(110), 2023.)
 /// </summary>
 public sealed record FederatedMethod
 {
+    internal const double UsualMomentum = 0.9;
+
     /// <summary>The name an experiment file knows it by.</summary>
     public required string Name { get; init; }
 
@@ -32,6 +34,17 @@ public sealed record FederatedMethod
 
     /// <summary>What the server makes of what a round has gathered.</summary>
     public ServerRule Server { get; init; } = new PlainServer();
+
+    /// <summary>
+    /// How updates become the model. Latest models need a buffer of one without limits on staleness, unbiased weights and a plain server.
+    /// They go with no aggregator and no privacy of clients.
+    /// </summary>
+    public CombineRule Combine { get; init; }
+
+    /// <summary>The largest β of <see cref="CombineRule.LatestModels"/>, from 0 to 0.9.</summary>
+    public double Momentum { get; init; } = UsualMomentum;
+
+    internal bool KeepsLatestModels => Combine == CombineRule.LatestModels;
 
     /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
     public Aggregator? Aggregator { get; init; }

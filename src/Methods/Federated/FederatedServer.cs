@@ -24,6 +24,11 @@ public sealed partial class FederatedServer(
 
     private readonly IServerStep _step = state.For(method).StepOf(method.Server, method.ServerRate);
     private readonly bool _tossesCoins = method.Trigger is CohortTrigger { Sampling.Kind: SamplingKind.Poisson };
+    private readonly bool _normalises = method is { Weights: NormalisedWeights, Trigger: CohortTrigger };
+
+    // schedules are played without a model, and need no table
+    private readonly LatestModels? _latest = method.KeepsLatestModels && state.Dimension > 0 ? state.Latest ??= new(method, importance, state.Model) : null;
+    private (long Round, double Sum) _cohortWeight = (-1, 0);
     private int _next;
 
     /// <summary>Its number among the servers of a graph.</summary>
@@ -53,6 +58,9 @@ public sealed partial class FederatedServer(
         for (int i = 0; i < state.Clients; i++) state.Next[i] = i;
         return state.Next;
     }
+
+    /// <summary>Notes that a client begins a local round at the present model, which <see cref="CombineRule.LatestModels"/> has to know.</summary>
+    public void HandOut(int client) => _latest?.HandOut(client, state.Model);
 
     /// <summary>Takes client i's difference δ = x_K − x_base (padded) into the open round and returns ω, what it counts.</summary>
     public double Receive(int client, ReadOnlySpan<double> difference) => Receive(client, difference, method.Local.Rate * method.Local.StepsOf(client));
@@ -93,7 +101,8 @@ public sealed partial class FederatedServer(
         double ω = discount * Weigh(client);
         if (!_countsDraws && ω > 0 && method.Detour?.Invoke(state.Rounds) is { } shares) ω *= shares[client] / _importance[client];
         ω = Protocol?.Receive(client, ω) ?? ω;
-        Sum.Add(client, ω, difference);
+        if (_latest is null) Sum.Add(client, ω, difference);
+        else _latest.Replace(client, difference, stride);
         if (method.Term is not null) state.Stride[0] += ω * stride;
         state.Updates[client]++;
         state.AllUpdates++;
@@ -120,7 +129,9 @@ public sealed partial class FederatedServer(
     /// <summary>Ends the open round, x ← x + η_g Σ ωᵢ δᵢ or what else the server's rule makes of the sum, and says who gets the new model.</summary>
     public ReadOnlySpan<int> Close()
     {
-        if (Sum.Close())
+        if (_normalises && state.Gathered < state.Cohort) ShareWeightOfMissing();
+        _latest?.WriteModel(state.Model);
+        if (_latest is null && Sum.Close())
         {
             Protocol?.Close(state.Model, state.Sum);
             _step.Take(state.Sum, state.Model);
@@ -148,7 +159,8 @@ public sealed partial class FederatedServer(
 
     private double Weigh(int client)
     {
-        if (_estimated is null) return _countsDraws ? state.Times[client] * weights[client] : weights[client];
+        if (_normalises) return CohortWeight() is > 0 and var sum ? PlannedWeight(client) / sum : 0;
+        if (_estimated is null) return PlannedWeight(client);
         if (Credits is not null) return _importance[client] * Credits.Spend(client);
         ref double gap = ref state.Gap[client];
         long applied = state.Updates[client] - (state.Staleness?.Of(client).Dropped ?? 0);
@@ -156,6 +168,27 @@ public sealed partial class FederatedServer(
         if (applied == state.Updates[client]) return _importance[client] * gap;
         double betweenArrivals = (state.Rounds + 1.0) / (state.Updates[client] + 1);
         return _importance[client] * Math.Min(gap, Weighting.MostCompensation * betweenArrivals);
+    }
+
+    private double PlannedWeight(int client) => _countsDraws ? state.Times[client] * weights[client] : weights[client];
+
+    private double CohortWeight()
+    {
+        if (_cohortWeight.Round == state.Rounds) return _cohortWeight.Sum;
+        _cohortWeight = (state.Rounds, 0);
+        for (int i = 0; i < state.Clients; i++)
+            if (IsDrawn(i)) _cohortWeight.Sum += PlannedWeight(i);
+        return _cohortWeight.Sum;
+    }
+
+    /// <summary>Makes the weights add up to 1 again, in a round that ends without some of its clients.</summary>
+    private void ShareWeightOfMissing()
+    {
+        double sum = state.Pending.Sum();
+        if (sum == 0) return;
+        Vectors.Scale(1 / sum, state.Sum);
+        foreach (ref double stride in state.Stride.AsSpan()) stride /= sum;
+        foreach (int client in Gathered) state.Pending[client] /= sum;
     }
 
     private ReadOnlySpan<int> Draw()

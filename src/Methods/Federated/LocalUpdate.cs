@@ -23,6 +23,9 @@ public sealed record LocalUpdate
     /// <summary>η_l in a local round that begins at a time, and usually lasts so long.</summary>
     public double RateAt(double time, double duration) => Rate * (Schedule?.Over(time, duration) ?? 1);
 
+    /// <summary>s, the share of the way to its optimum that a local round goes on a parabola of curvature <paramref name="l"/>; 1 where that is not known.</summary>
+    internal double Share(double l) => Optimizer is Sgd && Rate * l < 1 ? 1 - Math.Pow(1 - Rate * l, Steps) : 1;
+
     /// <summary>How batches grow; null where they do not. Only for minibatches and cohorts of one server, in virtual time.</summary>
     public BatchGrowth? Growth { get; init; }
 

@@ -8,7 +8,7 @@ namespace Gossip.Methods.Federated;
 public abstract record ServerOptions : MethodOptions, IChecked
 {
     /// <summary>What an update counts.</summary>
-    [Key("the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default with measured round times) | identical | a list of the clients' shares in the result, summing to 1", Name = "aggregation-weights", Also = "weights")]
+    [Key("the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default with measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the clients' shares in the result, summing to 1", Name = "aggregation-weights", Also = "weights")]
     public WeightPolicy Weights { get; init; } = new UnbiasedWeights();
 
     /// <summary>η_g; null takes the usual one of the server's rule.</summary>
@@ -52,6 +52,8 @@ public abstract record ServerOptions : MethodOptions, IChecked
         Trigger = trigger,
         Weights = Weights,
         Server = Server,
+        Combine = (this as AsyncFedAvg)?.Combine ?? CombineRule.Differences,
+        Momentum = (this as AsyncFedAvg)?.Momentum ?? FederatedMethod.UsualMomentum,
         Aggregator = Aggregator,
         ServerRate = ServerRate ?? Server.UsualRate,
         Local = new() { Rate = double.NaN },

@@ -4,8 +4,8 @@ using Gossip.Core;
 namespace Gossip.Methods.Federated;
 
 /// <summary>
-/// All that a server knows, as a plain value: the model, what the open round has gathered, and a few numbers a client. It never
-/// holds an old model. Saved and loaded it goes on with the same bits.
+/// All that a server knows, as a plain value: the model, what the open round has gathered, and a few numbers a client.
+/// Saved and loaded it goes on with the same bits. Only the table of <see cref="CombineRule.LatestModels"/> is saved apart, by the runtime.
 /// </summary>
 public sealed class ServerState : IDisposable
 {
@@ -83,6 +83,16 @@ public sealed class ServerState : IDisposable
     /// <summary>Null for cohorts. <see cref="Save"/> leaves it out: a simulation recounts it on its schedule, and a cluster replicates it beside the state.</summary>
     internal StalenessTally? Staleness { get; private set; }
 
+    /// <summary>The table of latest models, once a server works with it. <see cref="Save"/> leaves it out: the next server of a cluster refills it.</summary>
+    internal LatestModels? Latest { get; set; }
+
+    /// <summary>Whether a client's next update is overdue: by ten times its usual gap, or ten updates of each other client before its first.</summary>
+    internal bool IsOverdue(int client)
+    {
+        double usualGap = Updates[client] == 0 ? Clients : (LastRound[client] + 1.0) / Updates[client];
+        return Rounds - LastRound[client] > 10 * usualGap;
+    }
+
     /// <summary>Makes room for what a method's sum keeps, before the state is used or loaded.</summary>
     public ServerState For(FederatedMethod method)
     {
@@ -155,5 +165,6 @@ public sealed class ServerState : IDisposable
     {
         _vectors.Dispose();
         _step?.Dispose();
+        Latest?.Dispose();
     }
 }

@@ -14,6 +14,7 @@ public static class Weighting
     /// <param name="updates">φᵢ, the updates of client i per round.</param>
     public static double[] Of(FederatedMethod method, IReadOnlyList<double> importance, IReadOnlyList<double> updates)
     {
+        if (method.KeepsLatestModels) return [.. importance];
         if (method.Weights is IdenticalWeights && method.Trigger is BufferTrigger buffer) return [.. importance.Select(_ => 1.0 / buffer.Size)];
         IReadOnlyList<double> q = Expected(method.Weights, importance);
         return method.Trigger switch

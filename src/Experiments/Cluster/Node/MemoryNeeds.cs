@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Inputs;
+using Gossip.Methods.Federated;
 using Gossip.Nodes.Live;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Topology;
@@ -33,8 +34,17 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     /// <summary>The rows of a client's local round with Adam, and its update at both ends.</summary>
     private const int ClientVectors = 10;
 
-    /// <summary>A server's state has three vectors. Its leader holds the state, two versions on their way, a replica and a checkpoint.</summary>
-    private const int ServerVectors = 5 * 3;
+    /// <summary>The vectors of a server's state: the model, two sums, and what its optimizer or SCAFFOLD keeps.</summary>
+    private const int StateVectors = 6;
+
+    /// <summary>The leader holds its state, the state's bytes, two versions, a replica, a report, and messages to and from two other replicas.</summary>
+    private const int StateCopies = 10;
+
+    /// <summary>A client's model on its way from the server, its update on the way back, and a copy of each that is sent again or held back.</summary>
+    private const int MessageVectors = 4;
+
+    /// <summary>The references and the work space of a client's compressed models and updates, at one end.</summary>
+    private const int CodedVectors = 6;
 
     private readonly Dictionary<string, TableSize> _tables = [];
 
@@ -49,9 +59,18 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofOutput, dimension);
     }
 
-    /// <summary>The need of so many clients. Any process may become their server.</summary>
-    public static MemoryNeed OfClients(Experiment experiment, int clients, long dimension) =>
-        OfVectors((long)clients * (ClientVectors + WorkVectors) + ServerVectors + TextOf(experiment), dimension);
+    /// <summary>The need of so many clients. Any process may become the server of <paramref name="all"/>, by default as many as the file says.</summary>
+    public static MemoryNeed OfClients(Experiment experiment, int clients, long dimension, int? all = null)
+    {
+        long served = all ?? SiteCount.Of(experiment) ?? clients;
+        int coded = experiment.Exchange.Coder is null ? 0 : CodedVectors;
+        long ofClients = (long)clients * (ClientVectors + WorkVectors + coded);
+        long ofMessages = served * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded);
+        long ofState = StateCopies * (StateVectors + (experiment.Profile.Aggregator is null ? 0 : served));
+        bool hasTerm = Constraints.Terms.KeyOf(experiment) is not null;
+        long ofTable = experiment.Profile.KeepsLatestModels ? (served + 1) * LatestModels.VectorsEach(hasTerm) : 0;
+        return OfVectors(ofClients + ofMessages + ofState + ofTable + TextOf(experiment), dimension);
+    }
 
     /// <summary>The need of these files and all earlier ones. The columns stand in for the model, whose size is not known yet.</summary>
     public MemoryNeed BeforeReading(IReadOnlyList<string> files)

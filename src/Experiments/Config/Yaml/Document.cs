@@ -126,7 +126,12 @@ public sealed partial class Document
     internal bool IsGiven(string path) => Find(_tree, path) is not null;
 
     /// <summary>A value that the user has not written.</summary>
-    internal Change Default(string key, object value) => new(key, Key.Text(value), $"{Name}: the default of {key}");
+    internal Change Default(string key, object value) => new(key, Key.Text(value), PlaceOfDefault(key));
+
+    /// <summary>Whether a key has its value from <see cref="Default"/>.</summary>
+    internal bool IsDefault(string key) => PlaceOf(key).StartsWith(PlaceOfDefault(key), StringComparison.Ordinal);
+
+    private string PlaceOfDefault(string key) => $"{Name}: the default of {key}";
 
     /// <summary>Whether a key has a value that is not null.</summary>
     internal bool Has(string path) => Find(_tree, path) is { } value && !Section.IsBlank(value);

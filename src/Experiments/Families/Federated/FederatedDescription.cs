@@ -13,11 +13,13 @@ internal sealed class FederatedDescription(FederatedSetup setup) : RunDescriptio
     public override string Ending(Outcome run, Summary summary)
     {
         LocalUpdate local = setup.Federation.Method.Local;
-        string cure = $" (a local.step-size below {NumberFormat.Number(local.Rate)} or a smaller server-step-size may help)";
+        string other = setup.Federation.Method is { KeepsLatestModels: true, Momentum: > 0 } ? "method.momentum" : "server-step-size";
+        string ofWeights = OvershootCheck.Cure(setup.Experiment, setup.Federation) is { } key ? $"; {key}" : "";
+        string cure = $" (a local.step-size below {NumberFormat.Number(local.Rate)} or a smaller {other} may help)";
         if (setup.Experiment.Profile.Local is { Rate: null })
             cure = Divergence.OfGivenL(setup.Experiment, setup.Problem) ?? cure;
         string advice = BatchBound.Advice(setup.Problem, local.Optimizer.IsNormalised ? double.NaN : local.Rate, cure);
-        return Endings.Of(run, setup.Experiment.Stop, advice);
+        return Endings.Of(run, setup.Experiment.Stop, advice + ofWeights);
     }
 
     public override string Subtitle(Summary summary)

@@ -21,7 +21,7 @@ internal sealed class FederatedMeter : ClusterMeter
     private readonly int? _gradientsEach;
     private ulong _term;
     private double _releases;
-    private string? _standstill;
+    private ServerReport? _server;
     private (ulong Term, long Version) _end;
 
     public FederatedMeter(FederatedSetup setup)
@@ -50,7 +50,7 @@ internal sealed class FederatedMeter : ClusterMeter
         if (holder.Nodes.FirstOrDefault(n => n.Node == clients) is not { } node) return null;
         int[] members = [.. Enumerable.Range(0, clients).Except(server.Absent)];
         if (members.Length == 0) return null;
-        (_releases, _standstill) = (Math.Max(_releases, server.Releases), server.Standstill);
+        (_releases, _server) = (Math.Max(_releases, server.Releases), server);
         _present.Are(members);
         Row point = MeasureBy(_present.Recorder);
         double ofAll = members.Length == clients ? point["relative_squared_distance"] : MeasureBy(_present.OfAll)["relative_squared_distance"];
@@ -83,8 +83,11 @@ internal sealed class FederatedMeter : ClusterMeter
         if (HasModel) _setup.Leave(_state, folder, _present.Problem);
     }
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        _setup.Add(summary with { SlowdownCauses = _standstill is null ? null : [_standstill] }, run, _state, _present.Recorder.Score(stop), _present.Problem);
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop)
+    {
+        if (_server?.Standstill is { } why) summary = _server.Silent.IsEmpty ? summary with { SlowdownCauses = [why] } : summary with { Advice = why };
+        return _setup.Add(summary, run, _state, _present.Recorder.Score(stop), _present.Problem);
+    }
 
     public override void Dispose()
     {

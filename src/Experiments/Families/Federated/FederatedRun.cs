@@ -1,6 +1,7 @@
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Federated;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Federated;
 
@@ -22,7 +23,8 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override double Slice => 1e-3;
 
-    public override long Numbers => (long)State.Clients * ((runtime.Federation.Compression is null ? 1 : 3) * setup.Dimension + runtime.Federation.Method.Local.MemoryLength(setup.Dimension));
+    public override long Numbers => (long)State.Clients * ((runtime.Federation.Compression is null ? 1 : 3) * setup.Dimension + runtime.Federation.Method.Local.MemoryLength(setup.Dimension))
+        + (State.Server.Latest?.Numbers ?? 0);
 
     public override double Origin
     {
@@ -35,6 +37,11 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
     public override double[] Model => State.MeanModel();
 
     public override double[] Result => setup.Reported(setup.Problem, Model);
+
+    /// <summary>The clients that hold a mean of latest models back. With random times, only a silence of a quarter of the run counts.</summary>
+    private int[] Silent => State.Server is { Latest: not null } server
+        ? [.. Enumerable.Range(0, State.Clients).Where(i => server.IsOverdue(i) && server.LastRound[i] < 0.75 * server.Rounds && setup.Federation.Importance[i] > 0)]
+        : [];
 
     public override double Releases(int node) => Trust.Protection.OfClient(runtime.Federation.Method, State, node);
 
@@ -52,7 +59,8 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override void Leave(RunFolder folder) => setup.Leave(State, folder);
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => setup.Add(summary, run, State, _recorder.Score(stop));
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+        setup.Add(summary with { Advice = run.Reason == StopReason.Error ? null : ServerReport.OfSilence(Silent) }, run, State, _recorder.Score(stop));
 
     public override void Dispose()
     {

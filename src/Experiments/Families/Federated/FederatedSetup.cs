@@ -71,7 +71,7 @@ public sealed class FederatedSetup : Setup
     private double? EarlierRate { get; init; }
 
     /// <inheritdoc/>
-    internal override double StepSize => Federation.Method is { Local: { Optimizer: Sgd } local, Protocol: null, Server: PlainServer, ServerRate: var η } && (η == 1 || local.Steps == 1) ? η * local.Rate : double.NaN;
+    internal override double StepSize => Federation.Method is { Local: { Optimizer: Sgd } local, Protocol: null, KeepsLatestModels: false, Server: PlainServer, ServerRate: var η } && (η == 1 || local.Steps == 1) ? η * local.Rate : double.NaN;
 
     /// <inheritdoc/>
     internal override RunWords Words => new("time", KnowsOptimum ? "error" : "loss", "updates", "client");
@@ -126,6 +126,7 @@ public sealed class FederatedSetup : Setup
         method = method with { Server = method.Server.ForProblem(problem, experiment.Seed) };
         double horizon = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;
         Federation federation = Federation.ForHorizon(method, problem.Objectives, times, horizon, experiment.Seed, importance, graph, options.Shares("estimating participation", horizon));
+        if (own is null && !options.OnlyPredicts) federation.RequireRoomForTable();
         if (experiment.Method is ServerOptions { ServerRate: null, Server.SlowsWhenStale: true })
             method = method with { ServerRate = method.ServerRate * Overlap.Bearable(federation.ExpectedOverlap()) };
         bool isRandom = times.IsRandom || method.Trigger is CohortTrigger { Sampling.Kind: not SamplingKind.All } || (method.Trigger as BufferTrigger)?.Concurrency < problem.Nodes;
@@ -313,6 +314,7 @@ public sealed class FederatedSetup : Setup
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
+        if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)
             yield return $"secure aggregation rounds numbers by up to {NumberFormat.Number(secure.Rounding)}. In each round, a client needs about {SecureAggregation.Overhead(n)} bytes for keys, and {SecureAggregation.Threshold(n)} of {n} must stay";
         if (Experiment is { Clients.IsMeasured: true, Profile.HasAsynchronousRounds: true })

@@ -15,6 +15,9 @@ internal static class LocalUpdates
 {
     private const double Proximal = 0.1;
 
+    /// <summary>The first edition (the key <c>reading</c>) whose default step leaves a server's momentum its gain.</summary>
+    private const int EditionOfMomentum = 5;
+
     /// <summary>The clients' part of a federation whose weights are known.</summary>
     /// <param name="experiment">The experiment.</param>
     /// <param name="problem">What the clients minimise.</param>
@@ -24,7 +27,7 @@ internal static class LocalUpdates
     public static LocalUpdate Of(Experiment experiment, Problem problem, Federation federation, double[]? start, ISites? sites = null)
     {
         LocalOptions local = ((ServerOptions)experiment.Method).Local;
-        double overlap = federation.ExpectedOverlap() * federation.Method.Server.Lasting;
+        double overlap = federation.ExpectedOverlap() * (BearsMomentum(experiment, problem, federation) ? 1 : federation.Method.Server.Lasting);
         LocalCorrection gentle = local.Correction.With(local.Correction.Pull ?? Proximal);
         // a memory lags by the rounds between two updates of a client, and is stable by a strong pull alone
         double lag = overlap / federation.UpdatesPerRound.SelectMany(φ => φ).Where(φ => φ > 0).DefaultIfEmpty(1).Min();
@@ -55,18 +58,29 @@ internal static class LocalUpdates
                 : throw InputException.At(experiment.Place("method", "local.optimizer"), "'program'", "another optimizer, or problem.loss: process and a model with a method train(x, draw, steps)");
         if (local.Rate is not null) return update;
         if (!double.IsFinite(problem.Curvature.L)) throw Running.Problems.NoStepSize(experiment, "local.step-size");
-        double rate = Rate(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
+        double rate = federation.Method.KeepsLatestModels
+            ? RateOfLatestModels(update, reach, problem.Curvature, federation)
+            : RateOfDifferences(update, reach, problem.Curvature, gentle.HasControls ? 2 * lag : overlap, federation.Method);
         if (local.NeedsAll) rate *= experiment.HasSecretNoise ? PublicCurvature.Slope(experiment, problem.Dimension) : Slope(problem, start, sites);
         return update with { Rate = rate };
     }
 
-    /// <summary>The default step size of releases that capped no weight, which their checkpoints hash; null where no cap changes it.</summary>
+    /// <summary>The default step size of earlier releases, which their checkpoints hash; null where it was the same.</summary>
     public static double? EarlierRate(Experiment experiment, Problem problem, Federation federation, double[]? start, ISites? sites)
     {
-        if (!experiment.Runtime.IsReal || experiment.Profile.Local!.Rate is not null || !federation.ShutOut.Any()) return null;
+        if (!experiment.Runtime.IsReal || experiment.Profile.Local!.Rate is not null) return null;
+        if (BearsMomentum(experiment, problem, federation)) return Of(experiment with { Reading = EditionOfMomentum - 1 }, problem, federation, start, sites).Rate;
+        if (!federation.ShutOut.Any()) return null;
         double[] uncapped = Weighting.Of(federation.Method, federation.Importance, federation.UpdatesPerRound[0]);
         return Of(experiment, problem, federation with { Weights = [uncapped], AppliedShares = null }, start, sites).Rate;
     }
+
+    /// <summary>Whether every round is an exact gradient step of all clients. Momentum is then stable at the plain step size.</summary>
+    private static bool BearsMomentum(Experiment experiment, Problem problem, Federation federation) =>
+        experiment is { Reading: >= EditionOfMomentum, Privacy: null, Compression: null, Messages: null or Methods.Messages.SinglePrecision }
+        && experiment.Method is FedAvg { Protocol: null, Aggregator: null, Local: { Rate: null, Optimizer: Sgd, Correction: not FedSpeed } }
+        && federation.Method is { Server: ServerMomentum or ServerNesterov, Trigger: CohortTrigger { Sampling.Kind: SamplingKind.All } }
+        && problem.Curvature.Batch == 0;
 
     /// <summary>The update by a program's optimizer, with room for the state that clients keep.</summary>
     private static LocalUpdate WithState(Experiment experiment, Problem problem, LocalUpdate update)
@@ -88,10 +102,25 @@ internal static class LocalUpdates
         _ => throw InputException.At(experiment.Place("method", "local.epochs"), "epochs", "steps: these clients have no rows"),
     };
 
-    private static double Rate(LocalUpdate local, double reach, Curvature curvature, double overlap, FederatedMethod method)
+    private static double RateOfDifferences(LocalUpdate local, double reach, Curvature curvature, double overlap, FederatedMethod method)
     {
         double bearable = method.Server.IsNormalised ? double.PositiveInfinity : Overlap.Bearable(overlap) / method.ServerRate;
         double share = bearable < 1 ? Math.Min(0.5, bearable / reach) : 0.5;
+        return Rate(local, reach, curvature, share);
+    }
+
+    /// <summary>FedAvg's step size, whatever the clients' times are. Controls arrive one local round late, and need a shorter one.</summary>
+    private static double RateOfLatestModels(LocalUpdate local, double reach, Curvature curvature, Federation federation)
+    {
+        double share = (local.Correction.HasControls ? 0.3 : 0.5) / Math.Max(1, reach * federation.Method.ServerRate);
+        // momentum amplifies the noise of batches, and the mean over the clients damps it
+        double noise = Math.Max(1, federation.Importance.Max() / (1 - federation.Method.Momentum));
+        return Rate(local, reach * noise, curvature, share);
+    }
+
+    /// <summary>The step size at which a local round goes a share of the way to its client's optimum, or less for small batches.</summary>
+    private static double Rate(LocalUpdate local, double reach, Curvature curvature, double share)
+    {
         LocalCorrection c = local.Correction;
         double l = Steepest(c, curvature.L), batch = local.Optimizer.IsNormalised || curvature.Batch == 0 ? 0 : reach * Math.Max(curvature.BatchUphill(c.Mix * c.Ascent), c.Proximal);
         return Math.Min(share / (l * local.Steps), 2 * share / (batch * local.Steps));

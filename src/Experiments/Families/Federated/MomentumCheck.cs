@@ -13,7 +13,7 @@ internal static class MomentumCheck
         (FederatedMethod method, LocalUpdate local) = (federation.Method, federation.Method.Local);
         bool isPeriodic = method.Trigger is CohortTrigger { Sampling.Kind: SamplingKind.All } || method.Trigger is TimerTrigger && !federation.Times.IsRandom && method.Weights is not EstimatedWeights;
         if (method.Server.Limit is not { } limit || !isPeriodic || ((ServerOptions)experiment.Method).Local.Rate is null) return null;
-        double share = local.Optimizer is Sgd && local.Rate * l < 1 ? 1 - Math.Pow(1 - local.Rate * l, local.Steps) : 1;
+        double share = local.Share(l);
         double largest = limit.Of(federation.UpdatesPerRound[0].Zip(federation.Weights[0], (φ, weight) => ((int)Math.Round(1 / φ), weight)), method.ServerRate * share) / share;
         return double.IsFinite(largest)
             ? $"the run may diverge: with these clients, momentum is stable up to a server-step-size of {NumberFormat.Number(largest)}; try half of that{(method.Trigger is TimerTrigger && limit.Every == 1 ? ", or server: delayed-nesterov" : "")}"

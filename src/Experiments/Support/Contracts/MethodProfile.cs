@@ -21,6 +21,12 @@ internal sealed record MethodProfile
     /// <summary>Whether a server ends its rounds without waiting for particular clients.</summary>
     public bool HasAsynchronousRounds { get; private init; }
 
+    /// <summary>Whether the server's model is the mean of a table with every client's latest model.</summary>
+    public bool KeepsLatestModels { get; private init; }
+
+    /// <summary>Whether the server adds each update to its model as it arrives.</summary>
+    public bool AddsEachUpdate { get; private init; }
+
     /// <summary>Whether nodes learn from streams, and are measured by their regret.</summary>
     public bool IsOnline { get; private init; }
 
@@ -85,6 +91,8 @@ internal sealed record MethodProfile
             {
                 HasServer = true,
                 HasAsynchronousRounds = server.Trigger is not CohortTrigger,
+                KeepsLatestModels = server is AsyncFedAvg { Combine: CombineRule.LatestModels },
+                AddsEachUpdate = server is AsyncFedAvg { Combine: not CombineRule.LatestModels },
                 Local = server.Local,
                 Aggregator = server.Aggregator,
                 Scheduled = server.Local,

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Gossip.Core;
 using Gossip.Nodes.Federated.Live;
 
 namespace Gossip.Nodes.Live;
@@ -20,11 +21,22 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     /// <summary>The latest rounds in a row that had too few clients for a secure sum or an aggregator.</summary>
     public long Skipped { get; init; }
 
+    /// <summary>Present clients whose updates are overdue, where the model is a mean of latest models.</summary>
+    public ImmutableArray<int> Silent { get => field.IsDefault ? [] : field; init; }
+
     /// <summary>Why the model stands still although rounds go on; null where it does not.</summary>
     [JsonIgnore]
-    public string? Standstill => Skipped < 10 ? null : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";
+    public string? Standstill => Skipped < 10 ? OfSilence(Silent) : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";
 
     /// <summary>The term's number.</summary>
     [JsonIgnore]
     public ulong TermNumber => Terms.Number(Term);
+
+    /// <summary>A sentence that names silent clients; null for none.</summary>
+    internal static string? OfSilence(IReadOnlyList<int> clients) => clients switch
+    {
+        [] => null,
+        [var one] => $"client {one} is silent, and holds the model back until it answers or leaves",
+        _ => $"clients {WordList.Of([.. clients.Select(client => $"{client}")])} are silent, and hold the model back until they answer or leave",
+    };
 }

@@ -74,6 +74,7 @@ public sealed class FederatedHost : ProcessHost
     {
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
         Federation f = all.Federation;
+        f.RequireRoomForTable();
         double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
         FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
         host.Learn(seconds, 0);

@@ -81,6 +81,7 @@ internal sealed class FederatedNodes : NodeBehaviour
             Term = _process.Term,
             Server = new(_process.Server.Term, server.SettledVersion, rounds, updates, absent)
             {
+                Silent = [.. server.Silent],
                 Skipped = server.Skipped,
                 Releases = federation.Method.Privacy is null ? 0 : server.State.Releases.ToArray().Max(),
             },

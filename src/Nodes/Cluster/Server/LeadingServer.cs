@@ -27,6 +27,7 @@ internal sealed class LeadingServer : IDisposable
     private readonly ReplicatedServerState _book;
     private readonly Replication _replication;
     private readonly SecureRounds? _secure;
+    private readonly SilentClients? _silent;
     private readonly double _interval;
     private readonly bool _isCohort, _restartsAtOnce;
     private readonly int? _concurrency;
@@ -57,6 +58,7 @@ internal sealed class LeadingServer : IDisposable
         _modelWithControl = _book.Control is null ? [] : new double[all.Federation.Dimension + ServerControl.AfterModel(all.Federation)];
         FederatedMethod method = all.Federation.Method;
         _interval = method.Trigger is TimerTrigger timer ? timer.Interval : double.PositiveInfinity;
+        _silent = method.KeepsLatestModels ? new(State, calls.Notice) : null;
         _isCohort = method.Trigger is CohortTrigger;
         _restartsAtOnce = method.Trigger is BufferTrigger { RestartsAtOnce: true };
         _concurrency = (method.Trigger as BufferTrigger)?.Concurrency;
@@ -93,6 +95,9 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>The latest rounds in a row that had too few clients for a secure sum or an aggregator.</summary>
     public long Skipped { get; private set; }
 
+    /// <summary>The clients that hold a mean of latest models back.</summary>
+    public int[] Silent => _silent?.Found ?? [];
+
     /// <summary>Whether a client takes part.</summary>
     public bool IsPresent(int client) => _isPresent[client];
 
@@ -116,6 +121,7 @@ internal sealed class LeadingServer : IDisposable
         foreach (MemberEntry member in roll.Members)
             if (!member.IsLeaving)
                 foreach (int client in member.Clients.Except(_excluded)) _isPresent[client] = true;
+        State.Latest?.KeepOnly(_isPresent);
         if (Server.Credits is { } credits)
         {
             _isPresent.CopyTo(credits.IsPresent, 0);
@@ -154,6 +160,7 @@ internal sealed class LeadingServer : IDisposable
         if (now >= _announcedAt + AnnounceSeconds)
         {
             _announcedAt = now;
+            _silent?.Look(Lines, now);
             foreach (MemberEntry member in roll.Members) _mail.Send(EdgeMessageKind.Announce, member.Seat, _term);
         }
         _replication.Beat(_sent, now);
@@ -352,6 +359,7 @@ internal sealed class LeadingServer : IDisposable
     {
         double at = double.IsNaN(freeAt) ? _mail.Time : Math.Max(freeAt, _mail.Time - Late);
         Put(i, new(Lines[i].Assigned + 1, ClientPhase.Out, at));
+        Server.HandOut(i);
         _due[i] = DueOf(i);
     }
 
@@ -392,15 +400,17 @@ internal sealed class LeadingServer : IDisposable
     private void Tell(int i, ClientEntry line)
     {
         if (line.Phase == ClientPhase.Out)
-            _mail.Send(EdgeMessageKind.Model, _mail.Seat, i, _term, _settledRounds, line.Assigned, Wait(i, line), SettledModel());
+            _mail.Send(EdgeMessageKind.Model, _mail.Seat, i, _term, _settledRounds, line.Assigned, Wait(i, line), SettledModel(i));
         else if (line.Phase == ClientPhase.Idle && line.Assigned >= 0)
             _mail.Send(EdgeMessageKind.Done, _mail.Seat, i, _term, _settledRounds, line.Assigned, 0, []);
     }
 
     /// <summary>The model that is kept, followed by the control where the method has one.</summary>
-    private ReadOnlySpan<double> SettledModel()
+    private ReadOnlySpan<double> SettledModel(int client)
     {
-        ReadOnlySpan<double> model = ReplicatedServerState.Model(_settled, _all.Federation.Dimension);
+        int d = _all.Federation.Dimension;
+        // a model that is sent again must be the one that the table will add the client's difference to
+        ReadOnlySpan<double> model = State.Latest is { } table ? table.HandedTo(client)[..d] : ReplicatedServerState.Model(_settled, d);
         if (_book.Control is not { } control) return model;
         model.CopyTo(_modelWithControl);
         control.Write(_book.ControlIn(_settled), _isPresent, _modelWithControl.AsSpan(model.Length));

@@ -85,6 +85,7 @@ internal sealed class ReplicatedServerState : IDisposable
     public void Read(ReadOnlySpan<double> from)
     {
         FederationState.ReadServer(State, from);
+        State.Latest?.Refill(State.Model);
         for (int i = 0; i < Lines.Length; i++) Lines[i] = LineIn(from, i);
         if (Control is not null) ControlIn(from).CopyTo(Control.Numbers);
         from[^Tally.Length..].CopyTo(Tally);

@@ -166,6 +166,7 @@ internal sealed class FederatedEngine
         (_state.Arrival[client], _state.IsLost[client], _state.Base[client]) = (time + duration, isLost, home.Rounds);
         _queue.Add(_state.Arrival[client], client);
         if (isLost) return;
+        _servers[_around.HomeOf(client)].HandOut(_around.PlaceOf(client));
         home.Model.CopyTo(_state.Slot(client));
         _state.Control.CopyTo(_state.ControlMessage(client));
         _state.Began[client] = time;

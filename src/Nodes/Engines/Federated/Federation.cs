@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Messages;
 using Gossip.Objectives;
@@ -71,8 +72,9 @@ public sealed record Federation
     /// <summary>q̃ᵢ as expected: what the rounds minimise is Σ q̃ᵢ fᵢ.</summary>
     public double[] ExpectedSurrogate() => SurrogateOf(UpdatesPerRound.Select((φ, s) => (IReadOnlyList<double>)[.. ExpectedWeights(s).Select((d, i) => d * φ[i] * (Discounts?[i] ?? 1))]));
 
-    /// <summary>G, the largest <see cref="Overlap"/> at any server.</summary>
-    public double ExpectedOverlap() => UpdatesPerRound.Select((φ, s) => Overlap.Of(Method.Trigger, ExpectedWeights(s), φ)).Max();
+    /// <summary>G, the largest <see cref="Overlap"/> at any server. It is 1 where the model is a mean of the clients' models.</summary>
+    public double ExpectedOverlap() =>
+        Method.KeepsLatestModels || Method.Weights is NormalisedWeights ? 1 : UpdatesPerRound.Select((φ, s) => Overlap.Of(Method.Trigger, ExpectedWeights(s), φ)).Max();
 
     /// <summary>q̃ᵢ of what the clients have counted at the servers in the rounds that have ended.</summary>
     public double[] RealisedSurrogate(FederationState state) => SurrogateOf(state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]));
@@ -100,6 +102,9 @@ public sealed record Federation
         if (graph is not null && method.Trigger is not TimerTrigger) throw new ArgumentException("on a graph all rounds end by a timer");
         if (method.Trigger is BufferTrigger { Size: var c } && (c < 1 || c > clients)) throw new ArgumentException($"a buffer of {c} for {clients} clients");
         if (method.Trigger is BufferTrigger { Concurrency: < 1 } or BufferTrigger { MaxStaleness: < 0 }) throw new ArgumentException("a concurrency below 1, or a staleness below 0, admits no update");
+        if (method.Weights is NormalisedWeights && method is not { Trigger: CohortTrigger, Privacy: null }) throw new ArgumentException("normalised weights need cohorts, and no privacy of clients");
+        bool isPlain = method is { Trigger: BufferTrigger { Size: 1, MaxStaleness: null, StalenessExponent: 0 }, Weights: UnbiasedWeights, Server: PlainServer, Aggregator: null, Privacy: null, Detour: null };
+        if (method.KeepsLatestModels && !isPlain) throw new ArgumentException("latest models need asynchronous FedAvg with its usual weights and a plain server");
         ClientRouting around = ClientRouting.Of(graph, clients);
         double[]? closed = Participation.Expected(method.Trigger, times, Weighting.Expected(method.Weights, importance));
         FederationSchedule? counted = closed is null ? FederationSchedule.Of(method, times, importance, seed, horizon, graph, played) : null;
@@ -119,6 +124,16 @@ public sealed record Federation
         };
     }
 
+    /// <summary>Refuses a table of latest models that, with one update of each client, would take more than three quarters of the memory.</summary>
+    internal void RequireRoomForTable()
+    {
+        long vectors = (Clients + 1L) * (LatestModels.VectorsEach(Method.Term is not null) + 1);
+        long needed = vectors * Padding.Of(Dimension) * sizeof(double), most = 3 * Capacity.Bytes;
+        if (Method.KeepsLatestModels && needed > most)
+            throw InputException.At("method.combine", $"latest-models, whose table of {Clients} clients with {Dimension} parameters takes {needed >> 20} MiB",
+                $"at most {most >> 20} MiB, the limit of this machine's memory; use fewer clients, or fedavg with sampling");
+    }
+
     /// <summary>The φᵢ that weights divide by. It is raised for clients that are <see cref="ShutOut"/>, which caps their weights.</summary>
     private static double[] Floored(double[] φ, double[]? appliedShares) =>
         appliedShares is null ? φ : [.. φ.Zip(appliedShares, (each, share) => each > 0 ? each / Math.Min(1, Weighting.MostCompensation * share) : 0)];
@@ -136,6 +151,8 @@ public sealed record Federation
         double[] q = new double[Clients];
         foreach ((int s, IReadOnlyList<double> at) in counts.Index())
             for (int k = 0; k < at.Count; k++) q[around.Clients[s][k]] += at[k];
+        // an entry of the table counts the same, however often it is replaced
+        if (Method.KeepsLatestModels) q = [.. q.Select((counted, i) => counted > 0 ? Importance[i] : 0)];
         // who takes more steps in a round moves the model further
         return Surrogate.Normalised(Method.Local.StepsEach is { } steps ? [.. q.Select((weight, i) => weight * steps[i])] : q);
     }

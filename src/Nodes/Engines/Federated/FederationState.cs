@@ -177,6 +177,7 @@ public sealed class FederationState : IDisposable
         Batches?.Save(to);
         Protocol?.Save(to);
         if (HasTerm) to.Write(MemoryMarshal.AsBytes<double>(Began));
+        Server.Latest?.Save(to);
     }
 
     /// <summary>Reads what <see cref="Save"/> of a state of the same shape wrote.</summary>
@@ -198,6 +199,7 @@ public sealed class FederationState : IDisposable
         Batches?.Load(from);
         Protocol?.Load(from);
         if (HasTerm) from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(Began.AsSpan()));
+        Server.Latest?.Load(from);
     }
 
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ public sealed record ColumnOptions
     internal const int MostTexts = 100;
 
     /// <summary>The edition of the rules of reading for new runs.</summary>
-    internal const int LatestEdition = 4;
+    internal const int LatestEdition = 5;
 
     /// <summary>The target column, or several; null: a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target { get; init; }

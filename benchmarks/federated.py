@@ -1,0 +1,246 @@
+"""Holds asynchronous FedAvg with latest models against FedAvg: python benchmarks/federated.py [simulated] [fashion] [gloo]
+
+simulated: the simulated time to the loss that fedavg ends with, over fedavg's time, without and with Nesterov's momentum.
+    Two of the six settings need --adult, a table with the columns of ADULT_NUMBERS and ADULT_TEXTS, and the label y.
+fashion: the test accuracy of softmax over the last third of twenty units of time, each method with its best step size.
+gloo: real seconds of four processes, one five times slower, over those of FedAvg on PyTorch's gloo. Both take five local steps of
+    the same size. A step sleeps for most of its time, so two cores can stand for four machines. Starting the processes is not counted.
+It needs numpy, pandas and PyTorch. 'benchmarks/run.sh 9 server' measures the server's processor time.
+"""
+
+import argparse
+import gzip
+import json
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+import numpy as np
+import pandas as pd
+from numpy.typing import NDArray
+
+Array = NDArray[Any]
+ROOT = Path(__file__).resolve().parent.parent
+LATEST = {"name": "async-fedavg", "combine": "latest-models"}
+ADULT_NUMBERS, ADULT_TEXTS = ["age", "eduyears", "gain", "loss", "hours"], ["marital", "occupation", "sex"]
+L2 = 0.001
+STEP_SECONDS, LOCAL_STEPS, STEP_SIZE, ROUNDS = (0.01, 0.01, 0.01, 0.05), 5, 0.05, 60
+
+
+@dataclass
+class Setting:
+    data: str
+    loss: str
+    split: str
+    round_times: Array
+    end: float
+    distribution: str = "fixed"
+    local: dict[str, float] = field(default_factory=dict)
+
+
+HEAVY_TAIL = np.exp(statistics.NormalDist().quantiles(100)[::-2])
+SETTINGS = [
+    Setting("digits", "softmax", "sorted", np.linspace(5, 1, 10), 100),
+    Setting("digits", "softmax", "dirichlet", np.linspace(5, 1, 50), 40, local={"steps": 5, "step-size": 0.1}),
+    Setting("adult", "logistic", "iid", HEAVY_TAIL, 60, "exponential"),
+    Setting("adult", "logistic", "sorted", np.linspace(5, 1, 500), 40),
+    Setting("generated", "least-squares", "sorted", np.array([20] + [1] * 9), 30),
+    Setting("digits", "torch", "sorted", np.linspace(5, 1, 10), 50, local={"steps": 5, "batch": 16}),
+]
+
+
+def table(name: str, adult: Path | None = None) -> Array:
+    """The rows of a data set, with the label last."""
+    if name == "digits":
+        digits = pd.read_csv(ROOT / "examples/data/digits.csv")
+        return np.column_stack([digits.drop(columns="digit") / 16, digits["digit"]])
+    if name == "adult":
+        people = pd.read_csv(str(adult), nrows=3000)
+        numbers = people[ADULT_NUMBERS]
+        return np.column_stack([(numbers - numbers.mean()) / numbers.std(), pd.get_dummies(people[ADULT_TEXTS]), people["y"]])
+    normal = np.random.default_rng(1).normal(size=(400, 4))
+    return np.column_stack([normal[:, :3], normal @ [1, -0.5, 0.2, 1]])
+
+
+def run(gossip: Path, folder: Path, experiment: dict[str, Any], command: str = "run") -> Any:
+    """The measurements of a run."""
+    (folder / "run.yaml").write_text(json.dumps(experiment))
+    ended = subprocess.run([gossip, *command.split(), "run.yaml", "--out", "out"], cwd=folder, capture_output=True, text=True, check=False)
+    if ended.returncode != 0 and "diverged" not in ended.stderr:
+        sys.exit(ended.stderr)
+    return pd.read_csv(folder / "out/metrics.csv")
+
+
+def time_ratio(curve: Array, rival: Array) -> float:
+    """Both have rows of time and loss. The time from which a curve stays below the rival's least loss, over the rival's time to it."""
+    rival_time, goal = rival[rival[:, 1].argmin()]
+    last_above = np.flatnonzero(~(curve[:, 1] <= goal))[-1]
+    return float(curve[last_above + 1, 0] / rival_time) if last_above + 1 < len(curve) else np.inf
+
+
+def simulate(gossip: Path, folder: Path, setting: Setting, method: dict[str, str], end: float) -> Array:
+    is_network = setting.loss == "torch"
+    model = {"model": "mlp", "hidden": [32]} if is_network else {"bias": True, "l2": L2}
+    split = {"kind": "dirichlet", "alpha": 0.1} if setting.split == "dirichlet" else setting.split
+    times = (setting.round_times / setting.round_times.max()).round(5).tolist()
+    experiment = {
+        "problem": {"loss": setting.loss, "data": "rows.csv", "split": split, **model},
+        "clients": {"count": len(times), "round-times": times, "distribution": setting.distribution},
+        "method": {**method, "local": setting.local},
+        "stop": {"time": end},
+        "record": {"every": 0.5, "optimum": "never", **({"one-process": False} if is_network else {})},
+    }
+    return np.array(run(gossip, folder, experiment)[["time", "loss"]])
+
+
+def compare_simulated(gossip: Path, folder: Path, adult: Path | None) -> None:
+    ratios = []
+    for setting in SETTINGS:
+        if setting.data == "adult" and adult is None:
+            print("a setting is left out: it needs --adult")
+            continue
+        np.savetxt(folder / "rows.csv", table(setting.data, adult), fmt="%.5g", delimiter=",")
+        latest = simulate(gossip, folder, setting, LATEST, 2 * setting.end)
+        rivals = [simulate(gossip, folder, setting, {"name": "fedavg", "server": server}, setting.end) for server in ("plain", "nesterov")]
+        ratios.append([time_ratio(latest, rival) for rival in rivals])
+        print(f"{setting.data}, {setting.loss}, {len(setting.round_times)} clients, {setting.split}: {np.round(ratios[-1], 2)}", flush=True)
+    for name, column in zip(("fedavg", "fedavg with Nesterov's momentum"), np.transpose(ratios), strict=True):
+        print(f"time over that of {name}: worst {column.max():.2f}, median {np.median(column):.2f}")
+
+
+def compare_fashion(gossip: Path, folder: Path, source: Path) -> None:
+    for part, count in (("train", 6000), ("t10k", 2000)):
+        for name, head, size in ((f"{part}-images-idx3-ubyte", 16, 784), (f"{part}-labels-idx1-ubyte", 8, 1)):
+            with gzip.open(source / f"{name}.gz") as packed:
+                first = packed.read(head + size * count)
+            (folder / name).write_bytes(first[:4] + count.to_bytes(4, "big") + first[8:])
+    images = {"data": "train-images-idx3-ubyte", "test": "t10k-images-idx3-ubyte", "scale": 255}
+    for method in ({"name": "fedavg"}, LATEST):
+        results = []
+        for step in (0.005, 0.015, 0.05, 0.15, 0.5):
+            experiment = {
+                "problem": {"loss": "torch", "model": "softmax", "split": {"kind": "dirichlet", "alpha": 0.1}, **images},
+                "clients": {"count": 20, "round-times": "F80"},
+                "method": {**method, "local": {"steps": 10, "batch": 32, "step-size": step}},
+                "stop": {"time": 20},
+                "record": {"every": 1, "optimum": "never", "one-process": False},
+            }
+            late = run(gossip, folder, experiment)["test_accuracy"][-7:]
+            results.append((late.mean(), late.std(ddof=0), step))
+        print("{}: accuracy {:.1%} ± {:.1%} at the step size {}".format(method["name"], *max(results)), flush=True)
+
+
+class Client:
+    """Softmax on a quarter of the digits, sorted by their label. It writes down the time and the model of each local round."""
+
+    def __init__(self, node: int) -> None:
+        rows = table("digits")
+        own = np.array_split(rows[rows[:, -1].argsort(kind="stable")], len(STEP_SECONDS))[node]
+        self.node, self.features, self.labels = node, own[:, :-1], np.eye(10)[own[:, -1].astype(int)]
+        self.received = np.zeros(0)
+
+    def start(self) -> Array:
+        return np.zeros(640)
+
+    def log_probabilities(self, x: Array) -> Array:
+        scores = self.features @ x.reshape(64, 10)
+        return np.asarray(scores - np.logaddexp.reduce(scores, 1, keepdims=True))
+
+    def measure(self, x: Array) -> float:
+        return float(L2 / 2 * x @ x - (self.labels * self.log_probabilities(x)).sum(1).mean())
+
+    def gradient(self, x: Array, draw: int) -> Array:
+        began = time.time()
+        if draw % LOCAL_STEPS == 0:
+            self.received = np.r_[began, x]
+        if draw % LOCAL_STEPS == 1:  # a probe before the training takes no second step
+            with open(f"models-{self.node}", "ab") as models:
+                self.received.tofile(models)
+        slopes = self.features.T @ (np.exp(self.log_probabilities(x)) - self.labels) / len(self.labels)
+        time.sleep(max(0, began + STEP_SECONDS[self.node] - time.time()))
+        return np.asarray(slopes.ravel() + L2 * x)
+
+
+def train_on_gloo(rank: int, momentum: float) -> None:
+    import torch
+    import torch.distributed as dist
+
+    client = Client(rank)
+    x = before = client.start()
+    dist.init_process_group("gloo", f"file://{Path.cwd()}/ranks-{momentum}", rank=rank, world_size=len(STEP_SECONDS))
+    dist.barrier()
+    for _ in range(ROUNDS + 1):
+        for step in range(LOCAL_STEPS):
+            x = x - STEP_SIZE * client.gradient(x, step)
+        dist.all_reduce(torch.from_numpy(x))
+        mean = x / len(STEP_SECONDS)
+        x, before = mean + momentum * (mean - before), mean
+    dist.destroy_process_group()
+
+
+def take_curve(folder: Path) -> Array:
+    """The seconds and the losses of the models that the clients wrote down, whose files are removed."""
+    files = list(folder.glob("models-*"))
+    rows = np.concatenate([np.fromfile(file).reshape(-1, 641) for file in files])
+    rows = rows[rows[:, 0].argsort()]
+    for file in files:
+        file.unlink()
+    clients = [Client(node) for node in range(len(STEP_SECONDS))]
+    return np.array([(row[0] - rows[0, 0], np.mean([client.measure(row[1:]) for client in clients])) for row in rows])
+
+
+def compare_gloo(gossip: Path, folder: Path) -> None:
+    script = [sys.executable, str(Path(__file__).resolve())]
+    experiment = {
+        "problem": {"loss": "process", "command": [*script, "--serve"]},
+        "clients": {"count": len(STEP_SECONDS)},
+        "method": {**LATEST, "local": {"steps": LOCAL_STEPS, "step-size": STEP_SIZE}},
+        "stop": {"rounds": 24 * ROUNDS},
+    }
+    run(gossip, folder, experiment, f"cluster --processes {len(STEP_SECONDS)}")
+    latest = take_curve(folder)
+    variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo"}
+    for momentum in (0, 0.9):
+        commands = [[*script, "--rank", str(rank), "--momentum", str(momentum)] for rank in range(len(STEP_SECONDS))]
+        ranks = [subprocess.Popen(command, cwd=folder, env=variables) for command in commands]
+        if any(rank.wait() for rank in ranks):
+            sys.exit("gloo failed")
+        rival = take_curve(folder)
+        seconds, loss = rival[rival[:, 1].argmin()]
+        print(f"gloo with momentum {momentum}: loss {loss:.4f} in {seconds:.1f} s; ratio {time_ratio(latest, rival):.2f}", flush=True)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("parts", nargs="*", default=["simulated", "fashion", "gloo"])
+    parser.add_argument("--gossip", type=Path, default=ROOT / "src/Cli/bin/Release/net10.0/gossip")
+    parser.add_argument("--adult", type=Path)
+    parser.add_argument("--fashion", type=Path, default=Path("/usr/share/datasets/fashion-mnist"))
+    parser.add_argument("--serve", action="store_true", help=argparse.SUPPRESS)
+    parser.add_argument("--rank", type=int, help=argparse.SUPPRESS)
+    parser.add_argument("--momentum", type=float, help=argparse.SUPPRESS)
+    arguments = parser.parse_args()
+    if arguments.serve:
+        import gossip
+
+        gossip.serve(Client)
+    elif arguments.rank is not None:
+        train_on_gloo(arguments.rank, arguments.momentum)
+    else:
+        with tempfile.TemporaryDirectory() as folder:
+            if "simulated" in arguments.parts:
+                compare_simulated(arguments.gossip.resolve(), Path(folder), arguments.adult)
+            if "fashion" in arguments.parts:
+                compare_fashion(arguments.gossip.resolve(), Path(folder), arguments.fashion)
+            if "gloo" in arguments.parts:
+                compare_gloo(arguments.gossip.resolve(), Path(folder))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,80 @@
+using Gossip.Experiments.Measures;
+
+namespace Gossip.Experiments.Running;
+
+/// <summary>
+/// Tells from its measurements why a server that adds stale updates has not arrived. A client's update is not zero at the optimum, so
+/// every update kicks the model. With long steps the model circles for ever, and with short ones it stands almost still.
+/// </summary>
+internal static class StaleUpdates
+{
+    /// <summary>A model that stays below this error has settled: its distance is a thousandth of the first one.</summary>
+    private const double Settled = 1e-6;
+
+    /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
+    private const double LeastTime = 20;
+
+    /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, or cannot take it.</summary>
+    public static string? Cure(Experiment experiment)
+    {
+        if (experiment.Profile is not { HasAsynchronousRounds: true, KeepsLatestModels: false, Aggregator: null })
+            return null;
+        if (experiment is { Graph.Specs.Count: > 0 } or { Privacy.IsOfRows: false })
+            return null;
+        string method = experiment.Profile.AddsEachUpdate ? "" : "async-fedavg with ";
+        return $"{method}method.combine: latest-models settles at FedAvg's model, with FedAvg's step size";
+    }
+
+    /// <summary>A sentence if the model circles or stands still at the planned end of a run; else null. Noise and lies are expected to keep it moving.</summary>
+    public static string? Advice(Experiment experiment, Outcome run)
+    {
+        if (experiment is not { Privacy: null, Nodes.Attack: null } || Cure(experiment) is not { } cure)
+            return null;
+        Row[] late = [.. run.Shown.Where(row => row.Time >= run.Last.Time / 2)];
+        if (!new StopRule(experiment).IsPlannedEnd(run.Reason, run.Last) || late.Length < 2)
+            return null;
+        Row start = run.Points[0];
+        double[] errors = [.. late.Select(row => ErrorOf(start, row))];
+        double[] losses = [.. late.Select(row => row["loss"])];
+        bool knowsErrors = errors.All(double.IsFinite);
+        double gain = start["loss"] - losses.Min();
+        bool circles = knowsErrors ? Circles(experiment, errors) : LargestRise(losses) > 0.01 * Math.Abs(gain) && HasLevelled(losses);
+        if (circles && experiment.StepSchedule is null)
+            return $"the model circles instead of settling, and a longer run will not change that; {cure}";
+        bool fallsEvenly = losses[0] - losses[^1] > gain / 4;
+        bool hasGainedLittle = knowsErrors ? errors[^1] > 0.25 : gain < 0.1 * Math.Abs(start["loss"]);
+        return fallsEvenly && hasGainedLittle && run.Last.Time >= LeastTime && experiment.Profile.Local!.Rate is null
+            ? $"the model almost stands still, because stale updates need very short steps; {cure}"
+            : null;
+    }
+
+    /// <summary>The error, or at sites the squared gradient relative to the first one; NaN where neither is measured.</summary>
+    private static double ErrorOf(Row start, Row row) =>
+        double.IsNaN(row["relative_squared_distance"])
+            ? Math.Pow(row["gradient_norm"] / start["gradient_norm"], 2)
+            : row["relative_squared_distance"];
+
+    private static bool Circles(Experiment experiment, double[] errors)
+    {
+        // a cycle looks flat if it is always measured in the same phase, but so does the drift of several local steps
+        bool isFlat = errors.Min() > 0.999 * errors.Max() && errors[^1] < 0.5 && experiment.Profile.Local is { Steps: 1, Epochs: null };
+        bool swings = LargestRise(errors) > 0.1 * errors.Average() && HasLevelled(errors);
+        return (isFlat || swings) && errors.Max() > (experiment.Profile.AddsEachUpdate ? Settled : FarFromOptimum.Far);
+    }
+
+    /// <summary>Whether a series gains less from its first half to its second than it swings.</summary>
+    private static bool HasLevelled(double[] series)
+    {
+        int half = series.Length / 2;
+        return series[..half].Average() - series[half..].Average() < LargestRise(series[(half - 1)..]);
+    }
+
+    /// <summary>The most by which a series rises above an earlier value.</summary>
+    private static double LargestRise(double[] series)
+    {
+        (double least, double rise) = (series[0], 0);
+        foreach (double value in series)
+            (least, rise) = (Math.Min(least, value), Math.Max(rise, value - least));
+        return rise;
+    }
+}
