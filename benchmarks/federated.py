@@ -77,14 +77,17 @@ def run(gossip: Path, folder: Path, experiment: dict[str, Any], command: str = "
     return pd.read_csv(folder / "out/metrics.csv")
 
 
-def time_ratio(curve: Array, rival: Array) -> float:
-    """Both have rows of time and loss. The time from which a curve stays below the rival's least loss, over the rival's time to it."""
-    rival_time, goal = rival[rival[:, 1].argmin()]
-    last_above = np.flatnonzero(~(curve[:, 1] <= goal))[-1]
-    return float(curve[last_above + 1, 0] / rival_time) if last_above + 1 < len(curve) else np.inf
+def time_ratio(curve: Array, rival: Array, goal: float = -np.inf) -> float:
+    """Both have rows of time and loss. The time from which a curve stays below a loss, over the rival's time to it.
+
+    The loss is the goal, or else the lowest that both reach.
+    """
+    goal = max(goal, rival[:, 1].min(), curve[-1, 1])
+    last_above = np.flatnonzero(curve[:, 1] > goal)[-1]
+    return float(curve[last_above + 1, 0] / rival[np.argmax(rival[:, 1] <= goal), 0])
 
 
-def simulate(gossip: Path, folder: Path, setting: Setting, method: dict[str, str], end: float) -> Array:
+def simulate(gossip: Path, folder: Path, setting: Setting, method: dict[str, str]) -> Array:
     is_network = setting.loss == "torch"
     model = {"model": "mlp", "hidden": [32]} if is_network else {"bias": True, "l2": L2}
     split = {"kind": "dirichlet", "alpha": 0.1} if setting.split == "dirichlet" else setting.split
@@ -93,7 +96,7 @@ def simulate(gossip: Path, folder: Path, setting: Setting, method: dict[str, str
         "problem": {"loss": setting.loss, "data": "rows.csv", "split": split, **model},
         "clients": {"count": len(times), "round-times": times, "distribution": setting.distribution},
         "method": {**method, "local": setting.local},
-        "stop": {"time": end},
+        "stop": {"time": setting.end},
         "record": {"every": 0.5, "optimum": "never", **({"one-process": False} if is_network else {})},
     }
     return np.array(run(gossip, folder, experiment)[["time", "loss"]])
@@ -106,8 +109,8 @@ def compare_simulated(gossip: Path, folder: Path, adult: Path | None) -> None:
             print("a setting is left out: it needs --adult")
             continue
         np.savetxt(folder / "rows.csv", table(setting.data, adult), fmt="%.5g", delimiter=",")
-        latest = simulate(gossip, folder, setting, LATEST, 2 * setting.end)
-        rivals = [simulate(gossip, folder, setting, {"name": "fedavg", "server": server}, setting.end) for server in ("plain", "nesterov")]
+        latest = simulate(gossip, folder, setting, LATEST)
+        rivals = [simulate(gossip, folder, setting, {"name": "fedavg", "server": server}) for server in ("plain", "nesterov")]
         ratios.append([time_ratio(latest, rival) for rival in rivals])
         print(f"{setting.data}, {setting.loss}, {len(setting.round_times)} clients, {setting.split}: {np.round(ratios[-1], 2)}", flush=True)
     for name, column in zip(("fedavg", "fedavg with Nesterov's momentum"), np.transpose(ratios), strict=True):
@@ -201,19 +204,21 @@ def compare_gloo(gossip: Path, folder: Path) -> None:
         "problem": {"loss": "process", "command": [*script, "--serve"]},
         "clients": {"count": len(STEP_SECONDS)},
         "method": {**LATEST, "local": {"steps": LOCAL_STEPS, "step-size": STEP_SIZE}},
-        "stop": {"rounds": 24 * ROUNDS},
+        "stop": {"rounds": 40 * ROUNDS},
     }
     run(gossip, folder, experiment, f"cluster --processes {len(STEP_SECONDS)}")
     latest = take_curve(folder)
     variables = os.environ | {"GLOO_SOCKET_IFNAME": "lo"}
+    rivals = {}
     for momentum in (0, 0.9):
         commands = [[*script, "--rank", str(rank), "--momentum", str(momentum)] for rank in range(len(STEP_SECONDS))]
         ranks = [subprocess.Popen(command, cwd=folder, env=variables) for command in commands]
         if any(rank.wait() for rank in ranks):
             sys.exit("gloo failed")
-        rival = take_curve(folder)
-        seconds, loss = rival[rival[:, 1].argmin()]
-        print(f"gloo with momentum {momentum}: loss {loss:.4f} in {seconds:.1f} s; ratio {time_ratio(latest, rival):.2f}", flush=True)
+        rivals[momentum] = take_curve(folder)
+    for momentum, ended in ((0, 0), (0.9, 0), (0.9, 0.9)):
+        loss = max(rivals[ended][:, 1].min(), latest[-1, 1])
+        print(f"seconds to the loss {loss:.3f}, over gloo's with momentum {momentum}: {time_ratio(latest, rivals[momentum], loss):.2f}")
 
 
 def main() -> None:

@@ -7,7 +7,7 @@ using Gossip.Nodes.Tests;
 using Gossip.Nodes.Virtual;
 using Gossip.Topology;
 
-// Usage: Engine [rounds] [part ...]     parts: sequential growth gradients exchange coder actors processes memory counts rates federated online programs
+// Usage: Engine [rounds] [part ...]     parts: sequential growth gradients exchange coder actors processes memory counts rates federated server online programs
 if (args is ["host", var hostGraph, var hostD, var hostM, var hostProcesses, var hostNumber, .. var seed])
 {
     await Processes.Host(hostGraph, int.Parse(hostD), int.Parse(hostM), int.Parse(hostProcesses), int.Parse(hostNumber), seed.FirstOrDefault());
@@ -55,6 +55,7 @@ if (Wanted("coder")) Coders.Print(rounds);
 if (Wanted("actors")) Actors();
 if (Wanted("processes")) Processes.Print(rounds);
 if (Wanted("federated")) Federated.Print(rounds);
+if (Wanted("server")) ServerUpdates.Print(rounds);
 if (Wanted("online")) Online.Print(rounds);
 if (Wanted("programs")) Programs.Print(rounds);
 if (Wanted("memory")) Memory();

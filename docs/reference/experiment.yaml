@@ -8,8 +8,8 @@ name: null                  # the name of the run; default: the file's name with
                             #   an earlier run
 seed: 1                     # the seed of random graphs, splits, minibatches and clocks
 folder: .                   # the base of relative paths in this file, itself relative to this file
-reading: 4                  # the rules by which data and graph files are read: 4 | 3, 2 or 1, those of earlier releases, which their stored runs keep
-                            #   (docs/how-to/upgrading.md)
+reading: 5                  # the rules by which data and graph files are read, and defaults are chosen: 5 | 4, 3, 2 or 1, those of earlier releases,
+                            #   which their stored runs keep (docs/how-to/upgrading.md)
 plugins: null               # files that add methods, losses and other choices: .NET libraries (.dll) or C# files (.cs), which run with your rights
                             #   (docs/how-to/plug-ins.md)
 
@@ -77,12 +77,17 @@ method:                     # the method: on a graph (docs/methods), with a serv
   multi-consensus: null     # adom-plus: use so many gossip steps per round that the graph hardly matters; default false
   as-published: null        # adom-plus: start like the published code (docs/methods/baselines.md); default false | continuized: use the published
                             #   code's time scale (docs/methods/baselines.md); default false
+  combine: null             # async-fedavg: latest-models: an update replaces its client's share of the model, which settles at fedavg's model with
+                            #   fedavg's step size | differences (default): updates are added, as in the paper
+  momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9. With 0, the rule is slower, but
+                            #   proven for any delays
   max-staleness: null       # async-fedavg, fedbuff: drop an update whose model is more rounds old; default: no limit
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all
   # for a method with a server:
   aggregation-weights: null # the weight of an update: unbiased (default; from the clients' times) | estimated (from participation so far; the default
-                            #   with measured round times) | identical | a list of the clients' shares in the result, summing to 1
+                            #   with measured round times) | identical | normalised (for fedavg: they add up to 1 in each round) | a list of the
+                            #   clients' shares in the result, summing to 1
   server-step-size: null    # the factor of the aggregated update; default 1, for nesterov and delayed-nesterov 0.7, for adam, yogi and adagrad 0.03;
                             #   for adam less with stale models
   server:                   # how the server applies the aggregated update

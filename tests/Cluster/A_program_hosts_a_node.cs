@@ -49,6 +49,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Theory]
     [InlineData("graph: complete:2\nstop: { error: 1e-12 }", 1e-5)]
     [InlineData("graph: complete:2\nmethod: { name: ad-psgd, step-size: 0.02 }\nstop: { time: 400 }", 0.15)]
+    [InlineData("clients: 2\nmethod: { name: async-fedavg, combine: latest-models }\nstop: { error: 1e-12 }", 1e-5)]
     [InlineData("clients: 2\nmethod: fedavg\nstop: { error: 1e-12 }", 1e-5)]
     public async Task With_its_own_objective_beside_its_own_actor_system(string keys, double tolerance)
     {

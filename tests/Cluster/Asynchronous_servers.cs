@@ -56,6 +56,34 @@ public sealed class Asynchronous_servers
         second.Said.ShouldContain("diverged: the model");
     }
 
+    [FullFact]
+    public void Reach_the_pooled_fit_with_latest_models_although_the_leader_is_killed_and_returns()
+    {
+        using Lab lab = new();
+        lab.Write("rows.csv", UnequalSites.Csv);
+        lab.Write(
+            "fed.yaml",
+            """
+            problem: { loss: least-squares, data: rows.csv, client-column: site }
+            clients: { weights: samples, round-times: F80 }
+            method: { name: async-fedavg, combine: latest-models }
+            stop: { error: 1.0e-20 }
+            cluster: { min-time-scale: 0.05 }
+            """
+        );
+        Running run = lab.Start("cluster", "fed.yaml", "--processes", "3", "--restart", "--out", "out");
+        run.Tells("^p0: hosts the server");
+        lab.WaitForTime("out", 3, run);
+
+        Running.Signal(run.Child("p0"), Running.Kill);
+
+        run.Code().ShouldBe(0, run.Said);
+        run.Tells("hosts the server in term [2-9]+, after [1-9]");
+        lab.Summary("out")["cluster"]!["restarts"]!.GetValue<int>().ShouldBe(1);
+        JsonNode coefficients = JsonNode.Parse(File.ReadAllText(lab["out/model.json"]))!["outputs"]![0]!["coefficients"]!;
+        coefficients.AsObject().Select(each => each.Value!.GetValue<double>()).ShouldBe(UnequalSites.Fit, 1e-6, run.Said);
+    }
+
     private static void WaitForMeasurements(ThreeSites sites, string name, Running site)
     {
         int before = Rows();

@@ -20,6 +20,9 @@ public class Sites_beside_one_process
             $"problem: {{ data: tables, target: benign, loss: logistic, l2: 1, batch: 10 }}\n{Graph}"
             + "method: { name: ad-psgd, step-size: 0.01 }\nprivacy: { epsilon: 3, clip: 1 }\nstop: { time: 10 }",
         ["server"] = $"problem: {{ {Table}, loss: logistic, l2: 1 }}\nmethod: fedavg\nclients: {{ count: 3 }}\nstop: {{ error: 1.0e-3 }}",
+        ["latest models"] =
+            $"problem: {{ {Table}, loss: logistic, l2: 1 }}\nclients: 3\n"
+            + "method: { name: async-fedavg, combine: latest-models }\nstop: { error: 1.0e-8 }",
         ["learner"] =
             $"problem: {{ stream: {{ file: tables, loss: logistic }}, target: benign, standardise: true, bias: true }}\n{Graph}"
             + "method: { name: sea-omd, schedule: asynchronous }\nstop: { rounds: 30 }",
@@ -34,7 +37,7 @@ public class Sites_beside_one_process
     [
         .. "node_errors forecast_rate expected_rate slowdown_causes held_back busiest_node busiest_node_id one_process".Split(' '),
         .. "effective_client_weights surrogate_optimum_distance rounds_per_second bound gradient_variance gradient_variation".Split(' '),
-        .. "surrogate_weights mean_rounds".Split(' '),
+        .. "surrogate_weights mean_rounds staleness".Split(' '),
     ];
 
     /// <summary>Sums over rows without noise, which do not leave a private site.</summary>
@@ -45,7 +48,7 @@ public class Sites_beside_one_process
 
     [FullTheory]
     [InlineData("diverging"), InlineData("lasso"), InlineData("private"), InlineData("server")]
-    [InlineData("learner"), InlineData("newton"), InlineData("peers")]
+    [InlineData("learner"), InlineData("newton"), InlineData("peers"), InlineData("latest models")]
     public void Agree_on_files_keys_and_the_end(string kind) => Compare(kind);
 
     [FullFact]

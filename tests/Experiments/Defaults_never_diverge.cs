@@ -54,6 +54,7 @@ public sealed class Defaults_never_diverge
     [InlineData("fedavg, sampling: multinomial, sample: 2")]
     [InlineData("async-fedavg")]
     [InlineData("fedavg, sampling: uniform, sample: 1, aggregation-weights: normalised")]
+    [InlineData("async-fedavg, combine: latest-models")]
     [InlineData("async-fedavg, aggregation-weights: estimated")]
     [InlineData("fedfix, interval: 0.1, aggregation-weights: estimated")]
     [InlineData("fedbuff, buffer: 2, aggregation-weights: estimated")]
@@ -165,6 +166,8 @@ public sealed class Defaults_never_diverge
         string optimizer = optimizers[draw.Next(optimizers.Length)];
         if (optimizer == "sgd") corrections = [.. corrections, "scaffold", "scaffold"];
         string[] servers = ["plain", "plain", "plain", "sea-omd", "momentum", "nesterov", "delayed-nesterov", "adagrad", "adam", "yogi"];
+        if (method.Contains("latest-models", StringComparison.Ordinal))
+            (servers, optimizer, corrections) = (["plain"], optimizer.Split(',')[0], [.. corrections.Where(each => each != "fedspeed")]);
         string[] times = ["F0", "F80", "F95", $"[{string.Join(", ", Enumerable.Range(0, clients).Select(_ => Text(Math.Pow(10, -1.5 * draw.NextDouble()))))}]"];
         string[] laws = ["fixed", "fixed", "exponential", "log-normal"], importances = ["uniform", "uniform", "samples"];
         Experiment experiment = Experiment.Parse($$"""

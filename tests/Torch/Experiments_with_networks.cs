@@ -40,6 +40,15 @@ public sealed class Experiments_with_networks : NeedsLibtorch, IDisposable
         one.Loss.ShouldNotBeNull();
     }
 
+    [Fact]
+    public void Learn_sooner_with_latest_models_than_with_fedavg()
+    {
+        const string Local = "method.local={ steps: 3, step-size: 0.02, batch: 10 }";
+        Summary waiting = _lab.Run(Federated, "waiting", "method={ name: fedavg }", Local, "stop.time=45");
+        Summary latest = _lab.Run(Federated, "latest", "method={ name: async-fedavg, combine: latest-models }", Local);
+        latest.Loss!.Value.ShouldBeLessThan(waiting.Loss!.Value);
+    }
+
     /// <summary>Products of small matrices are the first thing that a thread does for them.</summary>
     [Fact]
     public void Give_the_same_bits_on_actors_where_they_are_small()

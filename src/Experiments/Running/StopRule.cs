@@ -24,7 +24,7 @@ internal sealed class StopRule(Experiment experiment)
     {
         bool isMeasured = !double.IsNaN(start["loss"]) || !double.IsNaN(start["relative_squared_distance"]);
         double size = isMeasured && !experiment.HasSecretNoise ? Divergence.Of(start, now) : largest();
-        bool hasFailed = IsPlannedEnd(otherwise, now) && HasOvershot(start["loss"], now["loss"]);
+        bool hasFailed = IsPlannedEnd(otherwise, now) && HasOvershot(start, now);
         return size <= Divergence.Above && !hasFailed ? otherwise : StopReason.Diverged;
     }
 
@@ -36,8 +36,14 @@ internal sealed class StopRule(Experiment experiment)
     /// Whether a given step size has left the loss far above its start. With default steps such a rise passes, and with noise or lies
     /// it is what the run measures. Those runs end with a warning instead.
     /// </summary>
-    private bool HasOvershot(double first, double last) =>
-        last - first > Math.Max(1, Math.Abs(first))
+    private bool HasOvershot(Row start, Row end) =>
+        IsFarAbove(start, end)
         && experiment is { Privacy: null, Nodes.Attack: null }
         && (experiment.Profile.StepSize ?? experiment.Profile.Local?.Rate) is not null;
+
+    /// <summary>Where no loss is measured, the model must be ten times as far from the optimum. A start from a file may be arbitrarily near it.</summary>
+    private bool IsFarAbove(Row start, Row end) =>
+        double.IsNaN(start["loss"])
+            ? end["relative_squared_distance"] > 100 && experiment.Start.From is null
+            : end["loss"] - start["loss"] > Math.Max(1, Math.Abs(start["loss"]));
 }

@@ -1,0 +1,103 @@
+using System.Diagnostics;
+using Gossip.Experiments.Federated;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
+using Gossip.Nodes.Federated;
+
+namespace Gossip.Experiments.Tests;
+
+public sealed class A_mean_of_latest_models : IDisposable
+{
+    private readonly Bench _bench = new(
+        """
+        problem: { loss: least-squares, data: rows.csv, client-column: site }
+        clients: { weights: samples, round-times: F80 }
+        method: { name: async-fedavg, combine: latest-models }
+        stop: { time: 300 }
+        """
+    );
+
+    public A_mean_of_latest_models() => _bench.Write("rows.csv", UnequalSites.Csv);
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData("none"), InlineData("scaffold")]
+    public void Has_the_iterates_of_numpy(string correction)
+    {
+        string[] changes =
+        [
+            $"method.local={{ steps: 3, step-size: 0.05, correction: {correction} }}",
+            .. "method.server-step-size=0.8 clients.distribution=exponential record.events=true stop.time=35".Split(' '),
+        ];
+        _bench.Run(changes);
+        string[] words = [Repository.Data("federated", "latest_models.py"), _bench["rows.csv"], _bench["out/events.csv"], correction];
+        using Process numpy = Process.Start(new ProcessStartInfo(Python.With("numpy"), words) { RedirectStandardOutput = true })!;
+        using FederatedSetup setup = FederatedSetup.Of(_bench.Read(changes));
+        using SequentialFederation run = new(setup.Federation, FederationState.Start(setup.Federation));
+
+        run.Closed = (_, _) => run.State.MeanModel().ShouldBe(Reference.Numbers(numpy.StandardOutput.ReadLine()!), 1e-11);
+        run.Advance(35);
+
+        run.Rounds.ShouldBeGreaterThan(640, "the sums are added up anew by then");
+    }
+
+    [Theory]
+    [InlineData("seed=1", 1e-9)]
+    [InlineData("method.momentum=0", 1e-9)]
+    [InlineData("method.concurrency=3", 1e-6)]
+    [InlineData("method.server-step-size=4", 1e-9)]
+    [InlineData("clients.lost-updates=0.3", 1e-9)]
+    [InlineData("clients.distribution=log-normal", 1e-9)]
+    [InlineData("links.latency=2", 1e-9)]
+    [InlineData("exchange.bits=2", 1e-9)]
+    [InlineData("messages=float32", 1e-6)]
+    [InlineData("method.local={ steps: 10, correction: scaffold }", 1e-9)]
+    [InlineData("method.local={ batch: 4, decay: 1 }", 0.03)]
+    [InlineData("method.local={ steps: 3, optimizer: adam, decay: 1 }", 0.4)]
+    [InlineData("privacy={ noise: 0.01, clip: 20 }", 0.03)]
+    public void Reaches_the_pooled_fit_with(string change, double tolerance) => Model(change).ShouldBe(UnequalSites.Fit, tolerance);
+
+    [Theory]
+    [InlineData("method.local={ steps: 10 }")]
+    [InlineData("method.local={ epochs: 2 }")]
+    [InlineData("method.local={ steps: 5, correction: fedprox }")]
+    [InlineData("method.local={ steps: 5, step-size: 0.01, optimizer: momentum }")]
+    [InlineData("method.local={ clip: 1 }")]
+    [InlineData("problem.regulariser={ l1: 0.8 }")]
+    [InlineData("problem.domain=nonnegative")]
+    [InlineData("clients.reweighting=temperature")]
+    [InlineData("clients.weights=[0, 0, 0, 0, 0, 0.2, 0.2, 0.2, 0.2, 0.2]")]
+    [InlineData("nodes.attack={ kind: sign, nodes: [9] }")]
+    public void Settles_at_the_model_of_fedavg_with(string change) => Model(change).ShouldBe(Model("method={ name: fedavg }", change), 1e-6);
+
+    [Fact]
+    public void Takes_a_kept_optimizer_without_its_own_momentum() =>
+        Model("method.momentum=0", "method.local={ optimizer: momentum, state: keep }").ShouldBe(UnequalSites.Fit, 1e-3);
+
+    [Fact]
+    public void Names_a_client_that_never_answers() =>
+        _bench.Run("clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]").Advice.ShouldStartWith("client 3 is silent");
+
+    [Fact]
+    public void Measures_its_times_on_a_cluster_also_when_its_stored_file_is_read()
+    {
+        Experiment first = _bench.Read("runtime=cluster", "clients={ weights: samples }");
+
+        Experiment.Parse(first.ResolvedFor(_bench["out"]), _bench["out/again.yaml"]).Clients.IsMeasured.ShouldBeTrue();
+    }
+
+    [Fact]
+    public void Is_what_a_first_experiment_takes() =>
+        new Inspection.FirstExperiment("rows.csv", "y", $"{FirstMethod.Server}4", 10) { Method = "async-fedavg" }
+            .Text(_bench["new.yaml"], new())
+            .ShouldContain("combine: latest-models");
+
+    private double[] Model(params string[] changes)
+    {
+        using Setup setup = Setup.Of(_bench.Read(changes));
+        using Runnable run = setup.Begin();
+        run.Advance(run.End);
+        return run.Model;
+    }
+}

@@ -1,0 +1,36 @@
+"""The rule of docs/methods/federated.md on least squares, with every mean computed anew: latest_models.py ROWS EVENTS CORRECTION
+
+It replays the order of a run's updates, and prints the model after each of them.
+"""
+
+import csv
+import sys
+
+import numpy as np
+
+STEPS, STEP_SIZE, SERVER_STEP_SIZE = 3, 0.05, 0.8
+rows = np.loadtxt(sys.argv[1], delimiter=",", skiprows=1)
+sites, features, targets = rows[:, 0].astype(int), rows[:, 1:-1], rows[:, -1]
+p = np.bincount(sites) / len(sites)
+y, v, d, controls, handed_x, handed_mean, handed_control = np.zeros((7, len(p), features.shape[1]))
+born, handed_at = np.zeros((2, len(p)))
+with open(sys.argv[2]) as events:
+    order = [int(event["client"]) for event in csv.DictReader(events)]
+
+for n, i in enumerate(order, 1):
+    a, b = features[sites == i], targets[sites == i]
+    local, gradients = handed_x[i], []
+    for _ in range(STEPS):
+        gradients.append(2 * a.T @ (a @ local - b) / len(b))
+        local = local - STEP_SIZE * (gradients[-1] + handed_control[i] - controls[i])
+    if sys.argv[3] == "scaffold":
+        controls[i] = np.mean(gradients, 0)
+    d[i] = SERVER_STEP_SIZE * (local - handed_x[i])
+    y[i] = handed_x[i] + d[i]
+    v[i] = y[i] - handed_mean[i]
+    born[i] = handed_at[i]
+    ages = n - born
+    beta = 0.9 * p @ np.minimum(ages, 1.5 * p @ ages) / (p @ ages) if (p @ v) @ (p @ d) >= 0 else 0
+    x = p @ y + beta * p @ v
+    handed_x[i], handed_mean[i], handed_control[i], handed_at[i] = x, p @ y, p @ controls, n
+    print(*x, sep=",")
