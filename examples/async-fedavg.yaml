@@ -12,6 +12,6 @@ clients: { count: 20, round-times: F80, distribution: exponential }   # client 0
 method:
   name: async-fedavg
   combine: latest-models          # an update replaces its client's share of the model; `differences` is the paper's rule
-  local: { steps: 5 }
+  local: { steps: 5, step-size: 0.05 }
 stop: { time: 300 }
 record: { every: 2 }

@@ -1,5 +1,7 @@
+using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 
 namespace Gossip.Cluster.Tests;
 
@@ -82,6 +84,43 @@ public sealed class Asynchronous_servers
         lab.Summary("out")["cluster"]!["restarts"]!.GetValue<int>().ShouldBe(1);
         JsonNode coefficients = JsonNode.Parse(File.ReadAllText(lab["out/model.json"]))!["outputs"]![0]!["coefficients"]!;
         coefficients.AsObject().Select(each => each.Value!.GetValue<double>()).ShouldBe(UnequalSites.Fit, 1e-6, run.Said);
+    }
+
+    [LongTheory]
+    [InlineData("combine: differences"), InlineData("combine: latest-models")]
+    [InlineData("combine: latest-models, local: { correction: scaffold }")]
+    public void Stay_within_the_memory_that_they_advise(string keys)
+    {
+        using Lab lab = new();
+        lab.Write("wide.svm", string.Concat(Enumerable.Range(1, 120).Select(row => $"{row % 2} {row}:1 100000:1\n")));
+        lab.Write(
+            "fed.yaml",
+            $$"""
+            problem: { loss: logistic, l2: 0.1, data: wide.svm }
+            clients: 60
+            method: { name: async-fedavg, {{keys}} }
+            stop: { rounds: 300 }
+            """
+        );
+        Running refused = Start(0, 200);
+        refused.Code().ShouldBe(2, refused.Said);
+        long advised = long.Parse(Regex.Match(refused.Said, @"about (\d+)Mi").Groups[1].Value, CultureInfo.InvariantCulture);
+
+        Running first = Start(0, advised);
+        string seed = JsonNode.Parse(first.Prints("address"))!["address"]!.GetValue<string>();
+        Running[] all = [first, .. Enumerable.Range(1, 4).Select(replica => Start(replica, advised, "--seeds", seed))];
+
+        foreach (Running process in all)
+        {
+            process.Code().ShouldBe(0, process.Said);
+            process.Said.ShouldNotContain("may be killed");
+        }
+
+        Running Start(int replica, long mebibytes, params string[] more) =>
+            lab.Start(
+                new Dictionary<string, string> { ["GOSSIP_SECRET"] = "together", ["GOSSIP_MEMORY_LIMIT"] = $"{mebibytes << 20}" },
+                ["node", "fed.yaml", "--replicas", "5", "--replica", $"job-{replica}", "--out", $"out-{replica}", .. more]
+            );
     }
 
     private static void WaitForMeasurements(ThreeSites sites, string name, Running site)

@@ -22,9 +22,13 @@ internal sealed class StepSearch
     private readonly Problem _problem;
     private readonly IObjective? _sample;
 
+    /// <summary>At too long a step, a mean of latest models does not fail for good, but its loss has short spikes.</summary>
+    private readonly bool _mindsSpikes;
+
     /// <summary>A search that judges by the rows of all nodes but the <paramref name="unheard"/> ones, whose loss no step size can lower.</summary>
     public StepSearch(Setup setup, IEnumerable<int>? unheard = null)
     {
+        _mindsSpikes = setup.Experiment.Profile.KeepsLatestModels;
         Problem all = setup.Data!;
         int[] heard = [.. Enumerable.Range(0, all.Nodes).Except(unheard ?? [])];
         _problem = heard.Length == 0 || heard.Length == all.Nodes ? all : new([.. heard.Select(node => all.Objectives[node])]);
@@ -64,7 +68,7 @@ internal sealed class StepSearch
         for (int k = 0; k < MostRehearsals && !Lasts(γ); k++) γ /= 2;
         return γ;
 
-        bool Lasts(double step) => StaysDown(start, Loss(step), Try(step, Math.Min(run, LongestRun * trial), Math.Min(run, Rehearsed * trial)).Select(LossOf));
+        bool Lasts(double step) => StaysDown(start, Loss(step), Try(step, Math.Min(run, LongestRun * trial), Math.Min(run, Rehearsed * trial)).Select(LossOf), _mindsSpikes);
 
         double Loss(double step) => _losses.TryGetValue(step, out double known) ? known : _losses[step] = LossOf(Try(step, trial, trial).Last());
 
@@ -76,12 +80,14 @@ internal sealed class StepSearch
     }
 
     /// <summary>Whether losses never give back a third of all that is gained from the <paramref name="start"/>, nor end so far above that of a short <paramref name="trial"/>.</summary>
-    internal static bool StaysDown(double start, double trial, IEnumerable<double> losses)
+    /// <remarks>A spike is a rise by half of the least loss so far, which gives back a fortieth of the gain.</remarks>
+    internal static bool StaysDown(double start, double trial, IEnumerable<double> losses, bool mindsSpikes = false)
     {
         double least = start, last = start, relapse = 0;
         foreach (double loss in losses)
         {
             if (!double.IsFinite(loss)) return false;
+            if (mindsSpikes && loss - least > Math.Max(Math.Abs(least) / 2, (start - least) / 40)) return false;
             (least, last, relapse) = (Math.Min(least, loss), loss, Math.Max(relapse, loss - least));
         }
         return Math.Max(relapse, last - trial) < (start - Math.Min(least, trial)) / 3;

@@ -34,11 +34,12 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     /// <summary>The rows of a client's local round with Adam, and its update at both ends.</summary>
     private const int ClientVectors = 10;
 
-    /// <summary>The vectors of a server's state: the model, two sums, and what its optimizer or SCAFFOLD keeps.</summary>
-    private const int StateVectors = 6;
+    /// <summary>A server's state has three vectors. Its leader holds the state, two versions on their way, a replica and a checkpoint.</summary>
+    private const int ServerVectors = 5 * 3;
 
-    /// <summary>The leader holds its state, the state's bytes, two versions, a replica, a report, and messages to and from two other replicas.</summary>
-    private const int StateCopies = 10;
+    /// <summary>An optimizer and SCAFFOLD add up to four vectors to that state, and messages to replicas and reports double its copies.</summary>
+    private const int MostStateVectors = 7,
+        MostStateCopies = 10;
 
     /// <summary>A client's model on its way from the server, its update on the way back, and a copy of each that is sent again or held back.</summary>
     private const int MessageVectors = 4;
@@ -64,12 +65,13 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     {
         long served = all ?? SiteCount.Of(experiment) ?? clients;
         int coded = experiment.Exchange.Coder is null ? 0 : CodedVectors;
-        long ofClients = (long)clients * (ClientVectors + WorkVectors + coded);
-        long ofMessages = served * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded);
-        long ofState = StateCopies * (StateVectors + (experiment.Profile.Aggregator is null ? 0 : served));
+        long ofClients = (long)clients * (ClientVectors + WorkVectors);
+        long ofMessages = served * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
+        long ofState = MostStateCopies * (MostStateVectors + (experiment.Profile.Aggregator is null ? 0 : served));
         bool hasTerm = Constraints.Terms.KeyOf(experiment) is not null;
         long ofTable = experiment.Profile.KeepsLatestModels ? (served + 1) * LatestModels.VectorsEach(hasTerm) : 0;
-        return OfVectors(ofClients + ofMessages + ofState + ofTable + TextOf(experiment), dimension);
+        long sure = OfVectors(ofClients + ServerVectors + ofTable + TextOf(experiment), dimension).Bytes;
+        return new(sure, (ofMessages + ofState - ServerVectors) * dimension * sizeof(double));
     }
 
     /// <summary>The need of these files and all earlier ones. The columns stand in for the model, whose size is not known yet.</summary>
@@ -84,7 +86,8 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         // Indicators of categories may double a table. A formula makes a matrix beside it.
         long ofIndicators = tables.Where(table => table.MayBeCopied).Sum(table => OfTable(table) + OfObjective(table));
         long ofFormula = experiment.Problem.Formula is null ? 0 : tables.Sum(OfTable);
-        return new(bytes, ofIndicators + ofFormula + OfColumns(tables.Max(table => table.Width)).Bytes) { HasTables = true };
+        MemoryNeed ofModel = OfColumns(tables.Max(table => table.Width));
+        return new(bytes, ofIndicators + ofFormula + ofModel.Bytes + ofModel.Possible) { HasTables = true };
     }
 
     private static MemoryNeed OfVectors(long vectors, long dimension) => new((vectors + CommonVectors) * dimension * sizeof(double));
