@@ -86,11 +86,12 @@ public sealed class Asynchronous_servers
         coefficients.AsObject().Select(each => each.Value!.GetValue<double>()).ShouldBe(UnequalSites.Fit, 1e-6, run.Said);
     }
 
-    [LongTheory]
+    [Theory]
     [InlineData("combine: differences"), InlineData("combine: latest-models")]
     [InlineData("combine: latest-models, local: { correction: scaffold }")]
     public void Stay_within_the_memory_that_they_advise(string keys)
     {
+        Assert.SkipUnless(Effort.IsLong, Effort.WhyNot ?? "");
         using Lab lab = new();
         lab.Write("wide.svm", string.Concat(Enumerable.Range(1, 120).Select(row => $"{row % 2} {row}:1 100000:1\n")));
         lab.Write(

@@ -55,7 +55,7 @@ public sealed class Latest_models
     [Fact]
     public void Reach_the_optimum_of_whoever_is_present_after_leaders_die_and_return() => Effort.Seeds(100, seed =>
         {
-            using LiveSimulation run = new(Method(seed), s_times, processes: 5, seed, isMeasured: seed % 2 == 0, bits: seed % 5 == 4 ? 4 : null);
+            using LiveSimulation run = new(Method(seed), s_times, processes: 5, seed, trouble: 0.05, isMeasured: seed % 2 == 0, bits: seed % 5 == 4 ? 4 : null);
             run.Run(3);
             run.KillHolder();
             run.Run(100);

@@ -53,6 +53,13 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
     [InlineData(false, 2.29, 2.28, 2.28)] // dead from the start
     public void Judge_a_rehearsal_by_all_its_losses(bool staysDown, params double[] losses) => StepSearch.StaysDown(start: 2.3, trial: 1.5, losses).ShouldBe(staysDown);
 
+    [Theory]
+    [InlineData(false, 0.4, 0.09, 0.17, 0.06)]
+    [InlineData(true, 0.4, 0.01, 0.03, 0.01)] // noise near zero
+    [InlineData(true, 1.4, 1.2, 1.4, 1.2)] // noise on a high floor
+    public void Mind_the_spikes_of_latest_models(bool staysDown, params double[] losses) =>
+        StepSearch.StaysDown(start: 2.3, trial: 1.5, losses, mindsSpikes: true).ShouldBe(staysDown);
+
     [Fact]
     public void Take_the_sites_of_a_table_and_centre_its_columns()
     {

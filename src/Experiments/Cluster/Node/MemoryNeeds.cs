@@ -60,16 +60,15 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         return OfVectors(own.Count * (rows + WorkVectors) + ofLinks + ofOutput, dimension);
     }
 
-    /// <summary>The need of so many clients. Any process may become the server of <paramref name="all"/>, by default as many as the file says.</summary>
-    public static MemoryNeed OfClients(Experiment experiment, int clients, long dimension, int? all = null)
+    /// <summary>The need of so many clients. Any process may become the server of <paramref name="all"/>.</summary>
+    public static MemoryNeed OfClients(Experiment experiment, int clients, long dimension, long all)
     {
-        long served = all ?? SiteCount.Of(experiment) ?? clients;
         int coded = experiment.Exchange.Coder is null ? 0 : CodedVectors;
         long ofClients = (long)clients * (ClientVectors + WorkVectors);
-        long ofMessages = served * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
-        long ofState = MostStateCopies * (MostStateVectors + (experiment.Profile.Aggregator is null ? 0 : served));
+        long ofMessages = all * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
+        long ofState = MostStateCopies * (MostStateVectors + (experiment.Profile.Aggregator is null ? 0 : all));
         bool hasTerm = Constraints.Terms.KeyOf(experiment) is not null;
-        long ofTable = experiment.Profile.KeepsLatestModels ? (served + 1) * LatestModels.VectorsEach(hasTerm) : 0;
+        long ofTable = experiment.Profile.KeepsLatestModels ? (all + 1) * LatestModels.VectorsEach(hasTerm) : 0;
         long sure = OfVectors(ofClients + ServerVectors + ofTable + TextOf(experiment), dimension).Bytes;
         return new(sure, (ofMessages + ofState - ServerVectors) * dimension * sizeof(double));
     }
@@ -114,6 +113,6 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
         long dimension = columns * (experiment.Problem.Classes ?? 1);
         return SiteCount.GraphOf(experiment) is { } graph
             ? OfNodes(experiment, graph, own, MostRows, dimension)
-            : OfClients(experiment, own.Count, dimension);
+            : OfClients(experiment, own.Count, dimension, all);
     }
 }

@@ -220,7 +220,7 @@ public sealed class NodeSetup
     {
         FederatedSetup setup = FederatedSetup.Of(experiment, options, Own);
         IReadOnlyList<int> own = Own(setup.Federation.Clients);
-        options.AdmitNodes?.Invoke(MemoryNeeds.OfClients(experiment, own.Count, setup.Dimension));
+        options.AdmitNodes?.Invoke(MemoryNeeds.OfClients(experiment, own.Count, setup.Dimension, setup.Federation.Clients));
         return new(setup.Live(), own, setup.Warnings) { Model = SiteModel.Of(setup, own) };
 
         IReadOnlyList<int> Own(int all) => ownOf(all, $"there are {all} clients");

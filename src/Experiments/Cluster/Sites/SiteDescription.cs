@@ -124,7 +124,8 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
         : $"; stop.error is not reached, and the model may be far from the optimum: {Remedy()}";
 
     private string Remedy() =>
-        FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}" : "raise stop.time";
+        Experiment.Profile.AddsEachUpdate && StaleUpdates.Cure(Experiment) is { } cure ? cure
+        : FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}" : "raise stop.time";
 
     private static PlotPanel Panel(IReadOnlyList<Row> rows, Column column)
     {
