@@ -69,7 +69,8 @@ public sealed class A_mean_of_latest_models : IDisposable
     [InlineData("clients.reweighting=temperature")]
     [InlineData("clients.weights=[0, 0, 0, 0, 0, 0.2, 0.2, 0.2, 0.2, 0.2]")]
     [InlineData("nodes.attack={ kind: sign, nodes: [9] }")]
-    public void Settles_at_the_model_of_fedavg_with(string change) => Model(change).ShouldBe(Model("method={ name: fedavg }", change), 1e-6);
+    public void Settles_at_the_model_of_fedavg_with(string change) =>
+        Model(change).ShouldBe(Model("method={ name: fedavg }", change), 1e-6);
 
     [Fact]
     public void Takes_a_kept_optimizer_without_its_own_momentum() =>

@@ -9,7 +9,10 @@ namespace Gossip.Federated.Tests;
 /// <summary>The table of latest models under hostile schedules, and on processes whose clocks, network and deaths are simulated.</summary>
 public sealed class Latest_models
 {
-    private static readonly FederatedMethod s_method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with { Combine = CombineRule.LatestModels };
+    private static readonly FederatedMethod s_method = FederatedMethod.AsyncFedAvg(new() { Rate = 0.1 }) with
+    {
+        Combine = CombineRule.LatestModels,
+    };
     private static readonly ClientDurations s_times = new([1, .9, .7, .5, .2], new FixedTime(), 0.1);
 
     /// <summary>This cycle diverges where ages are capped at twice their mean, and the momentum never restarts.</summary>
@@ -55,7 +58,15 @@ public sealed class Latest_models
     [Fact]
     public void Reach_the_optimum_of_whoever_is_present_after_leaders_die_and_return() => Effort.Seeds(100, seed =>
         {
-            using LiveSimulation run = new(Method(seed), s_times, processes: 5, seed, trouble: 0.05, isMeasured: seed % 2 == 0, bits: seed % 5 == 4 ? 4 : null);
+            using LiveSimulation run = new(
+                Method(seed),
+                s_times,
+                processes: 5,
+                seed,
+                trouble: 0.05,
+                isMeasured: seed % 2 == 0,
+                bits: seed % 5 == 4 ? 4 : null
+            );
             run.Run(3);
             run.KillHolder();
             run.Run(100);
@@ -113,7 +124,17 @@ public sealed class Latest_models
 
     /// <summary>Every third seed has SCAFFOLD, at its default step.</summary>
     private static FederatedMethod Method(ulong seed) =>
-        seed % 3 > 0 ? s_method : s_method with { Local = new() { Steps = 5, Rate = 0.012, Correction = new Scaffold().With(0) } };
+        seed % 3 > 0
+            ? s_method
+            : s_method with
+            {
+                Local = new()
+                {
+                    Steps = 5,
+                    Rate = 0.012,
+                    Correction = new Scaffold().With(0),
+                },
+            };
 
     /// <summary>Clients answer in bursts, and each goes a share of the way to 0. The largest |x| of the last ten cycles, over that twenty cycles before.</summary>
     private static double Growth(double[] p, double[] shares, (int Client, int Updates)[] cycle)

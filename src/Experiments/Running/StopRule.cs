@@ -1,4 +1,5 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Settings;
 
 namespace Gossip.Experiments.Running;
 
@@ -44,6 +45,6 @@ internal sealed class StopRule(Experiment experiment)
     /// <summary>Where no loss is measured, the model must be ten times as far from the optimum. A start from a file may be arbitrarily near it.</summary>
     private bool IsFarAbove(Row start, Row end) =>
         double.IsNaN(start["loss"])
-            ? end["relative_squared_distance"] > 100 && experiment.Start.From is null
+            ? end["relative_squared_distance"] > 100 && experiment.Start.From is StartSettings.Auto or StartSettings.Origin
             : end["loss"] - start["loss"] > Math.Max(1, Math.Abs(start["loss"]));
 }

@@ -72,7 +72,10 @@ internal static class ServerRules
                 Example = Example.Server("method.aggregation-weights=normalised", "privacy={ noise: 1, protects: clients }"),
                 Check = (e, method) =>
                     method.Weights is NormalisedWeights && (e.Privacy is { IsOfRows: false } || e.Exchange.Secure == true)
-                        ? new("method.aggregation-weights", "unbiased: private clients and secure sums need weights that are known in advance")
+                        ? new(
+                            "method.aggregation-weights",
+                            "unbiased: private clients and secure sums need weights that are known in advance"
+                        )
                         : null,
             },
             new Rule<ServerOptions>("growing-batches-on-cluster", Reason.NotBuilt)
@@ -136,7 +139,9 @@ internal static class ServerRules
                 Where = RunsOn.RealTime,
                 Example = Example.Server("method={ name: async-fedavg, aggregation-weights: unbiased }", "clients.round-times=measured"),
                 Check = (e, method) =>
-                    e.Clients.IsMeasured && !e.Profile.KeepsLatestModels && method is { Weights: UnbiasedWeights or GivenWeights } and not FedAvg
+                    e.Clients.IsMeasured
+                    && !e.Profile.KeepsLatestModels
+                    && method is { Weights: UnbiasedWeights or GivenWeights } and not FedAvg
                         ? new("method.aggregation-weights", "estimated: the times are unknown in advance")
                         {
                             Found = $"{e.Source.Found("method.aggregation-weights")} with clients.round-times: measured",

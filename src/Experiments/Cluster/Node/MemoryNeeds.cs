@@ -65,7 +65,8 @@ internal sealed class MemoryNeeds(Experiment experiment, NodeAssignment? layout,
     {
         int coded = experiment.Exchange.Coder is null ? 0 : CodedVectors;
         long ofClients = (long)clients * (ClientVectors + WorkVectors);
-        long ofMessages = all * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
+        long ofMessages =
+            all * (MessageVectors * (experiment.Profile.Local?.Correction is Scaffold ? 2 : 1) + coded) + (long)clients * coded;
         long ofState = MostStateCopies * (MostStateVectors + (experiment.Profile.Aggregator is null ? 0 : all));
         bool hasTerm = Constraints.Terms.KeyOf(experiment) is not null;
         long ofTable = experiment.Profile.KeepsLatestModels ? (all + 1) * LatestModels.VectorsEach(hasTerm) : 0;

@@ -125,7 +125,8 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
 
     private string Remedy() =>
         Experiment.Profile.AddsEachUpdate && StaleUpdates.Cure(Experiment) is { } cure ? cure
-        : FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}" : "raise stop.time";
+        : FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}"
+        : "raise stop.time";
 
     private static PlotPanel Panel(IReadOnlyList<Row> rows, Column column)
     {

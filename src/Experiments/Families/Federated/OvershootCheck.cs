@@ -14,7 +14,12 @@ internal static class OvershootCheck
     public static string? Note(Experiment experiment, Federation federation, double l)
     {
         (FederatedMethod method, double overlap) = (federation.Method, federation.ExpectedOverlap());
-        if (experiment.Profile.Local!.Rate is null || experiment.Source.IsDefault("method.local.step-size") || method.Server.IsNormalised || Cure(experiment, federation) is not { } cure)
+        if (
+            experiment.Profile.Local!.Rate is null
+            || experiment.Source.IsDefault("method.local.step-size")
+            || method.Server.IsNormalised
+            || Cure(experiment, federation) is not { } cure
+        )
             return null;
         bool isSampled = method.Trigger is CohortTrigger;
         double limit = isSampled ? 2 / overlap : 2 * Overlap.Bearable(overlap);
