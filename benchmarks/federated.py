@@ -146,7 +146,7 @@ class Client:
         rows = table("digits")
         own = np.array_split(rows[rows[:, -1].argsort(kind="stable")], len(STEP_SECONDS))[node]
         self.node, self.features, self.labels = node, own[:, :-1], np.eye(10)[own[:, -1].astype(int)]
-        self.received = np.zeros(0)
+        self.received, self.steps_in_row = np.zeros(0), 0
 
     def start(self) -> Array:
         return np.zeros(640)
@@ -162,7 +162,8 @@ class Client:
         began = time.time()
         if draw % LOCAL_STEPS == 0:
             self.received = np.r_[began, x]
-        if draw % LOCAL_STEPS == 1:  # a probe before the training takes no second step
+        self.steps_in_row = self.steps_in_row + 1 if draw % LOCAL_STEPS else 1
+        if self.steps_in_row == draw % LOCAL_STEPS + 1 == LOCAL_STEPS:  # the checks before the training take no whole round
             with open(f"models-{self.node}", "ab") as models:
                 self.received.tofile(models)
         slopes = self.features.T @ (np.exp(self.log_probabilities(x)) - self.labels) / len(self.labels)

@@ -29,7 +29,7 @@ public sealed class Federated_mistakes : IDisposable
     [InlineData(Toy + "{ name: fedbuff, buffer: 2, clients: contine }", "method.clients: found 'contine', expected one of wait, continue (did you mean 'continue'?)")]
     [InlineData(Toy + "{ name: fedavg, aggregation-weights: [0.5, 0.2, 0.2, 0.2, 0.2] }", "bad.yaml:3: method.aggregation-weights: found a list, expected numbers ≥ 0 with sum 1; the sum is 1.3")]
     [InlineData(Toy + "{ name: fedavg, aggregation-weights: [0.5, 0.5] }", "bad.yaml:3: method.aggregation-weights: found 2 numbers, expected 5, one for each client")]
-    [InlineData(Toy + "{ name: fedavg, aggregation-weights: fair }", "method.aggregation-weights.name: found 'fair', expected one of estimated, given, identical, unbiased")]
+    [InlineData(Toy + "{ name: fedavg, aggregation-weights: fair }", "method.aggregation-weights.name: found 'fair', expected one of estimated, given, identical, normalised, unbiased")]
     [InlineData(Toy + "{ name: fedavg, sampling: uniform }", "method.sample: found nothing, expected the number of clients per round")]
     [InlineData(Toy + "{ name: fedavg, sampling: uniform, sample: 6 }", "method.sample: found '6', expected at most 5, the number of clients")]
     [InlineData(Toy + "{ name: fedavg, local: { optimizer: adm } }", "method.local.optimizer: found 'adm', expected one of … (did you mean 'adam'?)")]

@@ -22,7 +22,7 @@ public sealed class A_server_that_adds_updates : IDisposable
     public void Dispose() => _bench.Dispose();
 
     [Theory]
-    [InlineData("circles")]
+    [InlineData("circles"), InlineData("circles", "reading=4")]
     [InlineData("circles", "stop={ rounds: 5000 }", "clients.distribution=exponential")]
     [InlineData("circles", "clients.round-times=[5, 1, 1, 1, 1, 1, 1, 1, 1, 1]", "record.every=5", "stop.time=1000")]
     [InlineData("circles", "record.optimum=never", "method.local.step-size=0.02", "clients.distribution=exponential")]

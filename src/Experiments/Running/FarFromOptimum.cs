@@ -60,7 +60,7 @@ internal static class FarFromOptimum
     private static string Remedy(Setup setup)
     {
         MethodProfile method = setup.Experiment.Profile;
-        if (method.AddsEachUpdate && StaleUpdates.Cure(setup.Experiment) is { } cure)
+        if (StaleUpdates.InsteadOfMoreTime(setup.Experiment) is { } cure)
             return cure;
         // whoever chose another method than the default, and does not ask for the pooled rows, measures that method
         bool wantsFit = setup.Experiment.Clients.CountsRows || setup.Experiment.Method is Methods.Linear.Dadao;

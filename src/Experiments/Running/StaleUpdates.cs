@@ -14,6 +14,19 @@ internal static class StaleUpdates
     /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
     private const double LeastTime = 20;
 
+    /// <summary>The first edition (the key <c>reading</c>) whose summaries have this advice.</summary>
+    private const int Edition = 5;
+
+    /// <summary>The cure that replaces the advice of a longer run; null where that advice stays.</summary>
+    public static string? InsteadOfMoreTime(Experiment experiment) =>
+        experiment.Profile.AddsEachUpdate && !IsStoredEarlier(experiment) ? Cure(experiment) : null;
+
+    /// <summary>Adds why a run has not arrived. A stored run of an earlier release keeps its advice, and hears this among its slowdown causes.</summary>
+    public static Summary AddTo(Summary summary, Experiment experiment, Outcome run) =>
+        Advice(experiment, run) is not { } advice ? summary
+        : IsStoredEarlier(experiment) ? summary with { SlowdownCauses = [.. summary.SlowdownCauses ?? [], advice] }
+        : summary with { Advice = advice };
+
     /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, or cannot take it.</summary>
     public static string? Cure(Experiment experiment)
     {
@@ -26,7 +39,7 @@ internal static class StaleUpdates
     }
 
     /// <summary>A sentence if the model circles or stands still at the planned end of a run; else null. Noise and lies are expected to keep it moving.</summary>
-    public static string? Advice(Experiment experiment, Outcome run)
+    private static string? Advice(Experiment experiment, Outcome run)
     {
         if (experiment is not { Privacy: null, Nodes.Attack: null } || Cure(experiment) is not { } cure)
             return null;
@@ -47,6 +60,9 @@ internal static class StaleUpdates
             ? $"the model almost stands still, because stale updates need very short steps; {cure}"
             : null;
     }
+
+    /// <summary>A run writes both keys into the experiment that it stores.</summary>
+    private static bool IsStoredEarlier(Experiment experiment) => experiment.Reading < Edition && experiment.Source.IsGiven("folder");
 
     /// <summary>The error, or at sites the squared gradient relative to the first one; NaN where neither is measured.</summary>
     private static double ErrorOf(Row start, Row row) =>

@@ -65,7 +65,8 @@ internal static class Summaries
             Measures = MeasuresOf(setup, last),
         };
         summary = run.Witness.Add(summary, run, stop) with { RateGain = GainOf(setup.Plans) };
-        string? advice = StaleUpdates.Advice(experiment, run) ?? summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop);
+        summary = StaleUpdates.AddTo(summary, experiment, run);
+        string? advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop);
         if (Worse(setup, run) is not null) advice = $"the run made its model worse{(advice is null ? "" : $": {advice}")}";
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }

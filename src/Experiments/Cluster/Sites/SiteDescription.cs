@@ -124,7 +124,7 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
         : $"; stop.error is not reached, and the model may be far from the optimum: {Remedy()}";
 
     private string Remedy() =>
-        Experiment.Profile.AddsEachUpdate && StaleUpdates.Cure(Experiment) is { } cure ? cure
+        StaleUpdates.InsteadOfMoreTime(Experiment) is { } cure ? cure
         : FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}"
         : "raise stop.time";
 
