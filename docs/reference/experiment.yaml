@@ -79,8 +79,8 @@ method:                     # the method: on a graph (docs/methods), with a serv
                             #   code's time scale (docs/methods/baselines.md); default false
   combine: null             # async-fedavg: latest-models: an update replaces its client's share of the model, which settles at fedavg's model with
                             #   fedavg's step size | differences (default): updates are added, as in the paper
-  momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9. With 0, the rule is slower, but
-                            #   proven for any delays
+  momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the
+                            #   rule is slower, but proven for any delays
   max-staleness: null       # async-fedavg, fedbuff: drop an update whose model is more rounds old; default: no limit
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all

@@ -94,6 +94,14 @@ public sealed class A_mean_of_latest_models : IDisposable
             .Text(_bench["new.yaml"], new())
             .ShouldContain("combine: latest-models");
 
+    [Fact]
+    public void Names_a_client_that_a_count_of_rounds_leaves_too_few_updates() =>
+        _bench.Run("clients.round-times=[1, 1, 1, 40, 1, 1, 1, 1, 1, 1]", "stop={ rounds: 400 }").Advice.ShouldStartWith("client 3 sent only 1");
+
+    [Fact]
+    public void Does_not_amplify_the_noise_of_privacy_by_default() =>
+        Model("privacy={ noise: 2 }").ShouldBe(Model("privacy={ noise: 2 }", "method.momentum=0"));
+
     private double[] Model(params string[] changes)
     {
         using Setup setup = Setup.Of(_bench.Read(changes));

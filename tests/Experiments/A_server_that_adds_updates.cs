@@ -75,6 +75,11 @@ public sealed class A_server_that_adds_updates : IDisposable
         StepSize(method, "method.local.batch=4").ShouldBeLessThan(plain / 5);
     }
 
+    [Fact]
+    public void Advises_more_time_while_its_loss_falls_and_names_the_keys_in_the_way_of_the_cure() =>
+        _bench.Run("method.local.step-size=1e-5", "method.max-staleness=99", "clients.weights=uniform")
+            .Advice!.ShouldMatch("raise stop.time.*latest-models.*remove method.max-staleness");
+
     private string Warnings(params string[] changes)
     {
         using Setup setup = Setup.Of(_bench.Read(changes));

@@ -120,6 +120,24 @@ public sealed class Latest_models
         Should.Throw<InputException>(federation.RequireRoomForTable).Message.ShouldContain("table of 1000 clients");
     }
 
+    [Fact]
+    public void Spend_no_rounds_while_a_new_leader_waits_and_go_on_when_the_awaited_client_dies()
+    {
+        using LiveSimulation run = new(s_method, s_times, processes: 5, seed: 1, trouble: 0, isMeasured: true);
+        run.RoundSeconds = client => client == 3 && run.Now > 2 ? 1000 : 0.02;
+        run.Run(3);
+        long rounds = run.Server!.State.Rounds;
+
+        run.KillHolder();
+        run.Run(20);
+        run.Server!.State.Rounds.ShouldBeLessThanOrEqualTo(rounds + 4);
+        run.Server.Silent.ShouldBe([3]);
+
+        run.Kill(3);
+        run.Run(40);
+        Model(run).ShouldBe(Toy.Mean([0, 2, 3, 0, 5]), 1e-7);
+    }
+
     private static double[] Model(LiveSimulation run) => run.Server!.State.Model[..2].ToArray();
 
     /// <summary>Every third seed has SCAFFOLD, at its default step.</summary>

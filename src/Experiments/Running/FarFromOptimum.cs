@@ -40,11 +40,12 @@ internal static class FarFromOptimum
     {
         if (!Applies(setup) || run.Reason != StopReason.Time || summary.Error <= Near)
             return null;
+        string remedy = StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
         if (summary.Error > Far || IsBeyondChance(setup, summary, summary.Suboptimality))
-            return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {Remedy(setup)}";
+            return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {remedy}";
         double excess = !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup, ended.Model, summary.Time, stop) : double.NaN;
         return IsBeyondChance(setup, summary, excess)
-            ? $"the model is far from the optimum, whose loss is lower by at least {NumberFormat.Number(excess)}; {Remedy(setup)}"
+            ? $"the model is far from the optimum, whose loss is lower by at least {NumberFormat.Number(excess)}; {remedy}"
             : null;
     }
 
@@ -60,8 +61,6 @@ internal static class FarFromOptimum
     private static string Remedy(Setup setup)
     {
         MethodProfile method = setup.Experiment.Profile;
-        if (StaleUpdates.InsteadOfMoreTime(setup.Experiment) is { } cure)
-            return cure;
         // whoever chose another method than the default, and does not ask for the pooled rows, measures that method
         bool wantsFit = setup.Experiment.Clients.CountsRows || setup.Experiment.Method is Methods.Linear.Dadao;
         if (!wantsFit || FitFor(setup.Experiment, setup.Dimension) is not { } fit)

@@ -1,4 +1,5 @@
 using Gossip.Experiments.Measures;
+using Gossip.Experiments.Support;
 
 namespace Gossip.Experiments.Running;
 
@@ -17,9 +18,15 @@ internal static class StaleUpdates
     /// <summary>The first edition (the key <c>reading</c>) whose summaries have this advice.</summary>
     private const int Edition = 5;
 
-    /// <summary>The cure that replaces the advice of a longer run; null where that advice stays.</summary>
-    public static string? InsteadOfMoreTime(Experiment experiment) =>
-        experiment.Profile.AddsEachUpdate && !IsStoredEarlier(experiment) ? Cure(experiment) : null;
+    /// <summary>The remedy for a run that ended far from its optimum. The <paramref name="usual"/> one stays only while the loss still falls.</summary>
+    public static string Remedy(Experiment experiment, Outcome run, string usual)
+    {
+        if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
+            return usual;
+        double[] losses = [.. run.Shown.Skip((run.Shown.Count - 1) / 2).Select(row => row["loss"])];
+        bool stillFalls = losses[0] - losses[^1] > Math.Max(1e-6 * Math.Abs(losses[0]), 2 * LargestRise(losses));
+        return stillFalls ? $"{usual}; {cure}" : cure;
+    }
 
     /// <summary>Adds why a run has not arrived. A stored run of an earlier release keeps its advice, and hears this among its slowdown causes.</summary>
     public static Summary AddTo(Summary summary, Experiment experiment, Outcome run) =>
@@ -35,7 +42,9 @@ internal static class StaleUpdates
         if (experiment is { Graph.Specs.Count: > 0 } or { Privacy.IsOfRows: false })
             return null;
         string method = experiment.Profile.AddsEachUpdate ? "" : "async-fedavg with ";
-        return $"{method}method.combine: latest-models settles at FedAvg's model, with FedAvg's step size";
+        string obstacles = string.Join(" and ", LatestModelsRules.Obstacles(experiment));
+        string removal = obstacles.Length > 0 ? $" (remove {obstacles} for it)" : "";
+        return $"{method}method.combine: latest-models settles at FedAvg's model, with FedAvg's step size{removal}";
     }
 
     /// <summary>A sentence if the model circles or stands still at the planned end of a run; else null. Noise and lies are expected to keep it moving.</summary>

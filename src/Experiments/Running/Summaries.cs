@@ -66,8 +66,7 @@ internal static class Summaries
         };
         summary = run.Witness.Add(summary, run, stop) with { RateGain = GainOf(setup.Plans) };
         summary = StaleUpdates.AddTo(summary, experiment, run);
-        string? advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop);
-        if (Worse(setup, run) is not null) advice = $"the run made its model worse{(advice is null ? "" : $": {advice}")}";
+        string? advice = summary.Advice ?? FarFromOptimum.After(setup, run, summary, stop) ?? Worse(setup, run);
         return summary with { Outcome = setup.Description.Ending(run, summary), Privacy = privacy, Advice = advice };
     }
 
@@ -97,7 +96,7 @@ internal static class Summaries
         Graph = setup.Drawn,
         NodeErrors = RelativeNodeErrors(summary),
         ExperimentYaml = setup.Experiment.ResolvedFor(summary.Folder),
-        Warnings = [.. summary.Advice is { } advice ? [advice] : (string[])[], .. Warnings(setup, run, summary)],
+        Warnings = [.. summary.Advice is { } advice ? [advice] : (string[])[], .. Warnings(setup, run, summary).Where(warning => warning != summary.Advice)],
     };
 
     /// <summary>What the reader should know before trusting the numbers, a sentence each.</summary>

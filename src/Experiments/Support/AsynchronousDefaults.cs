@@ -6,7 +6,8 @@ namespace Gossip.Experiments.Support;
 
 /// <summary>
 /// The defaults of an asynchronous server in real time: round times are measured, and weights are estimated. With the defaults of a
-/// simulation, all clients would take equally long, and so keep the pace of the slowest.
+/// simulation, all clients would take equally long, and so keep the pace of the slowest. In any runtime, latest models
+/// take no momentum with privacy, because it would amplify the noise.
 /// </summary>
 internal static class AsynchronousDefaults
 {
@@ -17,6 +18,8 @@ internal static class AsynchronousDefaults
     /// <summary>The keys that the experiment's file leaves open; none where the file gives times, or needs them in advance.</summary>
     public static IEnumerable<Change> Of(Experiment experiment)
     {
+        if (experiment is { Profile.KeepsLatestModels: true, Privacy: not null } && !experiment.Source.Has("method.momentum"))
+            yield return experiment.Source.Default("method.momentum", 0);
         if (experiment is not { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0 })
             yield break;
         Document file = experiment.Source;

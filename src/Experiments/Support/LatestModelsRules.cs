@@ -66,6 +66,14 @@ internal static class LatestModelsRules
             ),
         ];
 
+    /// <summary>The keys that would be refused if an experiment of asynchronous FedAvg took latest models.</summary>
+    public static IEnumerable<string> Obstacles(Experiment experiment) =>
+        experiment.Method is AsyncFedAvg method
+            ? All.Select(rule => rule.Ask(experiment with { Method = method with { Combine = CombineRule.LatestModels } })?.Key)
+                .OfType<string>()
+                .Where(key => !experiment.Source.IsDefault(key))
+            : [];
+
     private static Rule<AsyncFedAvg> Refuse(
         string name,
         Reason why,
@@ -76,6 +84,6 @@ internal static class LatestModelsRules
         new(name, why)
         {
             Example = Example.Server("method={ name: async-fedavg, combine: latest-models }", example),
-            Check = (e, method) => e.Profile.KeepsLatestModels && isBroken(e, method) ? objection : null,
+            Check = (e, method) => method.Combine == CombineRule.LatestModels && isBroken(e, method) ? objection : null,
         };
 }

@@ -56,6 +56,9 @@ internal sealed class LatestModels : IDisposable
     /// <summary>How many numbers the table holds.</summary>
     public long Numbers => _rows.Length;
 
+    /// <summary>Whether the model stands still, see <see cref="Refill"/>.</summary>
+    public bool IsRefilling => _totals.IsRefilling;
+
     /// <summary>The row of z′. Without a penalty, it is the row of x′.</summary>
     private int HandedZ => _rowsEach - 1;
 
@@ -66,6 +69,9 @@ internal sealed class LatestModels : IDisposable
 
     /// <summary>The model that a client was handed last, padded.</summary>
     public ReadOnlySpan<double> HandedTo(int client) => Row(client, HandedX);
+
+    /// <summary>Whether a client has done its part of a refill, so that another local round would only repeat it.</summary>
+    public bool IsWaiting(int client) => IsRefilling && _clients[client].Weight > 0;
 
     /// <summary>Remembers that a client begins a local round at the server's present model.</summary>
     public void HandOut(int client, ReadOnlySpan<double> x)
@@ -118,6 +124,8 @@ internal sealed class LatestModels : IDisposable
                 Remove(i);
         }
         Recount();
+        if (IsRefilling && _totals.Weight > 0)
+            TryEndRefill();
     }
 
     /// <summary>

@@ -43,7 +43,7 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
             StopReason.Budget => $"spent its privacy budget {at}{with}",
             StopReason.StoppedByOperator => $"stopped on request {at}{with}",
             StopReason.Diverged => $"diverged {at}{with}; {CureOfDivergence}",
-            _ => $"stopped {at}{with}{Experiment.Stop.Missed(last)}{MissedError(last[StopRule.ErrorBound])}",
+            _ => $"stopped {at}{with}{Experiment.Stop.Missed(last)}{MissedError(run, last[StopRule.ErrorBound])}",
         };
         return run.Missing.Length == 0 ? ending : $"{ending}; {run.Missing}";
     }
@@ -55,7 +55,7 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
         if (run.Reason != StopReason.Time || Experiment is not { Stop.Error: null, Nodes.Attack: null } || !(bound > FarFromOptimum.Far))
             return null;
         string most = bound < 1 ? $", with an error of up to {NumberFormat.Number(bound)}" : "";
-        return $"the model may be far from the optimum{most}: {Remedy()}";
+        return $"the model may be far from the optimum{most}: {StaleUpdates.Remedy(Experiment, run, Remedy())}";
     }
 
     public override string Subtitle(Summary summary) =>
@@ -118,15 +118,13 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
         };
     }
 
-    private string MissedError(double bound) =>
+    private string MissedError(Outcome run, double bound) =>
         Experiment.Stop.Error is null || double.IsNaN(bound) ? ""
         : bound < 1 ? $"; stop.error is not reached: the error is at most {NumberFormat.Number(bound)}"
-        : $"; stop.error is not reached, and the model may be far from the optimum: {Remedy()}";
+        : $"; stop.error is not reached, and the model may be far from the optimum: {StaleUpdates.Remedy(Experiment, run, Remedy())}";
 
     private string Remedy() =>
-        StaleUpdates.InsteadOfMoreTime(Experiment) is { } cure ? cure
-        : FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}"
-        : "raise stop.time";
+        FarFromOptimum.FitFor(Experiment, model.Dimension) is { } fit ? $"raise stop.time, or set method: {fit}" : "raise stop.time";
 
     private static PlotPanel Panel(IReadOnlyList<Row> rows, Column column)
     {

@@ -339,7 +339,7 @@ internal sealed class LeadingServer : IDisposable
 
     /// <summary>Whether a client is to get the model.</summary>
     private bool IsFree(int i) =>
-        Lines[i].Phase == ClientPhase.Idle && _isPresent[i] && Server.IsDrawn(i) && (_restartsAtOnce || !_isGathered[i]);
+        Lines[i].Phase == ClientPhase.Idle && _isPresent[i] && Server.IsDrawn(i) && (_restartsAtOnce || !_isGathered[i]) && State.Latest?.IsWaiting(i) != true;
 
     /// <summary>Hands the model to all free clients, or to as many as the concurrency admits.</summary>
     private void HandOut()

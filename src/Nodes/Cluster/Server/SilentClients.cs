@@ -22,9 +22,12 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
         for (int i = 0; i < clients.Length; i++)
             if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round)
                 _seen[i] = (clients[i].Assigned, now);
-        int[] silent = [.. Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds && state.IsOverdue(i))];
+        int[] silent = [.. Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds && IsOverdue(i))];
         if (ServerReport.OfSilence([.. silent.Except(Found)]) is { } line)
             notice(line);
         Found = silent;
     }
+
+    /// <summary>During a refill, the other clients wait, so no rounds pass by which to judge.</summary>
+    private bool IsOverdue(int client) => state.Latest!.IsRefilling || state.IsOverdue(client);
 }

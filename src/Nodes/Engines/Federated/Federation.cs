@@ -103,8 +103,8 @@ public sealed record Federation
         if (method.Trigger is BufferTrigger { Size: var c } && (c < 1 || c > clients)) throw new ArgumentException($"a buffer of {c} for {clients} clients");
         if (method.Trigger is BufferTrigger { Concurrency: < 1 } or BufferTrigger { MaxStaleness: < 0 }) throw new ArgumentException("a concurrency below 1, or a staleness below 0, admits no update");
         if (method.Weights is NormalisedWeights && method is not { Trigger: CohortTrigger, Privacy: null }) throw new ArgumentException("normalised weights need cohorts, and no privacy of clients");
-        bool isPlain = method is { Trigger: BufferTrigger { Size: 1, MaxStaleness: null, StalenessExponent: 0 }, Weights: UnbiasedWeights, Server: PlainServer, Aggregator: null, Privacy: null, Detour: null };
-        if (method.KeepsLatestModels && !isPlain) throw new ArgumentException("latest models need asynchronous FedAvg with its usual weights and a plain server");
+        bool isPlain = method is { Trigger: BufferTrigger { Size: 1, MaxStaleness: null, StalenessExponent: 0 }, Weights: UnbiasedWeights, Server: PlainServer, Aggregator: null, Privacy: null, Detour: null, Momentum: >= 0 and <= FederatedMethod.UsualMomentum };
+        if (method.KeepsLatestModels && !isPlain) throw new ArgumentException("latest models need asynchronous FedAvg with its usual weights, a plain server and a momentum from 0 to 0.9");
         ClientRouting around = ClientRouting.Of(graph, clients);
         double[]? closed = Participation.Expected(method.Trigger, times, Weighting.Expected(method.Weights, importance));
         FederationSchedule? counted = closed is null ? FederationSchedule.Of(method, times, importance, seed, horizon, graph, played) : null;
