@@ -92,15 +92,21 @@ public sealed class A_mean_of_latest_models : IDisposable
     public void Is_what_a_first_experiment_takes() =>
         new Inspection.FirstExperiment("rows.csv", "y", $"{FirstMethod.Server}4", 10) { Method = "async-fedavg" }
             .Text(_bench["new.yaml"], new())
-            .ShouldContain("combine: latest-models");
+            .ShouldMatch("(?s)weights: samples.*combine: latest-models");
 
     [Fact]
     public void Names_a_client_that_a_count_of_rounds_leaves_too_few_updates() =>
-        _bench.Run("clients.round-times=[1, 1, 1, 40, 1, 1, 1, 1, 1, 1]", "stop={ rounds: 400 }").Advice.ShouldStartWith("client 3 sent only 1");
+        _bench
+            .Run("clients.round-times=[1, 1, 1, 40, 1, 1, 1, 1, 1, 1]", "stop={ rounds: 400 }")
+            .Advice.ShouldStartWith("client 3 sent only 1");
 
     [Fact]
     public void Does_not_amplify_the_noise_of_privacy_by_default() =>
         Model("privacy={ noise: 2 }").ShouldBe(Model("privacy={ noise: 2 }", "method.momentum=0"));
+
+    [Fact]
+    public void Advises_a_shorter_step_once_its_loss_no_longer_falls() =>
+        _bench.Run("method.local={ batch: 1, step-size: 0.1 }").Advice!.ShouldContain("halve method.local.step-size");
 
     private double[] Model(params string[] changes)
     {

@@ -77,7 +77,8 @@ public sealed class A_server_that_adds_updates : IDisposable
 
     [Fact]
     public void Advises_more_time_while_its_loss_falls_and_names_the_keys_in_the_way_of_the_cure() =>
-        _bench.Run("method.local.step-size=1e-5", "method.max-staleness=99", "clients.weights=uniform")
+        _bench
+            .Run("method.local.step-size=1e-5", "method.max-staleness=99", "clients.weights=uniform")
             .Advice!.ShouldMatch("raise stop.time.*latest-models.*remove method.max-staleness");
 
     private string Warnings(params string[] changes)

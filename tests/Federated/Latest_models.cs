@@ -138,6 +138,22 @@ public sealed class Latest_models
         Model(run).ShouldBe(Toy.Mean([0, 2, 3, 0, 5]), 1e-7);
     }
 
+    [Fact]
+    public void Accuse_nobody_when_a_slow_client_returns_to_a_settled_model()
+    {
+        using LiveSimulation run = new(Method(3), s_times, processes: 5, seed: 1, trouble: 0, isMeasured: true);
+        run.RoundSeconds = client => client == 0 ? 5 : 0.02;
+        run.Run(2);
+        run.KillHolder();
+        run.Run(20);
+
+        run.Restart();
+        run.Run(45);
+
+        run.Server!.State.Updates[0].ShouldBePositive();
+        run.Accused.ShouldBeEmpty();
+    }
+
     private static double[] Model(LiveSimulation run) => run.Server!.State.Model[..2].ToArray();
 
     /// <summary>Every third seed has SCAFFOLD, at its default step.</summary>

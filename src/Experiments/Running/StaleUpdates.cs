@@ -21,10 +21,14 @@ internal static class StaleUpdates
     /// <summary>The remedy for a run that ended far from its optimum. The <paramref name="usual"/> one stays only while the loss still falls.</summary>
     public static string Remedy(Experiment experiment, Outcome run, string usual)
     {
-        if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
+        if (!experiment.Profile.HasAsynchronousRounds)
             return usual;
         double[] losses = [.. run.Shown.Skip((run.Shown.Count - 1) / 2).Select(row => row["loss"])];
         bool stillFalls = losses[0] - losses[^1] > Math.Max(1e-6 * Math.Abs(losses[0]), 2 * LargestRise(losses));
+        if (experiment.Profile.KeepsLatestModels && !stillFalls)
+            return "the loss no longer falls, so halve method.local.step-size, or lower method.momentum";
+        if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
+            return usual;
         return stillFalls ? $"{usual}; {cure}" : cure;
     }
 
@@ -44,7 +48,7 @@ internal static class StaleUpdates
         string method = experiment.Profile.AddsEachUpdate ? "" : "async-fedavg with ";
         string obstacles = string.Join(" and ", LatestModelsRules.Obstacles(experiment));
         string removal = obstacles.Length > 0 ? $" (remove {obstacles} for it)" : "";
-        return $"{method}method.combine: latest-models settles at FedAvg's model, with FedAvg's step size{removal}";
+        return $"{method}method.combine: latest-models settles at FedAvg's model, usually with FedAvg's step size{removal}";
     }
 
     /// <summary>A sentence if the model circles or stands still at the planned end of a run; else null. Noise and lies are expected to keep it moving.</summary>

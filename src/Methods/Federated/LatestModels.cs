@@ -70,6 +70,9 @@ internal sealed class LatestModels : IDisposable
     /// <summary>The model that a client was handed last, padded.</summary>
     public ReadOnlySpan<double> HandedTo(int client) => Row(client, HandedX);
 
+    /// <summary>Whether a client is present, but does not count until its next update.</summary>
+    public bool LacksEntry(int client) => !_clients[client].IsAbsent && _clients[client].Weight < _p[client];
+
     /// <summary>Whether a client has done its part of a refill, so that another local round would only repeat it.</summary>
     public bool IsWaiting(int client) => IsRefilling && _clients[client].Weight > 0;
 
@@ -181,7 +184,7 @@ internal sealed class LatestModels : IDisposable
     private bool TryEndRefill()
     {
         for (int i = 0; i < _p.Length; i++)
-            if (!_clients[i].IsAbsent && _clients[i].Weight < _p[i])
+            if (LacksEntry(i))
                 return false;
         WriteMean(β: 0, Z);
         for (int i = 0; i < _p.Length; i++)

@@ -59,6 +59,9 @@ internal sealed class LiveSimulation : IDisposable
 
     public int Processes => _lives.Count(l => l.IsAlive);
 
+    /// <summary>The clients whose updates a server has found suspiciously long.</summary>
+    public List<int> Accused { get; } = [];
+
     public List<string> Notices { get; } = [];
 
     /// <summary>Every term in which somebody has held the server.</summary>
@@ -211,6 +214,7 @@ internal sealed class LiveSimulation : IDisposable
         LeaderCallbacks calls = new()
         {
             Notice = line => Notices.Add(string.Create(System.Globalization.CultureInfo.InvariantCulture, $"{Now:F2} {clients[0]}: {line}")),
+            Screen = new(new(), (client, _) => Accused.Add(client)),
             Began = _terms.Add,
             Counted = (in UpdateRecord record, ReadOnlySpan<double> difference) => _counted.Add((record, difference.ToArray())),
         };

@@ -320,7 +320,7 @@ public sealed class FederatedSetup : Setup
         if (_isWhole && Experiment.Stop.Error is not null && !KnowsOptimum)
             yield return "the optimum is not computed (record.optimum): stop.error has no effect";
         if (Federation.Method.Local is { Steps: 1, KeepsState: false, Optimizer: { IsNormalised: true } optimizer })
-            yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set local.state: keep, or more local.steps";
+            yield return $"{Catalogue.NameOf(optimizer)} restarts in every local round, and its first step uses only gradient signs; set {(Federation.Method.KeepsLatestModels ? "" : "local.state: keep, or ")}more local.steps";
         if (Experiment.HasSimulatedMachines && (Federation.Times.IsRandom || Federation.Method.Trigger is not CohortTrigger { Sampling.Kind: SamplingKind.All }))
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;

@@ -34,6 +34,7 @@ internal static class OvershootCheck
     public static string? Cure(Experiment experiment, Federation federation) =>
         federation.ExpectedOverlap() <= Harmless ? null
         : federation.Method.Trigger is not CohortTrigger ? StaleUpdates.Cure(experiment)
-        : experiment is { Privacy.IsOfRows: false } or { Exchange.Secure: true } or { Method: FedAvg { Protocol: not null } } ? "a larger method.sample evens the aggregation-weights"
+        : experiment is { Privacy.IsOfRows: false } or { Exchange.Secure: true } or { Method: FedAvg { Protocol: not null } }
+            ? "a larger method.sample evens the aggregation-weights"
         : "method.aggregation-weights: normalised takes the usual mean of each round's clients";
 }

@@ -72,6 +72,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             .. isStream ? [] : ((string, string)[])[(method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model")],
             .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)
                 ? asked is null ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")
+                    : asked is Methods.Federated.AsyncFedAvg ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples, round-times: F50 }}", "every row counts the same; the fastest client takes half the time of the slowest")
                     : ($"clients: {{ count: {Network[Server.Length..]}, round-times: F50 }}", "the fastest client takes 50 % less time than the slowest")
                 : ($"graph: {Quoted(Network)}", method.OfGraph)],
             .. method.OfRun,

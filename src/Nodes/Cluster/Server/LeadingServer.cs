@@ -213,6 +213,8 @@ internal sealed class LeadingServer : IDisposable
         ReadOnlySpan<double> control = vector[^ServerControl.AfterUpdate(_all.Federation)..];
         vector = vector[..^control.Length];
         vector.CopyTo(_difference);
+        // the optimum moves only now, when a client that has returned counts again
+        if (State.Latest?.LacksEntry(i) == true) _calls.Screen?.Forget();
         if (_calls.Screen is { } screen && LengthOf(i, control) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
         else _book.Control?.Receive(i, header.Sequence, control);
         if (Server.Receive(i, _difference, StrideOf(i), baseRound: (long)header.Era) is not { } weight)
