@@ -123,8 +123,8 @@ public sealed class A_process_in_a_container : IDisposable
         string table = File.ReadAllText(_lab["shards/node-07.csv"]);
 
         _lab.Write("shards/node-07.csv", table + "1,0,0,7\n");
-        _lab.Start(Replica(0)).Tells("are kept in out-0.earlier");
-        ShouldEndWith(1, _lab.Start("export", "--results", "out-0", "--out", "copy")).ShouldContain("has no files yet");
+        _lab.Start(Replica(0)).Tells("waiting for");
+        ShouldEndWith(1, _lab.Start("export", "--results", "out-0", "--out", "copy")).ShouldContain("is that of an earlier job");
     }
 
     [FullFact]

@@ -66,9 +66,9 @@ public class The_public_api
         return [];
     }
 
-    /// <summary>The help text of a key or a choice follows the product. Its name, default and limits stay.</summary>
+    /// <summary>The help text of a key or a choice follows the product, and so does its scope in the identity of a run. Its name, default and limits stay.</summary>
     private static string WithoutHelp(string member) =>
-        Regex.Replace(member, @"(Gossip\.Core\.(?:Key\(|Choice\(""[^""]*"", ))@?""(?:[^""\\]|\\.)*""", "$1…");
+        Regex.Replace(Regex.Replace(member, @", Scope=Gossip\.Core\.KeyScope\.\w+", ""), @"(Gossip\.Core\.(?:Key\(|Choice\(""[^""]*"", ))@?""(?:[^""\\]|\\.)*""", "$1…");
 
     /// <summary>The section <c>nodes</c> and its key <c>speed</c> have come to admit learners too, which breaks no program.</summary>
     private static string Widened(string member) => member.Contains("NodeSettings", StringComparison.Ordinal)

@@ -121,8 +121,10 @@ public sealed class Second_runs : IDisposable
             return;
         if (way == Way.Simulation)
             second.Model.ShouldBe(fresh.Model);
-        // In real time, only runs that have reached the optimum repeat their result.
-        else if (fresh.HasConverged || change is Nothing or Later or Added or Removed or Edited or OtherCode)
+        // In real time, only runs that have reached the optimum repeat their result. Others overshoot an easy goal by chance.
+        else if (
+            (fresh.HasConverged && !change.StartsWith("stop.")) || change is Nothing or Later or Added or Removed or Edited or OtherCode
+        )
             second.Model.ShouldBe(fresh.Model, 2e-3);
     }
 
@@ -304,7 +306,11 @@ public sealed class Second_runs : IDisposable
                         Folder = this["out"],
                     }
                 );
-                TrainingResult[] results = await Task.WhenAll(members.Select(member => member.RunAsync(stop.Token)));
+                Task<TrainingResult>[] runs = [.. members.Select(member => member.RunAsync(stop.Token))];
+                // The other site would wait until a refused one is mended.
+                if ((await Task.WhenAny(runs)).Exception?.InnerException is InputException)
+                    await stop.CancelAsync();
+                TrainingResult[] results = await Task.WhenAll(runs);
                 return ([.. results[0].Parameters], results[0].Summary);
             }
         }

@@ -252,7 +252,9 @@ internal sealed class Site : ISite, IDisposable
         if (_seat is { } seat)
             return seat;
         Request.Stop.ThrowIfCancellationRequested();
-        MakeRoom();
+        // What a site has told under an invitation must outlast a crash. Other members set up again, so their folder can wait.
+        if (Request.Invitation is not null)
+            MakeRoom();
         int nodes = SiteCount.Of(Experiment)!.Value;
         State.Pause = SiteWords.Starting;
         return Attend(Request.Enter(this, Request.Given?.Invoke(nodes) ?? [], nodes), nodes, keepsState: true);

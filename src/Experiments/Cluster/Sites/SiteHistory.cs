@@ -19,6 +19,8 @@ internal sealed class SiteHistory
     private readonly StudyCheckpoints _checkpoints;
     private readonly SecondStart _start;
     private readonly bool _beginsAnew;
+    private readonly Lock _writing = new();
+    private StudyStateFile? _unwritten;
     private RunIdentity? _identity;
     private Verdict? _pending;
     private Problem? _problem;
@@ -91,7 +93,15 @@ internal sealed class SiteHistory
         Study is { State: { IsOver: true, Latecomers: [] } } && !_checkpoints.IsInvited && !_start.IsPrivate && !SeesAll(nodes);
 
     /// <summary>Carries out the verdict on the stored run. A mistake that the builder finds before this has changed nothing.</summary>
-    public void MakeRoom() => Interlocked.Exchange(ref _pending, null)?.CarryOut(_checkpoints, _request.Notice);
+    public void MakeRoom()
+    {
+        lock (_writing)
+        {
+            _pending?.CarryOut(_checkpoints, _request.Notice);
+            _unwritten?.Write(_checkpoints.StudyFile);
+            (_pending, _unwritten) = (null, null);
+        }
+    }
 
     /// <exception cref="StartAgainException">The finished run goes on.</exception>
     public void ReopenIfDecided()
@@ -128,11 +138,21 @@ internal sealed class SiteHistory
         _checkpoints.Store(_identity, phase);
     }
 
-    public void Store(StudyState state, byte[] digest) =>
-        new StudyStateFile(
+    /// <summary>Stores the state of the study, as soon as the run that it replaces has made room.</summary>
+    public void Store(StudyState state, byte[] digest)
+    {
+        StudyStateFile file = new(
             Study is { HasResult: true } ? Study.Study : $"{Convert.ToHexStringLower(digest)} {_request.Invitation}",
             state
-        ).Write(_checkpoints.StudyFile);
+        );
+        lock (_writing)
+        {
+            if (_pending?.WhyAnew is null)
+                file.Write(_checkpoints.StudyFile);
+            else
+                _unwritten = file;
+        }
+    }
 
     /// <summary>Near an optimum, rounding alone changes a gradient much. So only a run that could train anew compares these answers.</summary>
     private void AddAnswersAt(byte[] result)
