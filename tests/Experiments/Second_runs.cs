@@ -88,9 +88,9 @@ public sealed class Second_runs : IDisposable
             {
                 Experiment changed = place.Read([change]);
                 Support.SupportTable.Require(changed, way == Way.Sites ? RunsOn.Sites : Support.SupportTable.PlaceOf(changed), isNew: true);
-                // Two sites would wait for the further ones of another graph.
-                bool waits = way == Way.Sites && change.StartsWith("graph");
-                return !waits && (change.StartsWith("reading") || !changed.Settings().SequenceEqual(usual));
+                // Two sites would wait for the further ones of another graph, and their own tables replace problem.data.
+                bool isIdle = way == Way.Sites && (change.StartsWith("graph") || change.StartsWith("problem.data="));
+                return !isIdle && (change.StartsWith("reading") || !changed.Settings().SequenceEqual(usual));
             }
             catch (InputException)
             {
