@@ -27,7 +27,6 @@ from pathlib import Path
 from online import ROOT, feature, read_rows
 
 Row = tuple[dict[str, float | str], int]
-EXPERIMENT = {"problem": {"stream": {"input": "http", "loss": "logistic"}, "bias": True}, "method": "sea-omd"}
 TOKEN = {"Authorization": "Bearer benchmark"}
 BATCH = 1000
 
@@ -95,9 +94,10 @@ def started(command: list[str], folder: str) -> Iterator[int]:
 class Service:
     """A process of Gossip that serves, until the stack ends."""
 
-    def __init__(self, stack: ExitStack, command: list[str], graph: str | None = None) -> None:
+    def __init__(self, stack: ExitStack, command: list[str], graph: str | None = None, keys: dict[str, object] | None = None) -> None:
         self.folder, self.port = stack.enter_context(tempfile.TemporaryDirectory()), free_port()
-        Path(self.folder, "service.yaml").write_text(json.dumps(EXPERIMENT | ({"graph": graph} if graph else {})))
+        experiment = {"problem": {"stream": {"input": "http", "loss": "logistic", **(keys or {})}, "bias": True}, "method": "sea-omd"}
+        Path(self.folder, "service.yaml").write_text(json.dumps(experiment | ({"graph": graph} if graph else {})))
         address = ["--http", f"127.0.0.1:{self.port}", "--http-token", "benchmark"]
         self.id = stack.enter_context(started([*command, "service.yaml", *address], self.folder))
         self.connection = self.connect()
@@ -119,8 +119,8 @@ class Service:
                 self.connection = self.connect()
             time.sleep(0.2)
 
-    def metric(self, name: str) -> float:
-        return sum(float(value) for value in re.findall(rf"^gossip_learner_{name}\S* (\S+)", self.ask("/metrics")[1].decode(), re.M))
+    def metric(self, name: str, family: str = "learner") -> float:
+        return sum(float(value) for value in re.findall(rf"^gossip_{family}_{name}\S* (\S+)", self.ask("/metrics")[1].decode(), re.M))
 
     def send(self, batch: bytes) -> None:
         while self.ask("/api/learn", batch)[0] == 429:
@@ -132,7 +132,7 @@ class Service:
         for batch in batches:
             self.send(batch)
         while self.metric("rows_total") < rows:
-            time.sleep(0.1)
+            time.sleep(0.05)
 
     def loss(self, rows: list[Row]) -> float:
         """The mean logistic loss of the present model."""
@@ -147,8 +147,11 @@ class Service:
             time.sleep(0.1)
         return float(json.loads(summary.read_text())["loss"])
 
-    def megabytes(self) -> float:
-        return int(Path(f"/proc/{self.id}/status").read_text().partition("VmHWM:")[2].split()[0]) / 1024
+    def sizes(self) -> str:
+        """Its peak memory, and its last whole checkpoint."""
+        memory = int(Path(f"/proc/{self.id}/status").read_text().partition("VmHWM:")[2].split()[0])
+        state = next(Path(self.folder).rglob("*.checkpoint.service"))
+        return f"{memory / 1024:.0f} MB and {state.stat().st_size / 1000:.1f} kB"
 
 
 def compare_losses(name: str, rows: list[Row], gossip: str, vw: list[str]) -> None:
@@ -164,47 +167,33 @@ def compare_losses(name: str, rows: list[Row], gossip: str, vw: list[str]) -> No
     print(f"progressive loss, {name}: {ours:.4f} against {theirs:.4f}, {ours / theirs:.2f} times", flush=True)
 
 
-def daemon_pass(port: int, lines: bytes) -> None:
-    with socket.create_connection(("127.0.0.1", port)) as line, line.makefile("rb") as answers:
-        threading.Thread(target=line.sendall, args=(lines,)).start()
-        for _ in range(lines.count(b"\n")):
-            assert answers.readline(), "the daemon has ended"
+def vw_seconds(vw: list[str], file: Path) -> float:
+    """The CPU seconds of learning a file of JSON, without writing predictions."""
+    before = os.times()
+    subprocess.run([*vw, "--loss_function", "logistic", "--json", "--quiet", "--data", str(file)], capture_output=True, check=True)
+    after = os.times()
+    return after.children_user + after.children_system - before.children_user - before.children_system
 
 
 def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
-    """Both learn the table eight times in a turn. The first turn warms them up."""
-    batches, lines, port = 8 * bodies(rows), 8 * vw_lines(rows), free_port()
+    """Both learn the table eight times in a turn, from JSON. The first turn warms them up."""
+    batches = 8 * bodies(rows)
     with ExitStack() as stack:
-        service = Service(stack, [gossip, "run"])
-        options = [
-            "--loss_function",
-            "logistic",
-            "--daemon",
-            "--foreground",
-            "--num_children",
-            "1",
-            "--passes",
-            "1",
-            "--quiet",
-            "--port",
-            str(port),
-        ]
-        daemon = stack.enter_context(started([*vw, *options], service.folder))
-        service.ready()
-        time.sleep(3)
-        turns, memory = [], []
+        service = Service(stack, [gossip, "run"]).ready()
+        lines, empty = Path(service.folder, "rows.json"), Path(service.folder, "empty.json")
+        lines.write_text(8 * "".join(json.dumps({"_label": 2 * y - 1, "x": x}) + "\n" for x, y in rows))
+        empty.touch()
+        turns, sizes = [], []
         for _ in range(4):
-            before = cpu_seconds(service.id), cpu_seconds(daemon)
+            before = cpu_seconds(service.id)
             service.learn(batches)
-            memory.append(service.megabytes())
-            daemon_pass(port, lines)
-            turns.append((cpu_seconds(service.id) - before[0], cpu_seconds(daemon) - before[1]))
+            turns.append((cpu_seconds(service.id) - before, vw_seconds(vw, lines) - vw_seconds(vw, empty)))
+            sizes.append(service.sizes())
         ours, theirs = (8 * len(rows) / statistics.median(seconds) for seconds in zip(*turns[1:], strict=True))
         print(f"rows for each CPU second: {ours:,.0f} against {theirs:,.0f}, {ours / theirs:.2f} times", flush=True)
         service.learn(16 * batches)
         print(
-            f"peak memory: {memory[1]:.0f} MB after {16 * len(rows):,} rows, {service.megabytes():.0f} MB after ten times as many",
-            flush=True,
+            f"peak memory and checkpoint: {sizes[1]} after {16 * len(rows):,} rows, {service.sizes()} after ten times as many", flush=True
         )
         compare_routes(service, rows)
 

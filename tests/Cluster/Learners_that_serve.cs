@@ -1,9 +1,12 @@
 using System.Formats.Tar;
 using System.Globalization;
+using System.IO.Compression;
 using System.Net;
+using System.Text;
 using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Cluster.Tests;
 
@@ -44,7 +47,7 @@ public sealed class Learners_that_serve : IDisposable
         _lab.Start("score", "model.json", "half.csv", "--out", "half-out.csv").Code().ShouldBe(0);
         Number(File.ReadAllLines(_lab["half-out.csv"])[1].Split(',')[0]).ShouldBe(served, 1e-12);
 
-        await SavedAfterNow("out/checkpoint.bin", first);
+        await SavedAfterNow("out/service/node-0.checkpoint.service.journal", first);
         first.Signal(Running.Kill);
         first.Code();
         Running otherLoss = _lab.Start([.. command, "--set", "problem.stream.loss=huber"]);
@@ -55,6 +58,7 @@ public sealed class Learners_that_serve : IDisposable
         second.Signal(Running.Terminate);
         second.Code();
         _lab.Summary("out")["rounds"]!.GetValue<long>().ShouldBe(2001);
+        Directory.Exists(_lab["out/service"]).ShouldBeFalse();
     }
 
     [FullFact]
@@ -117,6 +121,132 @@ public sealed class Learners_that_serve : IDisposable
         Wait.Until(() => node.Predict(cash with { Node = 1 }) is { Label: "spam" }, 60, () => "node 1 has not heard of the label");
         await stop.CancelAsync();
         await Should.ThrowAsync<OperationCanceledException>(run);
+    }
+
+    [FullFact]
+    public async Task Answer_packed_wrong_and_too_many_bodies_without_their_disk()
+    {
+        _lab.Write("line.yaml", Line);
+        Running service = await Ready(_lab.Start("run", "line.yaml", "--out", "out", "--http", "127.0.0.1:0"));
+        Wait.Until(() => File.Exists(_lab["out/checkpoint.bin"]), 60, () => service.Said);
+        Directory.Move(_lab["out"], _lab["away"]);
+        _lab.Write("out", "");
+        (await Send(Packed(Rows(10)), "gzip")).ShouldBe(HttpStatusCode.OK);
+        service.Tells("checkpoints cannot be written");
+        (await Send(Packed(Rows(10)), "identity")).ShouldBe(HttpStatusCode.BadRequest);
+        (await Send([.. "a=1&y=2"u8], "identity")).ShouldBe(HttpStatusCode.BadRequest);
+        (await Send([.. "a=1&y=2"u8], "gzip")).ShouldBe(HttpStatusCode.BadRequest);
+        (await Send([1], "br")).ShouldBe(HttpStatusCode.UnsupportedMediaType);
+        (await Send(Packed(new(' ', 9 << 20)), "gzip")).ShouldBe(HttpStatusCode.RequestEntityTooLarge);
+
+        byte[] large = Encoding.UTF8.GetBytes(Rows(90_000));
+        HttpStatusCode[] codes = await Task.WhenAll(Enumerable.Range(0, 24).Select(_ => Send(large, "identity")));
+        codes.Except([HttpStatusCode.TooManyRequests]).ShouldBe([HttpStatusCode.OK]);
+        File.Delete(_lab["out"]);
+        service.Signal(Running.Terminate);
+        service.Code();
+        _lab.Summary("out")["rounds"]!.GetValue<long>().ShouldBe(10 + 90_000 * codes.Count(code => code == HttpStatusCode.OK));
+
+        async Task<HttpStatusCode> Send(byte[] body, string encoding)
+        {
+            using ByteArrayContent content = new(body) { Headers = { ContentEncoding = { encoding } } };
+            using HttpResponseMessage answer = await s_http.PostAsync(Address(service, "learn"), content, Never);
+            return answer.StatusCode;
+        }
+
+        static byte[] Packed(string text)
+        {
+            using MemoryStream bytes = new();
+            using (GZipStream packer = new(bytes, CompressionLevel.Fastest))
+                packer.Write(Encoding.UTF8.GetBytes(text));
+            return bytes.ToArray();
+        }
+    }
+
+    /// <summary>The third replica is beyond both the graph and the number that all were told, as after 'kubectl scale'.</summary>
+    [FullFact]
+    public async Task As_replicas_grow_hand_their_ids_over_and_return_to_an_export()
+    {
+        _lab.Write("line.yaml", Line + "graph: complete:2");
+        Running[] pods = await Task.WhenAll(((Running[])[Replica(0), Replica(1)]).Select(Ready));
+        await Post(pods[1], "learn", Rows(2000));
+        await Probes.Until(async () => Math.Abs(await Predict(pods[0]) - 2) < 0.01);
+        Running third = await Ready(Replica(2));
+        double good = await Predict(third);
+        good.ShouldBe(2, 0.01);
+        await TarFile.ExtractToDirectoryAsync(await s_http.GetStreamAsync(Address(third, "export"), Never), _lab.Folder, true, Never);
+
+        await Post(third, "predict", string.Concat(Enumerable.Range(0, 9).Select(id => $$"""{"x": {"a": 1}, "id": {{id}}}""")));
+        await Post(third, "learn", Rows(2000, intercept: 50));
+        third.Signal(Running.Terminate);
+        third.Code().ShouldBe(0, third.Said);
+        string labels = string.Concat(Enumerable.Range(0, 9).Select(id => $$"""{"y": 52, "id": {{id}}}"""));
+        (await Post(pods[0], "learn", labels)).Lines.Count(line => line["accepted"] is not null).ShouldBe(9);
+        (await Predict(pods[0])).ShouldBeGreaterThan(40);
+
+        Replica(2, "--set", "start.from=model.json", "--set", "problem.stream.generation=1");
+        foreach (Running pod in pods)
+            await Probes.Until(async () => Math.Abs(await Predict(pod) - good) < 1e-9);
+
+        Running Replica(int k, params string[] more)
+        {
+            string address = $"--port {(k == 0 ? _port : 0)} --seeds 127.0.0.1:{_port} --http 127.0.0.1:0";
+            return _lab.Start([.. $"node line.yaml --replica {k} --replicas 2 --checkpoint claim-{k} {address}".Split(' '), .. more]);
+        }
+    }
+
+    /// <summary>The rows have gaps and absurd values. With four bits, texts and numbers share slots.</summary>
+    [Theory]
+    [InlineData("loss: least-squares, hash-bits: 4", true)]
+    [InlineData("loss: least-squares", false)]
+    [InlineData("loss: softmax, classes: 3", true)]
+    [InlineData("loss: softmax, classes: 3, features: [year, size]", true)]
+    public async Task Predict_as_their_export_does_and_as_a_service_that_starts_from_it(string keys, bool bias)
+    {
+        _lab.Write(
+            "rows.yaml",
+            $"problem: {{ stream: {{ input: http, {keys} }}, bias: {(bias ? "true" : "false")} }}\nmethod: sea-omd\ngraph: complete:2"
+        );
+        GossipNode taught = await Serve();
+        for (int t = 0; t < 500; t++)
+            taught.Learn(new() { X = X(2000 + t % 3 + Math.Sin(t), t % 4 == 0 ? null : t % 7, $"k{t % 40}"), Y = t % 3 });
+        await taught.DisposeAsync();
+        _lab.Write("model.json", ModelFile.ToJson(taught.Model!));
+        await using GossipNode started = await Serve("start.from=model.json");
+
+        (double? Year, double? Size, string Kind)[] rows = [(2001, 0, "k1"), (0, 1e9, "k2"), (null, 3, "new"), (2002, null, "k30")];
+        _lab.Write("rows.csv", "year,size,kind\n" + string.Concat(rows.Select(row => $"{row.Year},{row.Size},{row.Kind}\n")));
+        TrainedModel export = ModelFile.Read(_lab["model.json"]);
+        foreach (
+            ((double? year, double? size, string kind), double[] scores) in rows.Zip(
+                export.Predict(ModelRows.Read(_lab["rows.csv"], export).Rows)
+            )
+        )
+        {
+            double expected = scores is [var only] ? only : Math.Exp(scores[0]) / scores.Sum(Math.Exp);
+            foreach (
+                Objectives.Streams.Prediction served in ((GossipNode[])[taught, started]).Select(node =>
+                    node.Predict(new() { X = X(year, size, kind) })
+                )
+            )
+                (served.Probabilities?["0"] ?? served.Value).ShouldBe(expected, 1e-9);
+        }
+
+        static object X(double? year, double? size, string kind) =>
+            new
+            {
+                year,
+                size,
+                kind,
+            };
+
+        async Task<GossipNode> Serve(params string[] changes)
+        {
+            GossipNode node = new(Experiment.Read(_lab["rows.yaml"], changes), new() { Nodes = [0, 1] });
+            _ = node.RunAsync(Never);
+            await node.Serving;
+            return node;
+        }
     }
 
     /// <summary>In the example's table, the rows are the three nodes and then the true chances, and the columns are the shops.</summary>

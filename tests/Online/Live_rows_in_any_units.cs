@@ -9,47 +9,131 @@ namespace Gossip.Online.Tests;
 public sealed class Live_rows_in_any_units
 {
     private readonly Random _random = new(1);
+    private int _nodes;
 
-    /// <summary>Features of the size 1 leave nothing to rescale, and dense rows touch every weight.</summary>
+    /// <summary>The first round of the logistic loss has g = −1/2 and S = g², and its curvature is taken as |g|/4.</summary>
     [Theory]
-    [InlineData(Expectation.LastGradient)]
-    [InlineData(Expectation.None)]
-    [InlineData(Expectation.Average)]
-    public void Take_the_steps_of_the_box_that_grows(Expectation optimism)
+    [InlineData(Expectation.LastGradient, 2)]
+    [InlineData(Expectation.None, 1)]
+    public void Take_the_two_bounded_steps_of_the_manual(Expectation optimism, int steps)
     {
-        SeaOmd options = new()
-        {
-            Optimism = optimism,
-            Domain = new AllSpace(),
-            Map = Distance.Diagonal,
-        };
-        IOnlineLearner dense = options.Build(null!).Start(3);
-        LogisticRowLoss loss = new();
-        SparseLearner sparse = new(loss, Labels.Signs, 3, hasBias: true, options, []);
-        for (int t = 0; t < 500; t++)
-        {
-            double[] a = [Sign(), Sign(), 1];
-            double[] y = [3 * a[0] - a[1] + 4 * Noise() > 0 ? 1 : -1];
-            double[] gradient = new double[8];
-            loss.AddGradient(dense.Point, a, y, 1, gradient);
-            dense.Learn(gradient);
-            sparse.Learn([new(0, a[0]), new(1, a[1])], y, 1);
-        }
-        sparse.Point.ToArray().ShouldBe(dense.Point.ToArray(), 1e-9);
+        SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(1, 1), hasBias: true, new SeaOmd { Optimism = optimism });
+        learner.Learn([], [1], 1);
+        double η = 0.5 / Math.Sqrt(0.1 + 0.25 + 0.25);
+        Score(learner).ShouldBe(steps * 0.5 * η / (1 + η / 8), 1e-12);
     }
 
     [Fact]
-    public void Predict_the_same_whatever_the_units()
+    public void Never_step_beyond_their_target()
     {
-        (SparseLearner plain, SparseLearner scaled) = (Squares(3), Squares(3));
-        for (int t = 0; t < 300; t++)
+        SparseLearner learner = Squares(1000);
+        learner.Learn([], [0], 1);
+        Feature[] row = [.. Enumerable.Range(0, 5000).Select(k => Feature.Text(k % 500))];
+        learner.Learn(row, [7], 1);
+        learner.Learn(row, [7], 1)[0].ShouldBeInRange(6, 7);
+    }
+
+    [Fact]
+    public void Predict_the_same_whatever_the_units_and_wherever_zero_lies()
+    {
+        (SparseLearner plain, SparseLearner moved) = (Squares(3), Squares(3));
+        for (int t = 0; t < 1000; t++)
         {
             (double a, double b) = (Noise(), 5 + Noise());
             double y = 2 * a - b + Noise() / 10;
-            plain.Learn([new(0, a), new(1, b)], [y], 1);
-            scaled.Learn([new(0, 1e9 * a), new(1, 1e-7 * b)], [1e5 * y], 1);
+            double expected = plain.Learn([new(0, a), new(1, b)], [y], 1)[0];
+            double found = moved.Learn([new(0, 1e9 * (a + 2000)), new(1, -1e-7 * b)], [1e5 * (y - 1e4)], 1e-3)[0];
+            if (t > 0)
+                (found / 1e5 + 1e4).ShouldBe(expected, 1e-6);
         }
-        (Score(scaled, 1e9, 1e-7) / 1e5).ShouldBe(Score(plain, 1, 1), 1e-6);
+    }
+
+    /// <summary>A bad value is 999999, or the right one times a factor.</summary>
+    [Theory]
+    [InlineData(0, 1, null, 500)]
+    [InlineData(1, 1, null, 500)]
+    [InlineData(10, 3, null, 1000)]
+    [InlineData(2000, 3, null, 1000)]
+    [InlineData(2000, 200, null, 8000)]
+    [InlineData(2000, 1000, 100.0, 5000)]
+    [InlineData(2000, 3000, 1e-3, 2000)]
+    [InlineData(0, 500, 1e4, 5000)]
+    public void Recover_from_bad_features_and_from_bad_targets(int first, int count, double? factor, int rows)
+    {
+        foreach (int column in (int[])[0, 2])
+        {
+            SparseLearner learner = Squares(3);
+            for (int t = 0; t < first + count + rows; t++)
+            {
+                double[] row = [Noise(), Noise(), Noise() / 10];
+                row[2] += 3 * row[0] + 2 * row[1];
+                if (t >= first && t < first + count)
+                    row[column] = factor * row[column] ?? 999_999;
+                learner.Learn([new(0, row[0]), new(1, row[1])], [row[2]], 1);
+            }
+            Point(learner).ShouldBe([3, 2, 0], 0.15, $"column {column}");
+        }
+    }
+
+    [Theory]
+    [InlineData("least-squares")]
+    [InlineData("huber")]
+    [InlineData("poisson")]
+    [InlineData("logistic")]
+    [InlineData("squared-hinge")]
+    public void Stay_finite_on_any_numbers_and_learn_with_every_loss(string name)
+    {
+        RowsLoss kind = LossOf(name);
+        RowLoss loss = kind.OfRow(0);
+        SparseLearner wild = new(loss, kind.Labels, new(2, 1), hasBias: true, new SeaOmd());
+        SparseLearner tame = new(loss, kind.Labels, new(2, 1), hasBias: true, new SeaOmd());
+        bool hasSigns = kind.Labels == Labels.Signs;
+        for (int t = 0; t < 20_000; t++)
+        {
+            wild.Learn([new(0, Wild()), new(_random.Next(2), -Wild()), Feature.Text(t % 2)], [hasSigns ? Sign() : Wild()], Wild());
+            double a = Sign();
+            if (t < 2000)
+                tame.Learn([new(0, 2000 + a)], [hasSigns ? a : 500 + 100 * a + 10 * Noise()], 1);
+        }
+        Point(wild).ShouldAllBe(weight => double.IsFinite(weight));
+        foreach (int a in (int[])[-1, 1])
+        {
+            if (hasSigns)
+                (a * Score(tame, 2000 + a)).ShouldBeGreaterThan(0.9);
+            else
+                loss.Predict([Score(tame, 2000 + a)], [1], 0).ShouldBe(500 + 100 * a, 10);
+        }
+
+        double Wild() => _random.Next(5) == 0 ? 0 : Math.Pow(10, 30 * Noise());
+    }
+
+    [Fact]
+    public void Take_a_gap_for_the_mean_and_learn_from_a_number_that_is_only_there_or_not()
+    {
+        SparseLearner learner = Squares(3);
+        for (int t = 0; t < 5000; t++)
+        {
+            (double a, bool isFlagged) = (Noise(), Noise() > 0.6);
+            Feature[] row = [new(0, 290 + a), new(1, 1)];
+            learner.Learn(row.AsSpan()[(t % 50 == 7 ? 1 : 0)..(isFlagged ? 2 : 1)], [a + (isFlagged ? 5 : 0)], 1);
+        }
+        ((double[])[Score(learner), Score(learner, 291), Score(learner, 291, 1)]).ShouldBe([0, 1, 6], 0.2);
+    }
+
+    [Fact]
+    public void Follow_a_drift_in_old_age_at_most_three_times_as_slowly()
+    {
+        RowsToFollow(age: 200_000).ShouldBeLessThan(3 * RowsToFollow(age: 1000));
+
+        int RowsToFollow(int age)
+        {
+            SparseLearner learner = Squares(2);
+            Train(learner, slope: 2, age, noise: 1);
+            int rows = 0;
+            for (; Point(learner)[0] > -1.6 && rows < 100_000; rows++)
+                Train(learner, slope: -2, 1, noise: 1);
+            return rows;
+        }
     }
 
     [Fact]
@@ -61,7 +145,7 @@ public sealed class Live_rows_in_any_units
             (double a, double b) = (Noise(), Noise() * (t < 2000 ? 1e-6 : 1));
             learner.Learn([new(0, a), new(1, b)], [10 + 2 * a - b + Noise() / 10], 1);
         }
-        learner.Point[..3].ToArray().ShouldBe([2, -1, 10], 0.1);
+        Point(learner).ShouldBe([2, -1, 10], 0.1);
     }
 
     [Fact]
@@ -70,19 +154,19 @@ public sealed class Live_rows_in_any_units
         SparseLearner learner = Trained(slope: 2, rows: 2000);
         for (int t = 0; t < 3; t++)
             learner.Learn([new(0, 1000)], [2000], 1);
-        (learner.Outliers, learner.Coordinates[0].Size).ShouldBe((2, 1000));
-        learner.Point[0].ShouldBeGreaterThan(0.9);
+        learner.Outliers.ShouldBe(0);
+        Score(learner, 1000).ShouldBe(2000, 1);
     }
 
     [Fact]
-    public void Leave_out_one_absurd_feature()
+    public void Cut_one_absurd_feature()
     {
         SparseLearner learner = Trained(slope: 2, rows: 2000);
-        double[] before = [.. learner.Point];
+        Score(learner, 99_999).ShouldBeInRange(2, 20);
         learner.Learn([new(0, 99_999)], [1], 1);
-        learner.Point.ToArray().ShouldBe(before);
-        Train(learner, slope: 3, rows: 500);
-        learner.Point[0].ShouldBe(3, 0.01);
+        learner.Outliers.ShouldBe(1);
+        Train(learner, slope: 3, rows: 1000);
+        Point(learner)[0].ShouldBe(3, 0.01);
     }
 
     [Fact]
@@ -90,17 +174,17 @@ public sealed class Live_rows_in_any_units
     {
         SparseLearner learner = Trained(slope: 2, rows: 2000);
         learner.Learn([new(0, 0.5)], [1e9], 1);
-        Math.Abs(learner.Point[0]).ShouldBeLessThan(10);
+        Math.Abs(Point(learner)[0]).ShouldBeLessThan(10);
         Train(learner, slope: 2, rows: 200);
-        learner.Point[0].ShouldBe(2, 0.01);
+        Point(learner)[0].ShouldBe(2, 0.01);
     }
 
     [Fact]
     public void Of_nodes_that_were_apart_all_count_after_a_restart()
     {
         SparseLearner[] nodes = [Trained(slope: 2, rows: 3000), Trained(slope: -2, rows: 1000)];
-        new Network(nodes).Gossip();
-        nodes[1].Point[0].ShouldBe(1, 0.02);
+        Gossip(nodes);
+        Point(nodes[1])[0].ShouldBe(1, 0.02);
     }
 
     [Fact]
@@ -127,7 +211,7 @@ public sealed class Live_rows_in_any_units
         dense.Save(new(saved));
         saved.Position = 0;
         using LiveStream stream = new(new TextLines("lines", new StringReader("""{"x": [1], "y": 3}""")), new SquareRowLoss(), new(1));
-        LiveRowLearner learner = new(new(stream.Loss, Labels.Numbers, 1, hasBias: false, new SeaOmd(), []), stream);
+        LiveRowLearner learner = new(stream, Labels.Numbers, hasBias: false, new SeaOmd(), []);
         learner.Load(new(saved));
         (learner.Rounds, learner.Point[0]).ShouldBe((200, dense.Point[0]));
         Repeat(() => stream.Next());
@@ -141,22 +225,71 @@ public sealed class Live_rows_in_any_units
     public void Are_not_diluted_by_nodes_without_rows()
     {
         SparseLearner[] nodes = [Squares(2), Squares(2), Squares(2)];
-        Network network = new(nodes);
         Train(nodes[0], slope: 2, rows: 1000);
-        double learned = nodes[0].Coordinates[0].Hidden;
-        network.Gossip();
-        nodes.Select(node => node.Point[0]).ShouldAllBe(w => Math.Abs(w - learned) < 1e-9);
+        double learned = Point(nodes[0])[0];
+        Gossip(nodes);
+        nodes.Select(node => Point(node)[0]).ShouldAllBe(w => Math.Abs(w - learned) < 1e-9);
     }
 
     [Fact]
     public void Count_by_their_rows()
     {
         SparseLearner[] nodes = [Squares(2), Squares(2), Squares(2)];
-        Network network = new(nodes);
         Train(nodes[0], slope: 2, rows: 9000);
         Train(nodes[1], slope: -8, rows: 1000);
-        network.Gossip();
-        nodes[2].Point[0].ShouldBe(0.9 * 2 + 0.1 * -8, 0.02);
+        Gossip(nodes);
+        Point(nodes[2])[0].ShouldBe(0.9 * 2 + 0.1 * -8, 0.02);
+    }
+
+    [Fact]
+    public void That_nodes_learn_in_turn_give_the_bits_of_one_learner()
+    {
+        (SparseLearner alone, SparseLearner[] nodes) = (Squares(2), [Squares(2), Squares(2), Squares(2)]);
+        for (int t = 0; t < 500; t++)
+        {
+            (Feature[] row, double[] y) = ([new(0, t + Noise()), Feature.Text(0)], [Noise()]);
+            nodes[_random.Next(3)].Learn(row, y, 1).ShouldBe(alone.Learn(row, y, 1));
+            Gossip(nodes);
+        }
+    }
+
+    [Theory]
+    [InlineData(100, 1, 20)]
+    [InlineData(100, 1, 2000)]
+    [InlineData(0, 1000, 20)]
+    [InlineData(0, 1000, 2000)]
+    public void Of_unlike_streams_mean_the_same_by_a_weight(double centre, double spread, int rowsBetweenExchanges)
+    {
+        SparseLearner[] nodes = [Squares(2), Squares(2)];
+        for (int t = 1; t <= 6000; t++)
+        {
+            foreach ((SparseLearner node, double a) in nodes.Zip([Noise(), centre + spread * Noise()]))
+                node.Learn([new(0, a)], [2 * a + 1 + Noise() / 10], 1);
+            if (t % rowsBetweenExchanges == 0)
+                Gossip(nodes);
+        }
+        foreach (double a in (double[])[-1, 1, centre + spread])
+            Score(nodes[0], a).ShouldBe(2 * a + 1, 0.3 + 0.002 * a);
+    }
+
+    /// <summary>One target in a thousand is 1. With the weight 999, these rows count as much as all others.</summary>
+    [Theory]
+    [InlineData("least-squares", 1, 0.001)]
+    [InlineData("poisson", 1, 0.001)]
+    [InlineData("logistic", 1, 0.001)]
+    [InlineData("logistic", 999, 0.5)]
+    public void Predict_the_mean_of_rare_targets(string name, double weight, double mean)
+    {
+        RowLoss loss = LossOf(name).OfRow(0);
+        SparseLearner learner = new(loss, LossOf(name).Labels, new(1, 1), hasBias: true, new SeaOmd());
+        double sum = 0;
+        for (int t = 1; t <= 200_000; t++)
+        {
+            bool isRare = t % 1000 == 0;
+            double[] scores = learner.Learn([], [loss.Target(isRare ? 1 : 0)!.Value], isRare ? weight : 1);
+            sum += t > 100_000 ? loss.Predict(scores, [1], 0) : 0;
+        }
+        (sum / 100_000 / mean).ShouldBe(1, 0.2);
     }
 
     /// <summary>The pooled fit has the slope 2 − 4/101.</summary>
@@ -164,14 +297,13 @@ public sealed class Live_rows_in_any_units
     public void Of_a_slow_node_do_not_take_the_model_over()
     {
         SparseLearner[] nodes = [Squares(2), Squares(2)];
-        Network network = new(nodes);
         double sum = 0;
         for (int turn = 0; turn < 2000; turn++)
         {
             Train(nodes[0], slope: 2, rows: 10);
             Train(nodes[1], slope: -2, rows: turn % 10 == 0 ? 1 : 0);
-            network.Gossip(rounds: 1);
-            sum += turn < 1000 ? 0 : nodes[1].Point[0];
+            Gossip(nodes);
+            sum += turn < 1000 ? 0 : Point(nodes[1])[0];
         }
         (sum / 1000).ShouldBe(2 - 4.0 / 101, 0.05);
     }
@@ -183,13 +315,29 @@ public sealed class Live_rows_in_any_units
     public void Have_slots_that_other_programs_can_compute(string name, uint hash) =>
         FeatureHash.Slot(name, 16).ShouldBe((int)((hash >> 16) ^ (hash & 0xffff)));
 
-    private static SparseLearner Squares(int slots, double[]? start = null) =>
-        new(new SquareRowLoss(), Labels.Numbers, slots, hasBias: true, new SeaOmd(), start);
+    /// <summary>A learner of so many weights with the intercept, as a node of its own.</summary>
+    private SparseLearner Squares(int weights, double[]? start = null)
+    {
+        LiveModel first = new StartWeights(new(weights - 1, 1), hasBias: true, hasTexts: false).AddVector(start).Model;
+        return new(new SquareRowLoss(), Labels.Numbers, first, hasBias: true, new SeaOmd()) { Node = _nodes++ };
+    }
+
+    private static RowsLoss LossOf(string name) =>
+        ((RowsLoss[])[new SquareLoss(), new Huber(), new Poisson(), new LogisticLoss(), new SquaredHinge()]).Single(each =>
+            each.Name == name
+        );
+
+    private static double[] Point(SparseLearner learner)
+    {
+        double[] x = new double[learner.Model.Slots + 1];
+        learner.Model.WriteVector(x, hasBias: true);
+        return x;
+    }
 
     private static double Score(SparseLearner learner, params double[] row)
     {
         double[] score = [0];
-        learner.Score([.. row.Select((value, slot) => new Feature(slot, value))], score);
+        learner.Model.Score([.. row.Select((value, slot) => new Feature(slot, value))], score);
         return score[0];
     }
 
@@ -200,47 +348,25 @@ public sealed class Live_rows_in_any_units
         return learner;
     }
 
-    private void Train(SparseLearner learner, double slope, int rows)
+    private void Train(SparseLearner learner, double slope, int rows, double noise = 0)
     {
         foreach (double a in Enumerable.Range(0, rows).Select(_ => Noise()))
-            learner.Learn([new(0, a)], [slope * a], 1);
+            learner.Learn([new(0, a)], [slope * a + noise * Noise()], 1);
     }
 
     private double Noise() => 2 * _random.NextDouble() - 1;
 
     private double Sign() => Math.Sign(Noise());
 
-    /// <summary>Nodes on a path, whose exchanges set two vectors to their mean.</summary>
-    private sealed class Network
+    /// <summary>Each node sends all its states to all others.</summary>
+    private static void Gossip(SparseLearner[] nodes)
     {
-        private readonly SharedWeights[] _shared;
-        private readonly double[][] _vectors;
-
-        public Network(SparseLearner[] nodes)
+        foreach (SparseLearner sender in nodes)
         {
-            _shared = [.. nodes.Select(node => new SharedWeights(node))];
-            _vectors = [.. _shared.Select(each => each.Start())];
-        }
-
-        public void Gossip(int rounds = 60)
-        {
-            Merge();
-            for (int round = 0; round < rounds; round++)
-            {
-                for (int i = 1; i < _vectors.Length; i++)
-                    _vectors[i] = [.. _vectors[i - 1] = [.. _vectors[i - 1].Zip(_vectors[i], (a, b) => (a + b) / 2)]];
-                Merge();
-            }
-        }
-
-        private void Merge()
-        {
-            foreach ((int i, SharedWeights shared) in _shared.Index())
-            {
-                double[] change = new double[shared.Length];
-                shared.Merge(_vectors[i], change);
-                _vectors[i] = [.. _vectors[i].Zip(change, (a, b) => a + b)];
-            }
+            using MemoryStream bytes = new();
+            sender.Model.Write(new(bytes), sender.Model.Keys);
+            foreach (SparseLearner node in nodes)
+                node.Model.Merge(node.Model.Read(new(new MemoryStream(bytes.ToArray()))), node.Node);
         }
     }
 }

@@ -27,19 +27,20 @@ public sealed class Requests_to_a_service
         Learn(service, """{"id": "7", "y": 1}""")[0]["accepted"]!.GetValue<bool>().ShouldBeTrue();
         service.LearnWaiting();
         (service.Figures.SummedLoss - before).ShouldBe(Math.Log(2), 1e-12);
-        ErrorOf(Learn(service, """{"id": 7, "y": 1}""")[0]).ShouldContain("the id '7', which is not open at node 3");
+        ErrorOf(Learn(service, """{"id": 7, "y": 1}""")[0]).ShouldContain("the id '7', which has its label already");
+        ErrorOf(Learn(service, """{"id": 8, "y": 1}""")[0]).ShouldContain("the id '8', which is not open at node 3");
         Learn(service, Row + """, "id": 7, "y": 1}""")[0]["accepted"].ShouldNotBeNull();
     }
 
     [Theory]
     [InlineData("age,job", "found 'age,job', expected {\"x\"")]
-    [InlineData("""{"x": {"a": 1}, "y": 1} {}""", "expected {\"x\"")]
+    [InlineData("""{"x": {"a": 1}, "y": 1""", "expected {\"x\"")]
+    [InlineData("""{"x": {"a": "cut""", "expected {\"x\"")]
+    [InlineData("[1, 2]", "found '[1, 2]'")]
     [InlineData("""{"x": 3, "y": 1}""", "expected {\"x\"")]
     [InlineData("""{"x": {"a": "\ud800"}, "y": 1}""", "expected {\"x\"")]
     [InlineData("""{"x": {"a": 1}}""", "found no y")]
     [InlineData("""{"y": 1}""", "found neither x nor id")]
-    [InlineData("""{"x": {"a": {"b": 1}}, "y": 1}""", """found {"b": 1} in a, expected a finite number""")]
-    [InlineData("""{"x": {"a": [1]}, "y": 1}""", "found 1 in a, expected a list of texts")]
     [InlineData("""{"x": {"a": Infinity}, "y": 1}""", "in a, expected a finite number")]
     [InlineData("""{"x": {"a": 1e31}, "y": 1}""", "found 1e31 in a, expected a number within")]
     [InlineData("""{"x": {"a": 1}, "y": 2}""", "found y 2, expected 0 or 1")]
@@ -54,6 +55,94 @@ public sealed class Requests_to_a_service
         ErrorOf(answers[1]).ShouldStartWith("the request, line 3: ");
         ErrorOf(answers[1]).ShouldContain(expected);
         service.Figures.WaitingRows.ShouldBe(2);
+        service.Figures.WrongLines.ShouldBe(1);
+        _told.ShouldHaveSingleItem().ShouldContain(expected);
+    }
+
+    /// <summary>R is a row, N has Python's NaN, and W is wrong. Each is tried on one line, and indented.</summary>
+    [Theory]
+    [InlineData("R", "+")]
+    [InlineData("\uFEFF[R, N,R]", "+++")]
+    [InlineData("[\r\n R,\r\n W,\r\n R\r\n]\r\n", "+-+")]
+    [InlineData("[R, null, W, 3]\n[R]", "+---+")]
+    [InlineData("RWN R", "+-++")]
+    [InlineData("[ ]", "")]
+    [InlineData("W\nx=1&y=2", "--")]
+    public async Task Are_read_however_their_rows_are_laid_out(string layout, string outcomes)
+    {
+        foreach (string space in (string[])["", "\n  "])
+        {
+            Dictionary<char, string> values = new()
+            {
+                ['R'] = "1",
+                ['N'] = "NaN",
+                ['W'] = "1e99",
+            };
+            string RowOf(string value) =>
+                $$"""{ "x": { "a": {{value}}, "b": [ {"c":"}\"]"} ] }, "y": 1 }""".Replace(" ", space, StringComparison.Ordinal);
+            string body = string.Concat(layout.Select(each => values.TryGetValue(each, out string? value) ? RowOf(value) : $"{each}"));
+            ServiceRequest request = new(Service(), Encoding.UTF8.GetBytes(body), isLabelled: true);
+            ArrayBufferWriter<byte> answers = new();
+            await request.Answer(answers);
+            string.Concat(Lines(answers).Select(answer => answer["error"] is null ? '+' : '-')).ShouldBe(outcomes);
+            request.IsAllWrong.ShouldBe(outcomes == "--");
+        }
+    }
+
+    [Fact]
+    public void Of_mangled_bytes_get_answers_and_spoil_no_later_line()
+    {
+        const string Good = """[{"x": {"a": [1, "b\n", {"c": NaN}], "d": "5"}, "id": "é", "y": 1, "weight": 2}, {"x": [3], "y": 0}]""";
+        (Random random, LearnerService service) = (new(1), Service());
+        Learn(service, Good);
+        for (int turn = 0; turn < 2000; turn++)
+        {
+            string mangled = string.Concat(Good.Select(each => random.Next(30) == 0 ? "{}[]\",:\\\n9"[random.Next(10)] : each));
+            Learn(service, mangled[..random.Next(mangled.Length)], Row + """, "y": 1}""")[^1]["accepted"].ShouldNotBeNull(mangled);
+        }
+    }
+
+    [Fact]
+    public void Name_nested_values_by_their_paths_and_report_quoted_numbers()
+    {
+        LearnerService service = Service();
+        Feature[] nested = service.Reader.Read("""{"x": {"u": {"age": 4, "zip": "12"}, "v": [5, null, {"w": true}, "t"]}}"""u8, default).X!;
+        nested.ShouldBe(service.Reader.Read("""{"x": {"u.age": 4, "u.zip": "12", "v.1": 5, "v.3.w": 1, "v": "t"}}"""u8, default).X!);
+        service.Figures.QuotedNumbers.ShouldBe(2);
+        _told.ShouldHaveSingleItem().ShouldContain("'zip' is a number in quotes");
+    }
+
+    [Fact]
+    public void Count_a_repeated_line_with_an_id_once_but_not_another_row_under_that_id()
+    {
+        LearnerService service = Service();
+        string line = Row + """, "id": 7, "y": 1}""";
+        Learn(service, line, line, line, Row + """, "id": 7, "y": 0}""").ShouldAllBe(answer => answer["error"] == null);
+        (service.Figures.WaitingRows, service.Figures.RepeatedLines).ShouldBe((2, 2));
+    }
+
+    [Fact]
+    public void Forget_the_oldest_ids_of_a_full_table()
+    {
+        LearnerService service = Service();
+        Predict(service, [.. "edcbea".Select(id => WithId($"{id}"))]).Length.ShouldBe(6);
+        (service.Figures.OpenIds, service.Figures.ExpiredIds).ShouldBe((3, 2));
+        JsonNode[] answers = Learn(service, [.. "abcde".Select(id => $$"""{"id": "{{id}}", "y": 1}""")]);
+        answers.Select(answer => answer["error"] is null).ShouldBe([true, true, false, false, true]);
+    }
+
+    [Fact]
+    public void That_are_small_find_room_beside_large_ones()
+    {
+        RequestBudget budget = new();
+        using RequestBudget.Share large = new(budget),
+            small = new(budget),
+            further = new(budget);
+        large.Reserve(RequestBudget.Bytes);
+        Should.Throw<ServiceRefusal>(() => further.Reserve(1 << 20)).Kind.ShouldBe(RefusalKind.Full);
+        small.Reserve(1000);
+        Should.Throw<ServiceRefusal>(() => large.Reserve(1)).Kind.ShouldBe(RefusalKind.TooLarge);
+        further.Reserve(RequestBudget.Bytes - 1000);
     }
 
     [Fact]
@@ -65,10 +154,10 @@ public sealed class Requests_to_a_service
         string[] pair = ["""{"x": {"word": "cash"}, "y": "spam"}""", """{"x": {"word": "lunch"}, "y": "h\u00e4m"}"""];
         Learn(service, [.. Enumerable.Repeat(pair, 50).SelectMany(lines => lines)]);
         using MemoryStream saved = new();
-        service.Save(new(saved));
+        service.Save(new(saved), whole: true);
         saved.Position = 0;
         LearnerService again = Service();
-        again.Load(new(saved), "saved");
+        again.Load([new(saved)], "saved");
 
         JsonNode answer = Predict(again, """{"x": {"word": "lunch"}}""")[0];
         answer.ToJsonString().ShouldBe(Predict(service, """{"x": {"word": "lunch"}}""")[0].ToJsonString());
@@ -96,13 +185,7 @@ public sealed class Requests_to_a_service
         service.LearnWaiting();
         service.Figures.Rows.ShouldBe(most.Length - 1);
 
-        Should.Throw<ServiceRefusal>(() => Predict(service, [.. "abcd".Select(id => WithId($"{id}"))])).Kind.ShouldBe(RefusalKind.TooLarge);
-        Predict(service, WithId("a"), WithId("b"));
-        Should.Throw<ServiceRefusal>(() => Predict(service, WithId("c"), WithId("d"))).Kind.ShouldBe(RefusalKind.Full);
-        Predict(service, WithId("a"), WithId("c"), Row + "}").Length.ShouldBe(3);
-        (service.Figures.OpenIds, service.Figures.RefusedLines).ShouldBe((3, 4));
-
-        service.Close();
+        service.Labels.Close();
         Should.Throw<ServiceRefusal>(() => Learn(service, most[0])).Kind.ShouldBe(RefusalKind.Unavailable);
         Predict(service, Row + "}").Length.ShouldBe(1);
     }
@@ -141,17 +224,14 @@ public sealed class Requests_to_a_service
 
     private static string ErrorOf(JsonNode answer) => answer["error"]!.GetValue<string>();
 
-    private static JsonNode[] Predict(LearnerService service, params string[] lines)
-    {
-        ArrayBufferWriter<byte> answers = new();
-        ServiceRequests.Predict(service, Encoding.UTF8.GetBytes(string.Join('\n', lines)), answers);
-        return Lines(answers);
-    }
+    private static JsonNode[] Predict(LearnerService service, params string[] lines) => Send(service, lines, isLabelled: false);
 
-    private static JsonNode[] Learn(LearnerService service, params string[] lines)
+    private static JsonNode[] Learn(LearnerService service, params string[] lines) => Send(service, lines, isLabelled: true);
+
+    private static JsonNode[] Send(LearnerService service, string[] lines, bool isLabelled)
     {
         ArrayBufferWriter<byte> answers = new();
-        ServiceRequests.Learn(service, Encoding.UTF8.GetBytes(string.Join('\n', lines)), answers);
+        new ServiceRequest(service, Encoding.UTF8.GetBytes(string.Join('\n', lines)), isLabelled).Answer(answers).GetAwaiter().GetResult();
         return Lines(answers);
     }
 
@@ -169,11 +249,11 @@ public sealed class Requests_to_a_service
             LargestNumber = SparseLearner.LargestNumber,
             Classes = new(Labels.Signs, 2, null, takesNew: true),
         };
-        SparseLearner learner = new(loss, Labels.Signs, lines.Slots, hasBias: true, new SeaOmd(), []);
-        LearnerService service = new(3, learner, loss, lines, new(OpenIds: 3, TimeSpan.FromMinutes(1), _wall))
+        SparseLearner learner = new(loss, Labels.Signs, new(1 << 10, 1), hasBias: true, new SeaOmd()) { Node = 3 };
+        LearnerService service = new(learner, loss, lines, new(OpenIds: 3, TimeSpan.FromMinutes(1), _wall), default)
         {
             Kind = "a test",
-            ModelOf = _ => throw new NotSupportedException(),
+            Export = _ => throw new NotSupportedException(),
         };
         service.Reader.Notice = _told.Add;
         return service;
@@ -217,7 +297,7 @@ public sealed class Requests_to_a_service
         public override void Curvature(ReadOnlySpan<double> x, ReadOnlySpan<double> a, ReadOnlySpan<double> y, Span<double> to) =>
             throw new NotSupportedException();
 
-        public override double Smoothness(double square) => throw new NotSupportedException();
+        public override double Smoothness(double square) => _loss.Smoothness(square);
 
         public override double GradientBound(double size, double y, double reach) => throw new NotSupportedException();
 

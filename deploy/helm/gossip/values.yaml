@@ -17,7 +17,7 @@ service:
   # Seconds for which a pod that is told to stop goes on answering, until Kubernetes sends it no more requests. They add to the grace period.
   drainSeconds: 10
 
-# Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes.
+# Pods. Each holds an even share of the experiment's nodes, so no more than there are nodes. A service has one node in each of any number.
 replicas: 4
 
 # The experiment file as text: --set-file experiment=my.yaml. Empty: the example in files/experiment.yaml, or in files/service.yaml.

@@ -129,7 +129,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     {
         double[] distances = new double[_nodes.Keys.DefaultIfEmpty(-1).Max() + 1];
         Array.Fill(distances, double.NaN);
-        NodeReport[] heard = [.. reports.Where(r => r.Epoch != 0 && !r.HasSums).SelectMany(r => r.Nodes).Where(n => n.Rows.Length > 0)];
+        NodeReport[] heard = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Where(n => n.Rows.Length > 0)];
         if (heard.Length < 2 || heard.Any(n => n.Rows.Length != heard[0].Rows.Length)) return (distances, double.NaN);
         double[] mean = new double[heard[0].Rows.Length];
         foreach (NodeReport node in heard)

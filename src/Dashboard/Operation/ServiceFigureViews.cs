@@ -22,8 +22,11 @@ internal static class ServiceFigureViews
         Gauge("waiting_rows", "Labelled rows that wait to be learned", of => of.WaitingRows);
         Counter("rows", "Rows learned from the node's own stream", of => of.Rows);
         Counter("expired_ids", "Predictions that were forgotten without a label", of => of.ExpiredIds);
-        Counter("outliers", "Rows that were not learned, because a feature was far larger than ever", of => of.Outliers);
+        Counter("outliers", "Rows with a number that was cut to ten standard deviations", of => of.Outliers);
         Counter("refused_lines", "Lines of the requests that were answered with 429", of => of.RefusedLines);
+        Counter("wrong_lines", "Lines that were answered with an error of their own", of => of.WrongLines);
+        Counter("repeated_lines", "Lines with an id that had been learned before", of => of.RepeatedLines);
+        Counter("quoted_numbers", "Values that were numbers in quotes, and so counted as categories", of => of.QuotedNumbers);
         return meter;
 
         void Gauge(string name, string meaning, Func<ServiceFigures, double> of) =>

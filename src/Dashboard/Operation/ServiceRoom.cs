@@ -1,7 +1,7 @@
 using System.Buffers;
 using System.Diagnostics.Metrics;
 using System.Globalization;
-using System.IO.Pipelines;
+using System.IO.Compression;
 using Gossip.Core;
 using Gossip.Dashboard.Serving;
 using Gossip.Nodes.Cluster.Process;
@@ -15,52 +15,95 @@ namespace Gossip.Dashboard.Operation;
 /// <summary>The routes of a service, <c>/api/predict</c> and <c>/api/learn</c>, and its metrics. <c>?node=N</c> names one of the process's nodes.</summary>
 internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisposable
 {
-    private readonly Meter _meter = ServiceFigureViews.Metrics(services);
+    /// <summary>A request of more rows that is refused whole gets one line as its answer, so that refusals take little memory.</summary>
+    private const int MostRefusals = 10_000;
 
-    private delegate void Request(LearnerService service, ReadOnlySpan<byte> body, IBufferWriter<byte> answers);
+    private readonly Meter _meter = ServiceFigureViews.Metrics(services);
+    private readonly RequestBudget _budget = new();
 
     public void Map(IEndpointRouteBuilder routes)
     {
-        routes.MapPost("/api/predict", context => Answer(context, ServiceRequests.Predict)).WithMetadata(new AllowPrograms());
-        routes.MapPost("/api/learn", context => Answer(context, ServiceRequests.Learn)).WithMetadata(new AllowPrograms());
+        routes.MapPost("/api/predict", context => Answer(context, isLabelled: false)).WithMetadata(new AllowPrograms());
+        routes.MapPost("/api/learn", context => Answer(context, isLabelled: true)).WithMetadata(new AllowPrograms());
     }
 
     public void Dispose() => _meter.Dispose();
 
-    private async Task Answer(HttpContext context, Request request)
+    private async Task Answer(HttpContext context, bool isLabelled)
     {
+        using RequestBudget.Share share = new(_budget);
         using PooledBuffer body = new();
         using PooledBuffer answers = new();
         HttpResponse response = context.Response;
+        bool isRead = false;
         try
         {
-            await Read(context.Request.BodyReader, body).ConfigureAwait(false);
-            request(services.Find(NodeOf(context.Request)), body.Bytes.Span, answers);
+            await Read(context.Request, body, share).ConfigureAwait(false);
+            isRead = true;
+            ServiceRequest request = new(services.Find(NodeOf(context.Request)), body.Bytes.Span, isLabelled, share.Reserve);
+            await request.Answer(answers).ConfigureAwait(false);
+            response.StatusCode = request.IsAllWrong ? StatusCodes.Status400BadRequest : StatusCodes.Status200OK;
         }
         catch (Exception refusal) when (StatusOf(refusal) is { } status)
         {
-            response.StatusCode = status;
-            if (status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable)
-                response.Headers.RetryAfter = "1";
-            bool isCut = refusal is BadHttpRequestException;
-            string why = isCut ? $"a request has at most {PageHost.LargestRequest} bytes; split this one" : refusal.Message;
-            ServiceRequests.Refuse(why, isCut ? [] : body.Bytes.Span, answers);
+            int rows = isRead ? Math.Max(1, JsonRows.Count(body.Bytes.Span)) : 1;
+            body.Dispose();
+            Refuse(response, status, refusal.Message, rows);
+            bool isCut = refusal is BadHttpRequestException && status == StatusCodes.Status413PayloadTooLarge;
+            ServiceRequest.Refuse(isCut ? TooLarge().Message : refusal.Message, rows > MostRefusals ? 1 : rows, answers);
+            // Most clients read no answer before they have sent all.
+            if (!isRead && !isCut)
+                await context.Request.Body.CopyToAsync(Stream.Null).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         (response.ContentType, response.ContentLength) = ("application/x-ndjson", answers.Bytes.Length);
         await response.BodyWriter.WriteAsync(answers.Bytes).ConfigureAwait(false);
     }
 
-    private static async ValueTask Read(PipeReader from, PooledBuffer to)
+    /// <summary>Sets the status, and counts the refusal at the process's first node.</summary>
+    private void Refuse(HttpResponse response, int status, string why, int rows)
     {
-        ReadResult read;
-        do
-        {
-            read = await from.ReadAsync().ConfigureAwait(false);
-            foreach (ReadOnlyMemory<byte> part in read.Buffer)
-                to.Write(part.Span);
-            from.AdvanceTo(read.Buffer.End);
-        } while (!read.IsCompleted);
+        response.StatusCode = status;
+        LearnerService? first = services.All is [var service, ..] ? service : null;
+        if (status is StatusCodes.Status429TooManyRequests or StatusCodes.Status503ServiceUnavailable)
+            response.Headers.RetryAfter = "1";
+        else
+            first?.CountWrongLine(why);
+        if (status is StatusCodes.Status429TooManyRequests)
+            first?.CountRefusedLines(rows);
     }
+
+    /// <summary>Reads and unpacks a body. Its bytes are reserved before they are kept.</summary>
+    private static async Task Read(HttpRequest request, PooledBuffer to, RequestBudget.Share share)
+    {
+        using GZipStream? unpacked = request.Headers.ContentEncoding.ToString().ToUpperInvariant() switch
+        {
+            "" or "IDENTITY" => null,
+            "GZIP" or "X-GZIP" => new(request.Body, CompressionMode.Decompress, leaveOpen: true),
+            _ => throw new BadHttpRequestException("Content-Encoding: expected gzip, or none", StatusCodes.Status415UnsupportedMediaType),
+        };
+        long reserved = request.ContentLength is > PageHost.LargestRequest ? throw TooLarge() : request.ContentLength ?? 0;
+        share.Reserve(reserved);
+        try
+        {
+            while (await (unpacked ?? request.Body).ReadAsync(to.GetMemory()).ConfigureAwait(false) is > 0 and var read)
+            {
+                to.Advance(read);
+                if (to.Bytes.Length > PageHost.LargestRequest)
+                    throw TooLarge();
+                share.Reserve(Math.Max(0, to.Bytes.Length - reserved));
+                reserved = Math.Max(reserved, to.Bytes.Length);
+            }
+        }
+        catch (InvalidDataException)
+        {
+            throw new BadHttpRequestException("the body is not packed with gzip, although its Content-Encoding says so");
+        }
+        if (to.Bytes.Span is [0x1f, 0x8b, ..])
+            throw new BadHttpRequestException("the body is packed with gzip; send it with 'Content-Encoding: gzip'");
+    }
+
+    private static BadHttpRequestException TooLarge() =>
+        new($"a request has at most {PageHost.LargestRequest} bytes; split this one", StatusCodes.Status413PayloadTooLarge);
 
     /// <summary>The node that a request names; null for none.</summary>
     public static int? NodeOf(HttpRequest request) =>
@@ -73,8 +116,8 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
         {
             ServiceRefusal { Kind: RefusalKind.Full } => StatusCodes.Status429TooManyRequests,
             ServiceRefusal { Kind: RefusalKind.Unavailable } => StatusCodes.Status503ServiceUnavailable,
-            ServiceRefusal or BadHttpRequestException { StatusCode: StatusCodes.Status413PayloadTooLarge } =>
-                StatusCodes.Status413PayloadTooLarge,
+            ServiceRefusal => StatusCodes.Status413PayloadTooLarge,
+            BadHttpRequestException bad => bad.StatusCode,
             InputException => StatusCodes.Status404NotFound,
             _ => null,
         };
@@ -103,6 +146,6 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
             return _array.AsMemory(_length);
         }
 
-        public void Dispose() => ArrayPool<byte>.Shared.Return(_array);
+        public void Dispose() => ArrayPool<byte>.Shared.Return(Interlocked.Exchange(ref _array, []));
     }
 }

@@ -39,12 +39,16 @@ public sealed record StreamSettings(
     public int? HashBits { get; init; }
 
     /// <summary>The most predictions of a node that wait for their label; null takes 100,000.</summary>
-    [Key("the most predictions of a node that wait for their label; default 100000", Least = 1, Most = 10_000_000, Beside = "input: http", Scope = KeyScope.Process)]
+    [Key("the most predictions of a node that wait for their label, beyond which the oldest are forgotten; default 100000", Least = 1, Most = 10_000_000, Beside = "input: http", Scope = KeyScope.Process)]
     public int? OpenIds { get; init; }
 
     /// <summary>The seconds for which a prediction waits for its label; null takes a day.</summary>
     [Key("the seconds for which a prediction waits for its label; default 86400", Above = 0, Beside = "input: http", Scope = KeyScope.Process)]
     public double? IdLifetime { get; init; }
+
+    /// <summary>The number of a service's start; null takes 0. A model of a higher generation replaces those of all nodes.</summary>
+    [Key("raise it to return all nodes of a service to start.from; default 0", Least = 0, Beside = "input: http", Scope = KeyScope.Process)]
+    public int? Generation { get; init; }
 
     /// <summary>How the mean of synthetic losses moves.</summary>
     [Key("synthetic: the movement of the mean", Name = "kind", IsFlat = true, Without = "file | input | command")]

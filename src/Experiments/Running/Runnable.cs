@@ -26,9 +26,6 @@ internal abstract class Runnable : IWitness, IDisposable
     /// <summary>Whether it may go on another day although it has ended.</summary>
     public virtual bool MayGoOn => false;
 
-    /// <summary>Whether it asks for a checkpoint now, whatever <c>checkpoint.every</c> says.</summary>
-    public virtual bool IsSaveDue => false;
-
     /// <summary>The least distance of two measurements as a share of the time so far, which keeps those of an endless run few.</summary>
     public virtual double Spacing => 0;
 

@@ -146,7 +146,7 @@ internal sealed class Session(Setup setup, Runnable run, double? end = null) : I
             while (run.Time < next && !run.IsOver && !IsSpent)
             {
                 if (stop.IsCancellationRequested) return StopReason.Interrupted;
-                if (run.Time >= saveAt || run.IsSaveDue)
+                if (run.Time >= saveAt)
                 {
                     _save();
                     saveAt = run.Time + every;

@@ -4,13 +4,10 @@ using Gossip.Methods.Online;
 namespace Gossip.Experiments.Support;
 
 /// <summary>
-/// The defaults of <c>sea-omd</c> on a live stream. Nobody knows the constants of rows that have yet to come, so its box grows. On a graph,
-/// a service gossips about ten times a second, since its clocks have no gradients to wait for.
+/// The defaults of <c>sea-omd</c> on a live stream. Nobody knows the constants of rows that have yet to come, so its box grows.
 /// </summary>
 internal static class LiveDefaults
 {
-    private const double SecondsPerUnit = 0.1;
-
     /// <summary>The keys that the experiment's file leaves open.</summary>
     public static IEnumerable<Change> Of(Experiment experiment)
     {
@@ -28,8 +25,6 @@ internal static class LiveDefaults
             yield return file.Default("record.state", "false");
         if (experiment.Graph.Specs.Count > 0 && !file.Root.Child("method").Has("schedule"))
             yield return file.Default("method.schedule", "asynchronous");
-        if (experiment.Graph.Specs.Count > 0 && !file.Has("cluster.min-time-scale"))
-            yield return file.Default("cluster.min-time-scale", SecondsPerUnit);
     }
 
     /// <summary>Whether the file says nothing of the method's domain or steps.</summary>

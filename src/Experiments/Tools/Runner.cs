@@ -1,6 +1,7 @@
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Launch;
 using Gossip.Experiments.Exports;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Features.Privacy;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Processes;
@@ -79,6 +80,7 @@ public static class Runner
         if (isPrepared) RunOutput.Prepare(setup, folder, options, isNew: checkpoint is null);
         using VirtualCluster? processes = isPrepared ? new(setup, folder, options) : null;
         using Session session = Start(setup, processes, folder, isNew: checkpoint is null);
+        if (experiment.Serves) return new ServiceSession(setup, session, folder, options).Run(checkpoint);
         session.Begin(folder, options, checkpoint);
         if (!isPrepared) RunOutput.Prepare(setup, folder, options, isNew: checkpoint is null);
 

@@ -1,338 +1,304 @@
 using System.Runtime.InteropServices;
-using Gossip.Core;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;
 
 /// <summary>
-/// The rounds of <see cref="GrowingLearner"/> for a linear model of live rows, in any units. A round touches only the weights of the row's
-/// features, and each weight expects its own last gradient. A radius is measured in units of the largest value of its feature so far
-/// (docs/methods/online.md, "Live rows").
-/// <para>One thread may learn while any number of others call <see cref="Score"/>, which takes no lock.</para>
+/// Optimistic mirror descent for a linear model of live rows, wherever their zero lies and in any units (docs/methods/online.md, "Live
+/// rows"). A round touches only the weights of the row's features. Its mirror map measures a number from its running mean, in units of
+/// its running spread. The weights stay in the units of the rows, so a change of that map changes no prediction.
 /// </summary>
 internal sealed class SparseLearner
 {
     /// <summary>What a user is told of the first outlier.</summary>
     public const string OutlierNote =
-        "a row was not learned, because a feature was over ten times as large as ever before; such rows count once they keep coming";
+        "a number lay over ten standard deviations from its mean, and was cut to that distance; such values count fully once they keep coming";
 
-    /// <summary>The limit of the size of features, targets and weights of rows. It keeps squared gradients finite.</summary>
+    /// <summary>The limit of the size of features, targets and weights of rows. It keeps their squares finite.</summary>
     public const double LargestNumber = 1e30;
-
-    /// <summary>Sums of such squares can still be squared, as the length of a shared vector needs.</summary>
-    private const double LargestGradient = 1e70;
 
     /// <summary>c, the largest share of its radius that a weight moves in a round.</summary>
     private const double C = 0.5;
 
-    /// <summary>The first radii around a given start are this share of the usual ones, since the start is taken to be good.</summary>
-    private const double NearStart = 1.0 / 16;
+    /// <summary>δ, which keeps the steps bounded where the gradients vanish.</summary>
+    private const double Delta = 0.1;
 
-    /// <summary>After so many rows, a value of this many times the size is a surprise. Two are left out, and each fades within 100 rows.</summary>
-    private const double RowsOfKnownFeature = 30,
-        FarBeyond = 10,
-        MostSurprises = 2,
-        SurpriseFade = 0.01;
+    /// <summary>A weight's sum of (g − M)² fades over so many of its rounds.</summary>
+    private const double Memory = 4000;
+
+    /// <summary>So much of that sum never fades, so that it remembers some dozens of a rare class's rows.</summary>
+    private const double Lasting = 100;
+
+    /// <summary>A row counts as at most so many rows of the usual weight.</summary>
+    private const double HeaviestRow = 1e4;
+
+    /// <summary>A model is young for so many rows. Its ranges are still narrow, and it starts anew if its first targets prove bad.</summary>
+    private const double YoungRows = 100;
+
+    /// <summary>Except for classes, a radius is at most so many usual residuals. Longer steps would add more noise than the rows have.</summary>
+    private const double WidestRadius = 8;
 
     private readonly RowLoss _loss;
     private readonly Labels _labels;
-    private readonly int _slots;
     private readonly int _outputs;
-    private readonly bool _hasBias;
-    private readonly double _firstShare;
     private readonly (double Old, double New) _optimism;
-    private readonly Coordinate[] _coordinates;
-    private readonly double[] _played;
+    private readonly IReadOnlyList<FeatureState> _start;
+    private readonly List<Term> _terms = [];
+    private readonly double[] _predicted;
     private readonly double[] _scores;
-    private readonly double[] _shrunk;
     private readonly double[] _slopes;
-
-    /// <summary>The largest distance of a target from the start's prediction, in which numeric targets are measured.</summary>
-    private double _targetSize;
-
-    /// <summary>The largest slope of the loss by a score so far.</summary>
-    private double _slopeSize;
 
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
     /// <param name="labels">What its targets are.</param>
-    /// <param name="slots">The weights of one output, with that of the bias as the last.</param>
-    /// <param name="hasBias">Whether the learner adds the feature 1 to every row.</param>
+    /// <param name="start">The first model, which is copied.</param>
+    /// <param name="hasBias">Whether the model has an intercept. Without one, numbers are measured from zero.</param>
     /// <param name="options">The method, for its optimism.</param>
-    /// <param name="start">The first weights, output after output; empty for zeros.</param>
-    public SparseLearner(RowLoss loss, Labels labels, int slots, bool hasBias, LearnerOptions options, ReadOnlySpan<double> start)
+    public SparseLearner(RowLoss loss, Labels labels, LiveModel start, bool hasBias, LearnerOptions options)
     {
-        (_loss, _labels, _slots, _outputs, _hasBias) = (loss, labels, slots, loss.DimensionFor(1), hasBias);
-        (_coordinates, _played) = (new Coordinate[Dimension], new double[Padding.Of(Dimension)]);
-        (_scores, _shrunk, _slopes) = (new double[_outputs], new double[_outputs], new double[_outputs]);
+        (_loss, _labels, _outputs, _start, HasBias) = (loss, labels, start.Outputs, start.States, hasBias);
+        (_predicted, _scores, _slopes) = (new double[_outputs], new double[_outputs], new double[_outputs]);
         _optimism = options.Optimism switch
         {
             Expectation.LastGradient => (0, 1),
             Expectation.Average => (options.Decay, 1 - options.Decay),
             _ => (0, 0),
         };
-        _firstShare = start.ContainsAnyExcept(0.0) ? NearStart : 1;
-        for (int k = 0; k < Math.Min(start.Length, Dimension); k++)
-            _played[k] = _coordinates[k].Hidden = _coordinates[k].Centre = start[k];
+        Model = new(start.Slots, _outputs);
+        ReturnToStart();
     }
 
-    /// <summary>d.</summary>
-    public int Dimension => _slots * _outputs;
+    public LiveModel Model { get; }
 
-    /// <summary>The weights that predict, output after output, padded.</summary>
-    public ReadOnlySpan<double> Point => _played;
+    public bool HasBias { get; }
 
-    /// <summary>The rows that were left out as mistakes, since this learner was made.</summary>
+    /// <summary>The node whose rows it learns.</summary>
+    public int Node { get; init; }
+
+    /// <summary>The time of the next rows, in seconds since 1970. Only merges use it.</summary>
+    public double Time { get; set; }
+
+    /// <summary>The rows of which a number was cut, since this learner was made.</summary>
     public long Outliers { get; private set; }
 
-    /// <summary>All that it knows of each weight.</summary>
-    public Span<Coordinate> Coordinates => _coordinates;
+    private bool HasNumericTargets => _labels is Labels.Numbers or Labels.Vectors;
 
-    /// <summary>Writes ⟨a, x⟩ of a row a for each output.</summary>
-    public void Score(ReadOnlySpan<Feature> row, Span<double> scores)
+    /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
+    public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
     {
-        for (int output = 0; output < _outputs; output++)
-        {
-            ReadOnlySpan<double> x = _played.AsSpan(output * _slots, _slots);
-            double sum = _hasBias ? x[^1] : 0;
-            foreach (Feature feature in row)
-                sum += x[feature.Slot] * feature.Value;
-            scores[output] = sum;
-        }
-    }
-
-    /// <summary>Plays a round on a row with its targets, whose loss has a weight. A row that looks like a mistake teaches nothing.</summary>
-    public void Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
-    {
-        if (weight == 0 || IsOutlier(row))
-            return;
-        Score(row, _scores);
-        FollowSizes(row, y);
-        double unit = _firstShare * UnitOfScores(row, y);
+        bool isBeyond = Model.Score(row, _predicted, cuts: true);
+        if (weight < 2 / LargestNumber)
+            return _predicted;
+        bool isBelieved = isBeyond && IsExplainedUncut(row, y);
+        Outliers += isBeyond && !isBelieved && Model.Rows >= YoungRows ? 1 : 0;
         Array.Clear(_slopes);
-        _loss.AddGradient(_scores, [1], y, 1, _slopes);
-        for (int output = 0; output < _outputs; output++)
+        if (!isBelieved)
+            _predicted.CopyTo(_scores, 0);
+        if (!HasNumericTargets)
+            _loss.AddGradient(_scores, [1], y, 1, _slopes);
+        lock (Model.Gate)
         {
-            double slope = weight * Math.CopySign(Follow(ref _slopeSize, _slopes[output]), _slopes[output]);
-            if (_hasBias)
-                Step((output + 1) * _slots - 1, 1, slope, unit);
-            foreach (Feature feature in row)
-                Step(output * _slots + feature.Slot, feature.Value, slope, unit);
+            FeatureState intercept = CountRow(LiveModel.Intercept);
+            intercept.Moments.Add(weight, centres: false);
+            weight = Math.Min(weight / intercept.Moments.Spread, HeaviestRow);
+            ListTerms(row, intercept, isBelieved);
+            for (int output = 0; output < _outputs; output++)
+                Step(output, HasNumericTargets ? MeasureResidual(output, y[output], isBelieved) : MeasureScore(output, y[0]), weight);
+            if (HasNumericTargets && Model.Rows < YoungRows && HasHadBadTarget())
+                ReturnToStart();
         }
+        return _predicted;
     }
 
-    /// <summary>Sets a weight to what was learned elsewhere. Its hint is about the own rows, and is forgotten.</summary>
-    public void Place(int k, double hidden) => (_played[k], _coordinates[k].Hidden, _coordinates[k].Hint) = (hidden, hidden, 0);
-
-    /// <summary>Writes all that going on needs. Weights that are still zero take no room.</summary>
-    public void Save(BinaryWriter to)
+    /// <summary>Whether the targets bear out the values that lie beyond their ranges. A class would do so by chance.</summary>
+    private bool IsExplainedUncut(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y)
     {
-        to.Write(_targetSize);
-        to.Write(_slopeSize);
-        List<int> used = [];
-        for (int k = 0; k < _coordinates.Length; k++)
-            if (_coordinates[k] is not { Rows: 0, Hidden: 0, Centre: 0 })
-                used.Add(k);
-        to.Write(used.Count);
-        foreach (int k in used)
-        {
-            to.Write(k);
-            to.Write(_played[k]);
-            to.Write(MemoryMarshal.AsBytes(Coordinates.Slice(k, 1)));
-        }
+        if (!HasNumericTargets)
+            return false;
+        Model.Score(row, _scores, cuts: false);
+        return 4 * _loss.Value(_scores, [1], y) < _loss.Value(_predicted, [1], y);
     }
 
-    /// <summary>Reads what <see cref="Save"/> of an equal learner wrote.</summary>
-    public void Load(BinaryReader from)
+    private FeatureState CountRow(int key)
     {
-        (_targetSize, _slopeSize) = (from.ReadDouble(), from.ReadDouble());
-        Array.Clear(_coordinates);
-        Array.Clear(_played);
-        for (int left = from.ReadInt32(); left > 0; left--)
-        {
-            int k = from.ReadInt32();
-            Span<Coordinate> coordinate = Coordinates.Slice(k, 1);
-            _played[k] = from.ReadDouble();
-            from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(coordinate));
-        }
+        FeatureState state = Model.Change(key);
+        state.CountRows(Node, 1, Time);
+        return state;
     }
 
-    /// <summary>Takes over the vectors that a <see cref="GrowingLearner"/> has saved. Its weights count as learned elsewhere.</summary>
-    public void LoadDense(BinaryReader from)
+    /// <summary>Lists the coordinates of a row, and lets its numbers move their moments.</summary>
+    private void ListTerms(ReadOnlySpan<Feature> row, FeatureState intercept, bool isBelieved)
     {
-        double[][] saved = [.. Enumerable.Range(0, 6).Select(_ => new double[_played.Length])];
-        from.ReadNumbers(saved);
-        (double[] radii, double[] hidden, double[] played) = (saved[0], saved[1], saved[2]);
-        (double[] hints, double[] deviations, double[] largest) = (saved[3], saved[4], saved[5]);
-        played.CopyTo(_played, 0);
-        for (int k = 0; k < Dimension; k++)
-            _coordinates[k] = new()
-            {
-                Radius = radii[k],
-                Hidden = hidden[k],
-                Hint = hints[k],
-                Deviation = deviations[k],
-                Largest = largest[k],
-            };
-    }
-
-    /// <summary>
-    /// Whether a known feature is suddenly far beyond its size. Learning from one mistyped value would shorten its steps for good. If such
-    /// values keep coming, they are the feature's new size.
-    /// </summary>
-    private bool IsOutlier(ReadOnlySpan<Feature> row)
-    {
-        bool isOutlier = false;
+        _terms.Clear();
+        if (HasBias)
+            _terms.Add(new(intercept.Weights, First: 0, Z: 1));
+        foreach (Feature feature in row)
+            Model.Change(Model.KeyOf(feature)).Repeats++;
         foreach (Feature feature in row)
         {
-            ref Coordinate w = ref _coordinates[feature.Slot];
-            if (Math.Abs(feature.Value) > FarBeyond * w.Size && w.Rows >= RowsOfKnownFeature && w.MayShrink)
-                isOutlier |= ++w.Surprises <= MostSurprises;
-            else if (w.Surprises > 0)
-                w.Surprises = Math.Max(0, w.Surprises - SurpriseFade);
+            FeatureState state = Model.Find(Model.KeyOf(feature))!;
+            if (state.Repeats > 0)
+                state.CountRows(Node, 1, Time);
+            if (!feature.IsText)
+                ListNumber(state, feature.Value, intercept, isBelieved);
+            else if (state.Repeats > 0)
+                _terms.Add(new(state.Weights, First: 0, Z: state.Repeats));
+            state.Repeats = 0;
         }
-        Outliers += isOutlier ? 1 : 0;
-        return isOutlier;
     }
 
-    /// <summary>
-    /// A feature that grows beyond its size makes its radius smaller. Its weight shrinks too where that predicts this row better: a weight
-    /// that was learned on tiny values is mostly noise.
-    /// </summary>
-    private void FollowSizes(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y)
+    /// <summary>The level of a number is learned as far as rows lack it. Otherwise it would only repeat the intercept.</summary>
+    private void ListNumber(FeatureState state, double value, FeatureState intercept, bool isBelieved)
     {
-        bool grows = false;
-        foreach (Feature feature in row)
-            grows |= Math.Abs(feature.Value) > _coordinates[feature.Slot].Size;
-        if (!grows)
-            return;
-        _scores.CopyTo(_shrunk, 0);
-        for (int output = 0; output < _outputs; output++)
-            foreach (Feature feature in row)
-                _shrunk[output] -= feature.Value * Excess(output * _slots + feature.Slot, feature.Value);
-        bool shrinks = _loss.Value(_shrunk, [1], y) < _loss.Value(_scores, [1], y);
-        for (int output = 0; output < _outputs; output++)
-            foreach (Feature feature in row)
-                Grow(output * _slots + feature.Slot, Math.Abs(feature.Value), shrinks);
-        Score(row, _scores);
-    }
-
-    /// <summary>What shrinking would take from a played weight, for a value of its feature.</summary>
-    private double Excess(int k, double value)
-    {
-        ref Coordinate w = ref _coordinates[k];
-        return w.MayShrink && Math.Abs(value) > w.Size ? (_played[k] - w.Centre) * (1 - w.Size / Math.Abs(value)) : 0;
-    }
-
-    private void Grow(int k, double size, bool shrinks)
-    {
-        ref Coordinate w = ref _coordinates[k];
-        if (size <= w.Size || IsNegligible(size))
-            return;
-        double share = w.Size / size;
-        if (shrinks && w.MayShrink)
-        {
-            _played[k] -= Excess(k, size);
-            w.Hidden = w.Centre + share * (w.Hidden - w.Centre);
-        }
-        (w.Size, w.Radius) = (size, share * w.Radius);
-    }
-
-    /// <summary>The usual size of a score. Log-odds and logarithms of counts have no unit.</summary>
-    private double UnitOfScores(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y)
-    {
-        if (_labels is not (Labels.Numbers or Labels.Vectors))
-            return 1;
+        ref RunningMoments moments = ref state.Moments;
+        if (isBelieved)
+            moments.Believe(value);
+        (double mean, double peak, bool isCut) = (moments.Mean, moments.IsOpen ? 0 : moments.Peak, moments.Cut(value) != value);
+        double absence = state.Rows < intercept.Rows ? 1 - (double)state.Rows / intercept.Rows : 0;
+        double ofLevel = moments.IsOpen ? 1 : absence;
+        value = moments.Add(value, centres: HasBias);
         for (int output = 0; output < _outputs; output++)
         {
-            ReadOnlySpan<Coordinate> w = _coordinates.AsSpan(output * _slots, _slots);
-            double ofStart = _hasBias ? w[^1].Centre : 0;
-            foreach (Feature feature in row)
-                ofStart += w[feature.Slot].Centre * feature.Value;
-            Follow(ref _targetSize, y[output] - ofStart);
+            ref Weight slope = ref state.Weights[_outputs + output];
+            // A slope that was learned on smaller values may be mostly noise.
+            if (peak > 0 && moments.Peak > peak && (isCut || !IsEvident(slope.Hidden * peak, output)))
+                slope.Scale(peak / moments.Peak);
+            double shift = slope.Hidden * (moments.Mean - mean);
+            state.Weights[output].Add(ofLevel * shift);
+            intercept.Weights[output].Add((1 - ofLevel) * shift);
         }
-        return _targetSize;
+        if (HasBias && absence > 0)
+            _terms.Add(new(state.Weights, First: 0, Z: 1) { Pace = absence });
+        if (2 * moments.Spread is > 0 and var unit && moments.HasUnit)
+            _terms.Add(new(state.Weights, First: _outputs, Z: (value - moments.Mean) / unit) { Unit = unit });
     }
 
-    /// <summary>Both halves of a round for one weight, whose feature has the value a.</summary>
-    private void Step(int k, double a, double slope, double unit)
+    /// <summary>Whether an effect on a numeric target stands out from the residuals.</summary>
+    private bool IsEvident(double effect, int output) =>
+        HasNumericTargets && Math.Abs(effect) > 2 * Model.Find(Model.ResidualKey(output))?.Moments.Spread;
+
+    /// <summary>Measures a round on classes or counts, whose scores have no unit.</summary>
+    private Slope MeasureScore(int output, double y)
     {
-        if (IsNegligible(a))
+        double slope = Math.Clamp(_slopes[output], -LargestNumber, LargestNumber);
+        if (_labels != Labels.Counts)
+            return new(slope, Unit: 1, L: _loss.Smoothness(1) * Math.Min(1, Math.Abs(slope)));
+        ref RunningMoments slopes = ref CountRow(Model.ResidualKey(output)).Moments;
+        slopes.Add(slope, centres: false);
+        double size = Math.Max(1, slopes.Spread);
+        double cut = Math.Clamp(slope, -RunningMoments.Spreads * size, RunningMoments.Spreads * size);
+        double predicted = y + slope;
+        // The curvature is the predicted count. On the way up to a target, it is their logarithmic mean.
+        double curvature = y > 2 * predicted ? -slope / (Math.Log(y) - _scores[output]) : Math.Max(y, predicted);
+        return new(cut / size, Unit: size / Math.Max(size, predicted), L: 2 * curvature / size);
+    }
+
+    /// <summary>Lets a numeric target move its moments, and measures the round in their units. The first target becomes the intercept.</summary>
+    private Slope MeasureResidual(int output, double y, bool isBelieved)
+    {
+        ref RunningMoments targets = ref CountRow(LiveModel.TargetKey(output)).Moments;
+        ref Weight intercept = ref Model.Find(LiveModel.Intercept)!.Weights[output];
+        bool isFirst = targets.IsEmpty && HasBias && intercept.Deviation == 0;
+        double residual = _scores[output] - y;
+        if (isBelieved && !targets.IsEmpty)
+            targets.Believe(y);
+        bool isUsual = targets.Add(y, centres: HasBias) == y && Math.Abs(residual) <= targets.High - targets.Low;
+        if (isFirst)
+            intercept.Add(-residual);
+        if (isFirst || Math.Abs(residual) < 1 / LargestNumber)
+            return default;
+
+        ref RunningMoments residuals = ref CountRow(Model.ResidualKey(output)).Moments;
+        // Where most targets are 0, the others have rare large residuals. To cut these would bias the mean.
+        if (isUsual)
+            residuals.Believe(residual);
+        double cut = residuals.Add(residual, centres: false);
+        double unit = residuals.Spread;
+        double usualSlope = SlopeAt(unit);
+        if (usualSlope == 0)
+            return default;
+        double slope = SlopeAt(cut) / usualSlope;
+        // L is that of the parabola that touches the loss here. It counts twice, since a round takes two steps.
+        return new(slope, unit, L: 2 * slope / cut) { Centre = targets.Mean };
+    }
+
+    /// <summary>The derivative of the loss of a numeric target at a residual.</summary>
+    private double SlopeAt(double residual)
+    {
+        if (_labels == Labels.Vectors)
+            return residual;
+        Span<double> slope = [0];
+        _loss.AddGradient([residual], [1], [0], 1, slope);
+        return slope[0];
+    }
+
+    /// <summary>Both halves of a round for one output. All its step sizes shrink by one factor, which keeps the step below 1/L of the row.</summary>
+    private void Step(int output, Slope slope, double weight)
+    {
+        if (slope.Unit == 0)
             return;
-        ref Coordinate w = ref _coordinates[k];
-        double g = Math.Clamp(slope * a, -LargestGradient, LargestGradient);
-        double miss = (g - w.Hint) * (g - w.Hint);
-        w.Size = Math.Max(w.Size, Math.Abs(a));
-        w.Rows++;
-        w.Deviation += miss;
-        w.OwnDeviation += miss;
-        w.Largest = Math.Max(w.Largest, g * g);
-        w.Radius = Math.Max(w.Radius, unit / w.Size);
-        if (w.Largest == 0 || w.Radius == 0)
-            return;
-        double share = C / Math.Sqrt(w.Largest + w.Deviation);
-        w.Cover();
-        w.Hidden -= share * w.Radius * g;
-        w.Cover();
-        w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
-        _played[k] = w.Hidden - share * w.Radius * w.Hint;
-    }
-
-    /// <summary>
-    /// Lets a size follow the largest absolute value, but at most double at once. Returns the absolute value, cut to the new size. So one
-    /// absurd target neither widens all boxes nor shortens all later steps.
-    /// </summary>
-    private static double Follow(ref double size, double value)
-    {
-        double cut = Math.Min(Math.Abs(value), size > 0 ? 2 * size : LargestGradient);
-        size = Math.Max(size, cut);
-        return cut;
-    }
-
-    private static bool IsNegligible(double value) => Math.Abs(value) < 1 / LargestNumber;
-
-    /// <summary>The state of one weight. Checkpoints hold these numbers in this order.</summary>
-    internal struct Coordinate
-    {
-        /// <summary>x̂.</summary>
-        public double Hidden;
-
-        /// <summary>The start, around which the box lies.</summary>
-        public double Centre;
-
-        /// <summary>r.</summary>
-        public double Radius;
-
-        /// <summary>The largest absolute value of the feature so far.</summary>
-        public double Size;
-
-        /// <summary>M.</summary>
-        public double Hint;
-
-        /// <summary>max g².</summary>
-        public double Largest;
-
-        /// <summary>Σ (g − M)². On a graph, it is the mean over the nodes.</summary>
-        public double Deviation;
-
-        /// <summary>Σ (g − M)² of the own rows.</summary>
-        public double OwnDeviation;
-
-        /// <summary>The rows that had the feature. On a graph, it is the mean over the nodes.</summary>
-        public double Rows;
-
-        /// <summary>The recent values that were far beyond the size.</summary>
-        public double Surprises;
-
-        /// <summary>Whether the weight rests on the own rows, so that <see cref="Size"/> tells on which values it was learned.</summary>
-        public readonly bool MayShrink => Size > 0 && 2 * OwnDeviation >= Deviation;
-
-        /// <summary>Doubles the radius until the box holds the weight.</summary>
-        public void Cover()
+        Span<Term> terms = CollectionsMarshal.AsSpan(_terms);
+        double length = 0;
+        double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
+        double centre = HasBias ? slope.Centre : 0;
+        foreach (ref Term term in terms)
         {
-            while (Math.Abs(Hidden - Centre) > Radius)
-                Radius *= 2;
+            ref Weight w = ref term.Weights[term.First + output];
+            double g = weight * slope.Value * term.Z;
+            double faded = w.Deviation > Lasting ? (w.Deviation - Lasting) * (1 / Memory) : 0;
+            w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
+            double r = Math.Clamp(2 * Math.Abs(w.Hidden - centre) * term.Unit, slope.Unit, widest);
+            term.StepSize = term.Pace * C * r / Math.Sqrt(Delta + g * g + w.Deviation);
+            length += term.StepSize * term.Z * term.Z;
+            centre = 0;
         }
+        double bound = 1 / (1 + weight * slope.L * length);
+        foreach (ref Term term in terms)
+        {
+            ref Weight w = ref term.Weights[term.First + output];
+            double g = weight * slope.Value * term.Z;
+            double η = bound * term.StepSize / term.Unit;
+            w.Hidden -= η * g;
+            w.Hint = _optimism.Old * w.Hint + _optimism.New * g;
+            w.Played = w.Hidden - η * w.Hint;
+        }
+    }
+
+    private bool HasHadBadTarget() =>
+        Enumerable.Range(0, _outputs).Any(output => Model.Find(LiveModel.TargetKey(output))!.Moments.IsRecovering);
+
+    /// <summary>Forgets all that it has learned. That counts as a row of each feature, so that other nodes follow.</summary>
+    private void ReturnToStart()
+    {
+        foreach (FeatureState state in Model.States)
+            CountRow(state.Key).CopyNumbers(Model.Blank(state.Key));
+        foreach (FeatureState state in _start)
+            Model.Change(state.Key).CopyNumbers(state);
+    }
+
+    /// <summary>A coordinate of the present row.</summary>
+    /// <param name="Weights">The weights of its feature.</param>
+    /// <param name="First">The place of its weight for the first output.</param>
+    /// <param name="Z">Its value, in its <see cref="Unit"/>.</param>
+    private record struct Term(Weight[] Weights, int First, double Z)
+    {
+        public double Unit { get; init; } = 1;
+
+        /// <summary>A factor of its step size.</summary>
+        public double Pace { get; init; } = 1;
+
+        /// <summary>η for the present output, before the bound.</summary>
+        public double StepSize { get; set; }
+    }
+
+    /// <summary>The derivative of a row's loss by one score, with the loss scaled so that this is usually about 1.</summary>
+    /// <param name="Value">The derivative.</param>
+    /// <param name="Unit">The usual size of a change of the score; 0 where nothing is to be learned.</param>
+    /// <param name="L">The curvature of the scaled loss.</param>
+    private readonly record struct Slope(double Value, double Unit, double L)
+    {
+        /// <summary>The point from which the radius of the intercept is measured.</summary>
+        public double Centre { get; init; }
     }
 }

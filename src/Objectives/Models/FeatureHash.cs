@@ -25,7 +25,11 @@ internal static class FeatureHash
     /// <summary>The slot of <c>name</c> or of <c>name=text</c>.</summary>
     public static int Slot(string feature, int bits) => Slot(Of(Encoding.UTF8.GetBytes(feature)), bits);
 
-    private static uint Add(uint hash, ReadOnlySpan<byte> bytes)
+    /// <summary>Continues a hash with the digits of a number.</summary>
+    public static uint Add(uint hash, int number) => Add(number < 10 ? hash : Add(hash, number / 10), [(byte)('0' + number % 10)]);
+
+    /// <summary>Continues a hash with more bytes.</summary>
+    public static uint Add(uint hash, ReadOnlySpan<byte> bytes)
     {
         foreach (byte each in bytes)
             hash = (hash ^ each) * Prime;

@@ -15,6 +15,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>What a gap is called among the texts of a column.</summary>
     internal const string Gap = "?";
 
+    /// <summary>Where a slot has a number, its texts have the column <c>slot=text</c>.</summary>
+    internal const string TextOfSlot = "text";
+
     /// <summary>The texts of each column that became indicators, in the order of these.</summary>
     public IReadOnlyDictionary<string, IReadOnlyList<string>> Categories { get; init; } = new Dictionary<string, IReadOnlyList<string>>();
 
@@ -29,6 +32,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
 
     /// <summary>Where <see cref="Columns"/> are the numbers of slots of a <see cref="FeatureHash"/>, its bits; else null.</summary>
     internal int? HashBits { get; init; }
+
+    /// <summary>Of a model that a service has learned, the range to which each number is cut, by column; null for other models.</summary>
+    internal IReadOnlyDictionary<string, (double Low, double High)>? Ranges { get; init; }
 
     /// <summary>Whether the spelling of numbers matters in new rows, since some levels or classes are codes.</summary>
     internal bool HasCodes => Data.Formats.Codes.AreSpelt(Classes) || (Matrix?.Levels ?? Categories).Values.Any(Data.Formats.Codes.AreAmong);
@@ -59,6 +65,10 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
 
     /// <summary>The columns that features come from, each once.</summary>
     internal IReadOnlyList<string> Sources => Categories.Count + Fills.Count == 0 ? Columns : [.. Origins.Select(origin => origin.Column).Distinct()];
+
+    /// <summary>The range to which the numbers of a column are cut.</summary>
+    internal (double Low, double High) RangeOf(string column) =>
+        Ranges?.TryGetValue(column, out (double, double) range) == true ? range : (double.MinValue, double.MaxValue);
 
     /// <summary>Rows of a file as the model is given them; targets stay as they are.</summary>
     public Table Prepare(Table rows)

@@ -18,8 +18,8 @@ public static class ModelFile
     /// <summary>The key by which a Cox model records <see cref="ModelFormula.EditionOfR"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
     private const string TiesNearTimes = "ties_near_times";
 
-    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, or the hash of the fourth.</summary>
-    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4;
+    /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, or the ranges of the fifth.</summary>
+    private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5;
 
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -38,6 +38,7 @@ public static class ModelFile
         if (model.Loss is CoxLoss { Time: { } time }) json["time"] = time;
         if (features.Classes.Count > 0) json["classes"] = Texts(features.Classes);
         if (features.HashBits is { } bits) (json["format"], json["hash_bits"]) = (Hashed, bits);
+        if (features.Ranges is not null) json["format"] = WithRanges;
         json["outputs"] = Outputs(model.Terms);
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
@@ -90,7 +91,7 @@ public static class ModelFile
         try
         {
             JsonObject json = JsonNode.Parse(text)!.AsObject();
-            FileFormat.Require(path, (int?)json["format"], Hashed);
+            FileFormat.Require(path, (int?)json["format"], WithRanges);
             return read(json);
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or NullReferenceException or FormatException or ArgumentException)
@@ -106,6 +107,7 @@ public static class ModelFile
         {
             HashBits = HashBitsOf(json, columns),
             Categories = Each("categories").ToDictionary(column => column.Key, column => TextsOf(column.Value)),
+            Ranges = preparation?["cut_to"]?.AsObject().ToDictionary(column => column.Key, column => RangeOf(column.Value!)),
             Fills = Each("gaps_become").ToDictionary(column => column.Key, column => (double)column.Value!),
             Reading = new()
             {
@@ -127,8 +129,11 @@ public static class ModelFile
         double[] Numbers(string key, double otherwise) => [.. columns.Select(name => (double?)preparation?[key]?[name] ?? otherwise)];
     }
 
+    private static (double, double) RangeOf(JsonNode ends) =>
+        ((double)ends[0]!, (double)ends[1]!) is var (low, high) && low <= high ? (low, high) : throw new FormatException("no range");
+
     private static int? HashBitsOf(JsonObject json, string[] slots) => (int?)json["hash_bits"] is not { } bits ? null
-        : bits is > 0 and <= FeatureHash.MostBits && slots.Select(slot => int.TryParse(slot, NumberStyles.None, CultureInfo.InvariantCulture, out int k) && k < 1 << bits ? k : -1).Except([-1]).Count() == slots.Length ? bits
+        : bits is > 0 and <= FeatureHash.MostBits && slots.All(column => HashedColumns.SlotOf(column) < 1 << bits) ? bits
         : throw new FormatException("no slots");
 
     private static JsonObject PreparationOf(FeatureMap features, string[] names)
@@ -136,6 +141,8 @@ public static class ModelFile
         JsonObject json = [];
         if (features.Categories.Count > 0) json["categories"] = new JsonObject(features.Categories.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value))));
         if (features.Fills.Count > 0) json["gaps_become"] = new JsonObject(features.Fills.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, column.Value)));
+        if (features.Ranges is { } ranges)
+            json["cut_to"] = new JsonObject(ranges.Select(each => KeyValuePair.Create(each.Key, (JsonNode?)new JsonArray(each.Value.Low, each.Value.High))));
         ColumnOptions reading = features.Reading;
         if (reading.Header is { } header) json["header"] = header;
         if (reading.Decimal != DecimalMark.Auto) json["decimal"] = Key.Text(reading.Decimal);

@@ -53,6 +53,8 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <inheritdoc/>
     public double[][] Predict(Table rows)
     {
+        // the numbers of hashed features are cut before they are added up in their slots
+        if (Features is { Ranges.Count: > 0, HashBits: null }) rows = Cut(rows);
         double[][] found = new double[rows.Rows][];
         for (int r = 0; r < found.Length; r++)
         {
@@ -71,6 +73,11 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         if (Features.HashBits is not null) throw Core.InputException.At("ONNX", "a model of hashed features", "one whose problem.stream.features lists them: ONNX cannot hash their names");
         string rows = graph.Add("Cast", [OnnxGraph.Features], ("to", OnnxGraph.Double));
         int width = Features.Columns.Count;
+        if (Features.Ranges is { Count: > 0 })
+        {
+            rows = graph.Add("Max", [rows, graph.Constant([.. Features.Columns.Select(column => Features.RangeOf(column).Low)], width)]);
+            rows = graph.Add("Min", [rows, graph.Constant([.. Features.Columns.Select(column => Features.RangeOf(column).High)], width)]);
+        }
         return Units.Aggregate(Scores(Terms), (sum, unit) =>
             graph.Add("Where", [graph.Add("Less", [Linear([unit.Gate]), graph.Constant([0.0], 1)]), sum, graph.Add("Add", [sum, Scores(unit.Terms)])]));
 
@@ -94,6 +101,14 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
 
     /// <summary>What a gate, counted from 1, adds to an output; zeros if it was left out.</summary>
     public LinearOutput TermAt(int gate, int output) => Units.FirstOrDefault(unit => unit.Gate.Name == $"gate{gate}")?.Terms[output] ?? new(Terms[output].Name, 0, new double[Features.Columns.Count]);
+
+    private Table Cut(Table rows)
+    {
+        Table cut = rows.With(Features.Columns, 0);
+        foreach ((int k, (double low, double high)) in Features.Columns.Select(Features.RangeOf).Index())
+            for (int r = 0; r < cut.Rows; r++) cut[r][k] = Math.Clamp(cut[r][k], low, high);
+        return cut;
+    }
 
     private double[] AsTrained(LinearOutput term) =>
         [.. term.Coefficients.Zip(Features.Factors, (c, factor) => factor == 0 ? 0 : c / factor).Append(term.Of([.. Features.Shifts])).Take(Features.PlainWidth)];

@@ -1,3 +1,5 @@
+using System.Buffers.Text;
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Runtime.InteropServices;
 using System.Text;
@@ -10,7 +12,13 @@ namespace Gossip.Objectives.Streams;
 
 /// <summary>One feature of a row, by the slot of its weight. Checkpoints hold these twelve bytes.</summary>
 [StructLayout(LayoutKind.Sequential, Pack = 4)]
-internal readonly record struct Feature(int Slot, double Value);
+internal readonly record struct Feature(int Slot, double Value)
+{
+    /// <summary>A text has no value: it is there or not.</summary>
+    public bool IsText => double.IsNaN(Value);
+
+    public static Feature Text(int slot) => new(slot, double.NaN);
+}
 
 /// <summary>What a line of a live stream says. A part that it leaves out is null.</summary>
 /// <param name="X">The features that it has, without the bias.</param>
@@ -48,9 +56,16 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
 
     private readonly HashSet<string> _unknown = [];
     private readonly Dictionary<string, int>? _slots = options.Names?.Index().ToDictionary(name => name.Item, name => name.Index);
+    private readonly ConcurrentDictionary<uint, bool> _quotedNames = [];
+    private long _quotedNumbers;
+
+    /// <summary>The values so far that were numbers in quotes, and so counted as categories.</summary>
+    public long QuotedNumbers => Interlocked.Read(ref _quotedNumbers);
 
     /// <summary>Told once of each key that means nothing.</summary>
     public Action<string> Notice { get; set; } = _ => { };
+
+    public static ReadOnlySpan<byte> WhiteSpace => " \t\r\n"u8;
 
     /// <summary>What a line looks like, to complete "expected …".</summary>
     private string Form =>
@@ -64,8 +79,8 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
     /// <param name="readsLabel">Whether its y counts.</param>
     /// <exception cref="InputException">The line is no such object.</exception>
     public LiveLine Read(ReadOnlySpan<byte> line, LinePlace place, bool readsLabel = true) =>
-        TryRead(line, place, readsLabel)
-        ?? TryRead(Encoding.UTF8.GetBytes(PythonJson.WithQuotedWords(Encoding.UTF8.GetString(line))), place, readsLabel)
+        TryReadWhole(line, place, readsLabel)
+        ?? TryReadWhole(Encoding.UTF8.GetBytes(PythonJson.WithQuotedWords(Encoding.UTF8.GetString(line))), place, readsLabel)
         ?? throw Malformed(line, place);
 
     /// <summary>The targets of a labelled line that is to be learned, whose label may name a class by that; null where no class has it.</summary>
@@ -79,21 +94,32 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         InputException.At($"{place}", line.Label is { } label ? $"'{Shown(label)}' in y" : "a number in y", options.Classes!.Expected);
 
     /// <summary>The mistake of a line that has another form, or lacks a part.</summary>
-    public InputException Malformed(ReadOnlySpan<byte> line, LinePlace place) => InputException.At($"{place}", $"'{Shown(line)}'", Form);
+    public InputException Malformed(ReadOnlySpan<byte> line, LinePlace place) =>
+        InputException.At($"{place}", $"'{Shown(line).ReplaceLineEndings(" ")}'", Form);
 
-    /// <summary>Null for a line that is no JSON, or has another form.</summary>
-    private LiveLine? TryRead(ReadOnlySpan<byte> line, LinePlace place, bool readsLabel)
+    /// <summary>Reads the object at the start of some bytes, and tells its length. Null where it is no JSON, or has another form.</summary>
+    /// <exception cref="InputException">One of its values is wrong.</exception>
+    public LiveLine? TryReadFirst(ReadOnlySpan<byte> bytes, LinePlace place, bool readsLabel, out int length)
     {
+        length = 0;
+        if (bytes.TrimStart(WhiteSpace) is not [(byte)'{', ..])
+            return null;
         try
         {
-            Utf8JsonReader json = new(line);
-            return json.Read() && json.TokenType == JsonTokenType.StartObject ? ReadObject(ref json, place, readsLabel) : null;
+            Utf8JsonReader json = new(bytes);
+            json.Read();
+            LiveLine line = ReadObject(ref json, place, readsLabel);
+            length = (int)json.BytesConsumed;
+            return line;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             return null;
         }
     }
+
+    private LiveLine? TryReadWhole(ReadOnlySpan<byte> bytes, LinePlace place, bool readsLabel) =>
+        TryReadFirst(bytes, place, readsLabel, out int length) is { } line && !bytes[length..].ContainsAnyExcept(WhiteSpace) ? line : null;
 
     private LiveLine ReadObject(ref Utf8JsonReader json, LinePlace place, bool readsLabel)
     {
@@ -117,8 +143,6 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
                 Ignore(key.GetString()!, s_keys, place);
             json.Skip();
         }
-        // The reader throws if more than white space follows.
-        json.Read();
         if (!readsLabel || label.TokenType is JsonTokenType.None or JsonTokenType.Null)
             return new(x, null, weight, id, hint);
         return options.Classes is { } classes && (label.TokenType == JsonTokenType.String || classes.AreTexts)
@@ -133,37 +157,44 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         features.Clear();
         if (json.TokenType == JsonTokenType.StartArray && options.Names is null)
             AddListed(ref json, features, place);
-        else if (json.TokenType == JsonTokenType.StartObject && options.HashBits is { } bits)
-            AddHashed(ref json, bits, features, place);
+        else if (json.TokenType == JsonTokenType.StartObject && options.HashBits is not null)
+            AddMembers(ref json, FeatureHash.Of([]), features, place);
         else if (json.TokenType == JsonTokenType.StartObject && options.Names is not null)
-            AddNamed(ref json, features, place);
+            AddNamed(ref json, "", features, place);
         else
             return null;
-        return options.HashBits is null || features.Count <= MostFeatures
-            ? [.. features]
-            : throw InputException.At($"{place}", $"{features.Count} features", $"at most {MostFeatures}");
+        if (options.HashBits is null || features.Count <= MostFeatures)
+            return [.. features];
+        t_features = null;
+        throw InputException.At($"{place}", $"{features.Count} features", $"at most {MostFeatures}");
     }
 
     /// <summary>Numbers by their places. Where features are hashed, these are called x1, x2, and so on.</summary>
     private void AddListed(ref Utf8JsonReader json, List<Feature> features, LinePlace place)
     {
-        while (json.Read() && json.TokenType != JsonTokenType.EndArray)
+        for (int k = 0; json.Read() && json.TokenType != JsonTokenType.EndArray; k++)
         {
-            int k = features.Count;
-            features.Add(new(options.HashBits is { } bits ? FeatureHash.Slot($"x{k + 1}", bits) : k, Number(ref json, "x"u8, place)));
+            if (options.HashBits is null)
+                features.Add(new(k, Number(ref json, "x"u8, place)));
+            else
+                AddHashed(ref json, "x"u8, FeatureHash.Add(FeatureHash.Of("x"u8), k + 1), features, place);
         }
         if (options.HashBits is null && features.Count != options.Features)
             throw InputException.At($"{place}", $"{features.Count} numbers in x", $"{options.Features}");
     }
 
-    private void AddNamed(ref Utf8JsonReader json, List<Feature> features, LinePlace place)
+    /// <summary>The members of an inner object have names such as <c>user.age</c>.</summary>
+    private void AddNamed(ref Utf8JsonReader json, string prefix, List<Feature> features, LinePlace place)
     {
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
             ReadOnlySpan<byte> bytes = TextOf(ref json);
-            string name = json.GetString()!;
+            string name = prefix + json.GetString();
             json.Read();
-            if (!_slots!.TryGetValue(name, out int slot))
+            bool isListed = _slots!.TryGetValue(name, out int slot);
+            if (!isListed && json.TokenType == JsonTokenType.StartObject && name.Length <= LongestId)
+                AddNamed(ref json, name + ".", features, place);
+            else if (!isListed)
                 Ignore(name, options.Names!, place);
             else if (!IsMissing(ref json))
                 features.Add(new(slot, Number(ref json, bytes, place)));
@@ -171,28 +202,49 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         }
     }
 
-    /// <summary>A number is one feature. A text, and each text of a list, is a feature of its own with the value 1.</summary>
-    private void AddHashed(ref Utf8JsonReader json, int bits, List<Feature> features, LinePlace place)
+    /// <summary>The members of an object, whose names continue a hash.</summary>
+    private void AddMembers(ref Utf8JsonReader json, uint prefix, List<Feature> features, LinePlace place)
     {
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
             ReadOnlySpan<byte> name = TextOf(ref json);
-            uint hash = FeatureHash.Of(name);
+            uint hash = FeatureHash.Add(prefix, name);
             json.Read();
-            if (IsMissing(ref json))
-                continue;
-            if (IsText(ref json))
-                features.Add(new(FeatureHash.Slot(FeatureHash.WithText(hash, TextOf(ref json)), bits), 1));
-            else if (json.TokenType != JsonTokenType.StartArray)
-                features.Add(new(FeatureHash.Slot(hash, bits), Number(ref json, name, place)));
-            else
-                while (json.Read() && json.TokenType != JsonTokenType.EndArray)
-                    features.Add(
-                        json.TokenType == JsonTokenType.String
-                            ? new(FeatureHash.Slot(FeatureHash.WithText(hash, TextOf(ref json)), bits), 1)
-                            : throw Wrong(ref json, name, place, "a list of texts; give each number a name of its own")
-                    );
+            if (json.TokenType == JsonTokenType.String && IsNumeral(json.ValueSpan))
+                CountQuotedNumber(name, hash, place);
+            AddHashed(ref json, name, hash, features, place);
         }
+    }
+
+    /// <summary>A number is one feature, and so is a text. In a list, texts share the list's name, and other values add their place to it.</summary>
+    private void AddHashed(ref Utf8JsonReader json, scoped ReadOnlySpan<byte> name, uint hash, List<Feature> features, LinePlace place)
+    {
+        int bits = options.HashBits!.Value;
+        if (IsMissing(ref json))
+            return;
+        if (IsText(ref json))
+            features.Add(Feature.Text(FeatureHash.Slot(FeatureHash.WithText(hash, TextOf(ref json)), bits)));
+        else if (json.TokenType == JsonTokenType.StartObject)
+            AddMembers(ref json, FeatureHash.Add(hash, "."u8), features, place);
+        else if (json.TokenType != JsonTokenType.StartArray)
+            features.Add(new(FeatureHash.Slot(hash, bits), Number(ref json, name, place)));
+        else
+            for (int k = 1; json.Read() && json.TokenType != JsonTokenType.EndArray; k++)
+                AddHashed(ref json, name, IsText(ref json) ? hash : FeatureHash.Add(FeatureHash.Add(hash, "."u8), k), features, place);
+    }
+
+    private static bool IsNumeral(ReadOnlySpan<byte> text) =>
+        text is [<= (byte)'9', ..] and [.., >= (byte)'0' and <= (byte)'9']
+        && Utf8Parser.TryParse(text, out double _, out int length)
+        && length == text.Length;
+
+    private void CountQuotedNumber(ReadOnlySpan<byte> name, uint hash, LinePlace place)
+    {
+        Interlocked.Increment(ref _quotedNumbers);
+        if (!_quotedNames.ContainsKey(hash) && _quotedNames.Count < MostUnknown && _quotedNames.TryAdd(hash, true))
+            Notice(
+                $"{place}: '{Shown(name)}' is a number in quotes, so each value is a category of its own; send a quantity without quotes"
+            );
     }
 
     private double[] Targets(ref Utf8JsonReader json, LinePlace place)
@@ -235,7 +287,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         return numbers.Count == count ? [.. numbers] : throw InputException.At($"{place}", $"{numbers.Count} numbers in {key}", $"{count}");
     }
 
-    private double Number(ref Utf8JsonReader json, ReadOnlySpan<byte> key, LinePlace place)
+    private double Number(ref Utf8JsonReader json, scoped ReadOnlySpan<byte> key, LinePlace place)
     {
         if (json.TokenType is JsonTokenType.True or JsonTokenType.False)
             return json.GetBoolean() ? 1 : 0;
@@ -257,7 +309,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
     private static ReadOnlySpan<byte> TextOf(scoped ref Utf8JsonReader json) =>
         json.ValueIsEscaped ? Encoding.UTF8.GetBytes(json.GetString()!) : json.ValueSpan;
 
-    private static InputException Wrong(ref Utf8JsonReader json, ReadOnlySpan<byte> key, LinePlace place, string expected)
+    private static InputException Wrong(ref Utf8JsonReader json, scoped ReadOnlySpan<byte> key, LinePlace place, string expected)
     {
         using JsonDocument value = JsonDocument.ParseValue(ref json);
         return InputException.At($"{place}", $"{Shown(value.RootElement.GetRawText())} in {Shown(key)}", expected);

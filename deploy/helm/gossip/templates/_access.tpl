@@ -65,7 +65,11 @@ securityContext:
 - { name: GOSSIP_INVITATION, value: /var/run/secrets/gossip-invitation/invitation }
 - { name: GOSSIP_KEY, value: /var/run/secrets/gossip-invitation/key }
 {{- else -}}
+{{- if include "gossip.isService" . -}}
+- { name: GOSSIP_SEEDS, valueFrom: { configMapKeyRef: { name: {{ include "gossip.name" . }}-size, key: seeds } } }
+{{- else -}}
 - { name: GOSSIP_SEEDS, value: "{{ include "gossip.seeds" . }}" }
+{{- end }}
 - { name: GOSSIP_SECRET_FILE, value: /var/run/secrets/gossip/cluster-secret }
 - name: GOSSIP_SECOND_SECRET
   valueFrom: { secretKeyRef: { name: {{ include "gossip.secret" . }}, key: second-secret, optional: true } }

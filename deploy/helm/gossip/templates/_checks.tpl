@@ -1,7 +1,7 @@
 {{/* What the schema cannot see. */}}
 {{- define "gossip.check" -}}
 {{- $nodes := int (include "gossip.nodes" .) -}}
-{{- if and (not .Values.command) (not (include "gossip.invitation" .)) (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
+{{- if and (not .Values.command) (not (include "gossip.invitation" .)) (not (include "gossip.isService" .)) (gt $nodes 0) (gt (int .Values.replicas) $nodes) -}}
 {{- fail (printf "replicas: %d, but the experiment has %d nodes; at most as many pods as nodes" (int .Values.replicas) $nodes) -}}
 {{- end -}}
 {{- if and .Values.auth.existingSecret (or .Values.auth.clusterSecret .Values.auth.httpToken) -}}

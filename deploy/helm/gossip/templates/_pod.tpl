@@ -164,7 +164,11 @@ volumeMounts:
   valueFrom: { fieldRef: { fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']" } }
   {{- end }}
 - { name: GOSSIP_NAME, value: {{ if $isSite }}{{ .Values.site.name | default .Release.Name | quote }}{{ else }}"{{ $name }}-$(GOSSIP_REPLICA)"{{ end }} }
+{{- if include "gossip.isService" . }}
+- { name: GOSSIP_REPLICAS, valueFrom: { configMapKeyRef: { name: {{ $name }}-size, key: replicas } } }
+{{- else }}
 - { name: GOSSIP_REPLICAS, value: "{{ include "gossip.pods" . }}" }
+{{- end }}
 {{- if and .Values.command (not $isSite) }}
 - { name: GOSSIP_PEERS, value: "{{ include "gossip.pods" . }}" }
 {{- else if and (include "gossip.isJob" .) (not $isSite) }}

@@ -25,8 +25,8 @@ metadata:
     app.kubernetes.io/component: page
 spec:
   type: ClusterIP
-  # a page's events and its commands reach the same pod, and so do a client's predictions and their late labels
-  sessionAffinity: ClientIP
+  # a page's events and its commands reach the same pod, but any pod of a service takes any request
+  sessionAffinity: {{ if include "gossip.isService" . }}None{{ else }}ClientIP{{ end }}
   selector: {{- include "gossip.selector" . | nindent 4 }}
   ports:
     - { name: http, port: {{ .Values.ports.http }}, targetPort: http, protocol: TCP }

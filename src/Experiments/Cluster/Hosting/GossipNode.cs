@@ -120,14 +120,14 @@ public sealed class GossipNode : IDisposable, IAsyncDisposable
     /// <summary>Predicts a row, as <c>POST /api/predict</c> does. Any number of threads may call it, and it never waits for learning.</summary>
     /// <param name="row">The features, and an id if a label will follow.</param>
     /// <exception cref="InputException">The row does not suit the experiment.</exception>
-    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, or has too many open ids.</exception>
-    public Prediction Predict(LiveRow row) => ServiceRequests.Predict(ServiceOf(row), row.ToJson());
+    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>.</exception>
+    public Prediction Predict(LiveRow row) => ServiceRequest.Predict(ServiceOf(row), row.ToJson());
 
     /// <summary>Accepts a label, as <c>POST /api/learn</c> does. The node learns from it within a moment. Any number of threads may call it.</summary>
     /// <param name="row">The label, with the features or with the id of an earlier prediction.</param>
     /// <exception cref="InputException">The row does not suit the experiment, or no prediction waits under its id.</exception>
-    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, or too many rows wait.</exception>
-    public void Learn(LiveRow row) => ServiceRequests.Learn(ServiceOf(row), row.ToJson());
+    /// <exception cref="InvalidOperationException">The node is not <see cref="Serving"/>, too many rows wait, or a node that may have the id is away.</exception>
+    public void Learn(LiveRow row) => ServiceRequest.Learn(ServiceOf(row), row.ToJson());
 
     /// <summary>Makes the node leave, and waits until it has saved and has freed its folder and its port. Inside one of its callbacks, it does not wait.</summary>
     public void Dispose() => DisposeAsync().AsTask().GetAwaiter().GetResult();

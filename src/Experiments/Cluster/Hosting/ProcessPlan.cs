@@ -96,6 +96,7 @@ internal sealed record ProcessPlan(
     public NodeSetup.OwnOf? NodesIn(NodeAssignment? layout) =>
         Invitation is not null ? null
         : layout is null ? NodeSetup.NodesOf(Options.NodeText, Options.Place("nodes"))
+        : Experiment.Serves ? (_, _) => [layout.Replica]
         : NodeSetup.NodesOf(layout, Options.Place("replicas"));
 
     /// <summary>The options of its hosts, without nodes and listeners.</summary>
@@ -108,13 +109,11 @@ internal sealed record ProcessPlan(
             Insecure = Options.IsInsecure,
             Float32 = !IsVirtual && (Experiment.Cluster.Float32 || Experiment.Messages is SinglePrecision),
             Speeds = NodeSetup.Speeds(Experiment),
-            // The vectors of a service hold sums over all its rows, which honestly grow by any factor.
-            Screening = Experiment.Cluster.Screening ?? (Experiment.Serves ? new(Jump: double.PositiveInfinity) : new()),
+            Screening = Experiment.Cluster.Screening ?? new(),
             Epsilon = ofServer => ledger?.Epsilon(ofServer),
             Spending = ledger?.Share(Experiment),
             StableAfter = Experiment.Cluster.StableAfter,
-            // A service saves its learners itself, also while it has no host.
-            CheckpointFolder = Experiment.Serves ? null : checkpoints,
+            CheckpointFolder = checkpoints,
             CheckpointEvery = Experiment.Cluster.CheckpointEvery,
             Unit = Math.Max(Experiment.Cluster.TimeScale, Experiment.Cluster.MinTimeScale),
             // Ordered events need no limit of speed, unless the user sets one.
@@ -124,7 +123,7 @@ internal sealed record ProcessPlan(
                     : Experiment.Cluster.MinTimeScale,
             // Spent privacy is known only for the present.
             SnapshotAfter = Options.WithParent && Experiment.Privacy is null ? Agenda.SparseAfter : null,
-            IsUnattended = Options is { IsEndless: true, WithParent: false } && !Experiment.Serves,
+            IsUnattended = Options is { IsEndless: true, WithParent: false },
             DivergenceAdvice = Families.Graphs.GraphDescription.CureOfDivergence(Experiment, problem: null),
             EndsAt = (Options.WithParent ? Experiment.Stop.Time : null) ?? double.PositiveInfinity,
             Wall = Options.TimeProvider,

@@ -2,6 +2,7 @@ using System.Net;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Cluster.Sites;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Membership;
@@ -61,8 +62,9 @@ internal sealed class ProcessStages(
     private bool _isIntroduced;
     private Verdict? _verdict;
 
-    /// <summary>Whether the process takes sums with the others. Else <c>gossip cluster</c> measures it from outside.</summary>
-    private bool IsSite => _experiment.Profile.EndsByItself || !(_asked.WithParent || plan.IsVirtual);
+    /// <summary>Whether the process takes sums with the others. Else <c>gossip cluster</c> measures it from outside. A service needs them only to seat invited sites.</summary>
+    private bool IsSite =>
+        _experiment.Serves ? plan.Invitation is not null : _experiment.Profile.EndsByItself || !(_asked.WithParent || plan.IsVirtual);
 
     public async Task<ProcessEnd> Run()
     {
@@ -83,10 +85,10 @@ internal sealed class ProcessStages(
         };
         if (files.Checkpoints is { } checkpoints)
             services.Keep(checkpoints.Folder, _experiment.Cluster.CheckpointEvery);
-        services.Notice = options.Notice;
+        (services.Notice, services.Wall) = (options.Notice, _asked.TimeProvider);
         while (true)
         {
-            if (options.Layout is { } layout && layout.Replica >= layout.Replicas)
+            if (options.Layout is { } layout && layout.Replica >= layout.Replicas && !_experiment.Serves)
                 return await StandBy($"process {layout.Replica} of {layout.Replicas} has no nodes; standing by");
             (ProcessEnd end, HostOptions? next) = await Live(options);
             if (next is null)
@@ -125,8 +127,9 @@ internal sealed class ProcessStages(
                 return (new(Work: site.Work), null);
             }
 
-            services.Start(setup.Services);
             options = options with { Site = site?.State };
+            if (setup.Service is { } service)
+                return (await Serve(service, setup, site, options, lobby.Host, started => host = started), null);
             CheckpointTransfer? transfer = await Fetch(options, setup);
             host = NeedsHost(setup, site) ? await Start(options, setup, lobby.Host) : lobby.Host!;
             Connect(host, setup, site, transfer);
@@ -135,11 +138,6 @@ internal sealed class ProcessStages(
                 ClusterClient.TimeFor((long)setup.OwnNodes.Count * DimensionOf(setup)) + (transfer?.Patience ?? TimeSpan.Zero);
             HostExit? exit = await End(host, site, saving);
 
-            if (site is { Folder: { } folder, Work: { } work } && services.Ready.IsCompleted)
-            {
-                work.BeginOutput();
-                folder.WriteModel(services.All[0].Model());
-            }
             if (exit?.Next is { } layout && !stop.IsCancellationRequested)
                 return (new(), options with { Layout = layout, Known = host.Known, Port = host.Address.Port });
             if (FailureIn(exit) is null && site?.Request.Ends != true)
@@ -154,9 +152,45 @@ internal sealed class ProcessStages(
         finally
         {
             await building.CancelAsync();
-            await services.Stop();
+            await services.Stop().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await Free(built, () => host ?? lobby.Host);
         }
+    }
+
+    /// <summary>Runs the loop of a service beside its host, until one of them ends or the process is stopped.</summary>
+    private async Task<ProcessEnd> Serve(
+        ServiceParts service,
+        NodeSetup setup,
+        Site? site,
+        HostOptions options,
+        LobbyHost? lobby,
+        Action<ClusterHost> started
+    )
+    {
+        bool[] areResumed =
+        [
+            .. service.Learners.Select(learner => services.Resume(learner, options.Layout?.Share(service.Graph.Nodes) ?? [])),
+        ];
+        using SiteSetup shown = new(setup.Model!, [], ledger: null)
+        {
+            Study = site?.Id ?? StudyDigest.Short(Convert.ToHexString(service.Digest)),
+        };
+        ServiceOutput output = new(shown, service.Learners[0], _asked.Folder is { } folder ? new(folder) : null, observer);
+        output.Begin(continues: areResumed.Contains(true));
+        site?.State.Pause = null;
+        ServiceLoop loop = services.Start(service.Learners, service.TopologyOf(options.Layout, isInvited: site is not null));
+        HostOptions own = options with { Nodes = setup.OwnNodes, Handover = lobby is null ? null : await lobby.Yield() };
+        ServiceHost host = await ServiceHost.Start(loop, site?.Digest ?? service.Digest, own);
+        started(host);
+        host.Measured = output.Show;
+        Connect(host, setup, site: null, transfer: null);
+        await using IAsyncDisposable? watching = observer.Watch(setup, options, host);
+        HostExit? failure = FailureIn(await End(host, site, saving: TimeSpan.Zero));
+        await services.Ended;
+        output.WriteModel();
+        if (failure is null)
+            observer.Tell("left");
+        return new(failure);
     }
 
     private SiteRequest RequestOf(HostOptions options, Lobby lobby, CancellationToken building)
@@ -358,8 +392,6 @@ internal sealed class ProcessStages(
         if (host is ProcessHost live)
         {
             setup.ForgetStarts();
-            if (_experiment.Serves)
-                services.Attach(live);
             health.Watch(live);
             RequestChannel.Open(live, request => ModelExport.Answer(setup.Model!, request));
             transfer?.Open(live);
@@ -375,12 +407,12 @@ internal sealed class ProcessStages(
     private async Task<HostExit?> End(ClusterHost host, Site? site, TimeSpan saving)
     {
         Task study = EndOf(site);
-        await Task.WhenAny(host.Ended, _stopped, study);
+        await Task.WhenAny(host.Ended, _stopped, study, services.Ended);
         HostExit? end = host.Ended.IsCompletedSuccessfully ? host.Ended.Result : null;
         Told(end);
         bool moves = end?.Next is not null;
         health.Wait(moves ? "it is switching to other nodes" : "it is leaving");
-        await services.Stop();
+        await services.Stop().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (study.IsCompleted)
             await Within(s_linger, _stopped);
         bool withAll = observer.Parent.IsCompletedSuccessfully || study.IsCompletedSuccessfully;

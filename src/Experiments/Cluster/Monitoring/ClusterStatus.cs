@@ -152,7 +152,7 @@ public sealed record ClusterStatus
             Margin = inIt.Select(r => r.Margin).DefaultIfEmpty(double.NaN).Min(),
             Gradients = inIt.Sum(r => r.Nodes.Sum(n => n.Gradients)),
             BytesSent = second.Sum(r => r.BytesSent),
-            ConsensusDistance = holder is null && !inIt.Any(r => r.HasSums) ? Spread([.. inIt.SelectMany(r => r.Nodes).Select(n => n.Rows)]) : double.NaN,
+            ConsensusDistance = holder is null ? Spread([.. inIt.SelectMany(r => r.Nodes).Select(n => n.Rows)]) : double.NaN,
             Processes = [.. second.Select(r => Of(r, epoch))],
             NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness) { Busy = n.Busy })).OrderBy(n => n.Node)],
             Edges = [.. edges.Where(e => e.PlannedRate > 0)],
@@ -213,7 +213,7 @@ public sealed record ClusterStatus
 
     private static double Spread(double[][] rows)
     {
-        if (rows.Length == 0) return double.NaN;
+        if (rows is [] or [[], ..]) return double.NaN;
         double[] mean = Mean(rows);
         return rows.Average(x => x.Zip(mean, (a, b) => (a - b) * (a - b)).Sum());
     }

@@ -17,8 +17,6 @@ using Gossip.Methods.Linear;
 using Gossip.Methods.Online;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes;
-using Gossip.Nodes.Cluster.Process;
-using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Federated.Live;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
@@ -46,6 +44,9 @@ public sealed class NodeSetup
 
     private NodeSetup(ModelsSetup models) => (InLobby, Own, OwnNodes, Warnings) = (models, [], models.Own, models.Warnings);
 
+    private NodeSetup(ServiceParts service) =>
+        (Service, Own, OwnNodes, Warnings) = (service, [], [.. service.Learners.Select(learner => learner.Node)], service.Notes);
+
     private NodeSetup(PeerSetup peers) => (InLobby, Own, OwnNodes, Warnings) = (peers, [], peers.Own, peers.Warnings);
 
     /// <summary>What all processes of a gossip run agree on in real time; else null.</summary>
@@ -72,8 +73,8 @@ public sealed class NodeSetup
     /// <summary>The setup of a fit or of peers, which need no host of nodes and stay in the lobby; else null.</summary>
     internal Setup? InLobby { get; }
 
-    /// <summary>The learners of the own nodes, where the run is a service; else empty.</summary>
-    internal IReadOnlyList<SharedService> Services { get; private init; } = [];
+    /// <summary>The learners of the own nodes, where the run is a service; else null.</summary>
+    internal ServiceParts? Service { get; }
 
     /// <summary>Ends the programs that serve its nodes' objectives, where some do.</summary>
     public void Release()
@@ -266,26 +267,10 @@ public sealed class NodeSetup
 
     private static NodeSetup OfServices(Experiment experiment, OwnOf ownOf, SetupOptions options)
     {
-        ServedNodes services = options.Services ?? throw ServiceSetup.NotServed(experiment);
-        LearnerGraph graph = LearnerGraph.Of(experiment, options)!;
-        ServiceModel model = new(experiment);
-        SharedService[] own = [.. ownOf(graph.Schedule.Nodes, null).Select(node => services.Resume(model.Service(node, options.Stop)))];
-        RatedGraph rated = graph.Schedule.Graphs[0];
-        LiveRun definition = new()
-        {
-            Graph = rated.Graph,
-            Rate = new EpochRates(experiment, rated, RateValidator.Kappa, double.PositiveInfinity).Of,
-            MeasuresCosts = experiment.Rates.Plan is { MeasuresCosts: true },
-            IsAccelerated = false,
-            Serves = true,
-            NewcomersAdopt = true,
-            Method = (_, _) => SharedWeights.Method(experiment.Method.Name),
-            Dimension = own[0].Dimension,
-            Seed = experiment.Seed,
-            Digest = ClusterDigest.OfLearners(experiment, graph.Schedule, own[0].Dimension, null, 0),
-        };
-        HostedNode[] nodes = [.. own.Select(shared => new HostedNode(shared.Service.Node, shared, shared.Weights.Start()) { IsResumed = shared.HasModel })];
-        return new(definition, null, nodes, [.. model.Notes, .. graph.Notes]) { Model = SiteModel.Of(experiment, graph, model, own), Services = own };
+        ServiceParts service = new(experiment, all => ownOf(all, null), options);
+        int[] own = [.. service.Learners.Select(learner => learner.Node)];
+        // all nodes hold the same model, so an export brings no numbers of its own
+        return new(service) { Model = new(experiment, service.Graph.Nodes, own, 0, (folder, _) => folder.WriteModel(service.Learners[0].Model())) };
     }
 
     private static HostedNode[] Hosted(GraphParts parts, StateVectors start) => [.. parts.Own.Select((node, k) => new HostedNode(node, parts.Objectives[k], Rows(start, k)))];

@@ -1,12 +1,10 @@
 using Gossip.Core;
 using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Families.Graphs;
-using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Methods.Online;
-using Gossip.Nodes.Engines.Services;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Online;
 using Gossip.Objectives;
@@ -82,25 +80,6 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
             Weights = [.. own.Select(all.Weight)],
             Starts = setup.Point is { } start ? [.. own.Select(_ => start)] : null,
         };
-    }
-
-    public static SiteModel Of(Experiment experiment, LearnerGraph graph, ServiceModel model, IReadOnlyList<SharedService> own)
-    {
-        SharedService any = own[0];
-        int[] nodes = [.. own.Select(shared => shared.Service.Node)];
-        return new(experiment, graph.Schedule.Nodes, nodes, any.Service.Dimension, (folder, x) => folder.WriteModel(model.Of(x)))
-        {
-            Schedule = graph.Schedule,
-            Plans = graph.Plans,
-            OfMean = mean => any.Weights.WeightsOf(mean),
-            Learner = Read,
-        };
-
-        (double[], long, double) Read(NodeReport report)
-        {
-            ServiceFigures figures = own[Array.IndexOf(nodes, report.Node)].Service.Figures;
-            return (any.Weights.WeightsOf(report.Rows), figures.Rows, figures.SummedLoss);
-        }
     }
 
     public static SiteModel Of(OnlineSetup setup, IReadOnlyList<int> own)

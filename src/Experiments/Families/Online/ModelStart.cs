@@ -1,6 +1,6 @@
-using System.Globalization;
 using Gossip.Core;
 using Gossip.Experiments.Running;
+using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 
@@ -75,6 +75,53 @@ internal sealed class ModelStart
         return x;
     }
 
+    /// <summary>Gives a sparse learner of these features the weights, the fills and the ranges with which it predicts as the model does.</summary>
+    /// <exception cref="InputException">The learner lacks a feature, a class or the intercept of the model.</exception>
+    public void Give(StartWeights learner, FeatureMap features)
+    {
+        FeatureMap own = _model.Features;
+        if (own.Ranges is null && (own.Fills.Count == 0 || !features.HasBias))
+        {
+            learner.AddVector(For(features));
+            return;
+        }
+        IReadOnlyList<(string Column, string? Text)> origins = own.Origins;
+        foreach ((int output, LinearOutput term) in TermsFor(features.Classes).Index())
+        {
+            if (!features.HasBias && (term.Intercept != 0 || own.Fills.Values.Any(fill => fill != 0)))
+                throw Refusal(_experiment, "a model with an intercept", "problem.bias: true as well");
+            learner.AddLevel(LiveModel.Intercept, output, term.Intercept);
+            foreach ((int k, (string column, string? text)) in origins.Index())
+            {
+                double coefficient = term.Coefficients[k];
+                bool hasFill = own.Fills.TryGetValue(column, out double fill);
+                int slot = SlotOf(hasFill ? column : own.Columns[k], k, features);
+                if (hasFill && text == FeatureMap.Gap)
+                    AddForGap(slot, output, coefficient);
+                else if (features.HashBits is not null && !hasFill && (HashBits is not null || text is not null))
+                    learner.AddLevel(learner.Model.TextKey(slot), output, coefficient);
+                else
+                    AddNumber(slot, output, coefficient, own.RangeOf(column), hasFill ? fill : null);
+            }
+        }
+
+        // The learner adds nothing for a gap. So the intercept takes over what the model adds, and a number that is there takes it back.
+        void AddForGap(int slot, int output, double score)
+        {
+            learner.AddLevel(LiveModel.Intercept, output, score);
+            learner.AddLevel(learner.Model.NumberKey(slot), output, -score);
+        }
+
+        void AddNumber(int slot, int output, double slope, (double Low, double High) range, double? fill)
+        {
+            double mean = fill ?? (features.HasBias ? (range.Low + range.High) / 2 : 0);
+            bool isOpen = range.High == double.MaxValue;
+            learner.AddSlope(slot, output, slope, isOpen ? RunningMoments.Open(mean) : RunningMoments.Within(mean, range.Low, range.High));
+            learner.AddLevel(learner.Model.NumberKey(slot), output, slope * mean);
+            AddForGap(slot, output, slope * (fill ?? 0));
+        }
+    }
+
     private IReadOnlyList<LinearOutput> TermsFor(IReadOnlyList<string> classes)
     {
         IReadOnlyList<string> own = _model.Features.Classes;
@@ -95,7 +142,7 @@ internal sealed class ModelStart
     {
         if (HashBits is { } own)
             return own == features.HashBits
-                ? int.Parse(name, CultureInfo.InvariantCulture)
+                ? HashedColumns.SlotOf(name)!.Value
                 : throw Refusal(
                     _experiment,
                     $"a model of features that are hashed with {own} bits",

@@ -239,7 +239,7 @@ internal sealed class OnlineSetup : Setup
 
     /// <summary>Nobody knows the sizes of live features in advance, so a box that grows follows them. Noise would hide no row from that.</summary>
     private IOnlineLearner FirstLearner() => Stream is LiveStream live && Method is GrowingMethod && Account is null
-        ? new LiveRowLearner(new(live.Loss, Experiment.Problem.Stream!.OfRows!.Labels, live.Features, hasBias: false, Options, Start), live)
+        ? new LiveRowLearner(live, Experiment.Problem.Stream!.OfRows!.Labels, Experiment.Problem.Bias, Options, Start)
         : Method.Start(Stream.Dimension, Start);
 
     /// <summary>How often a node has used its most used row after so many rounds.</summary>

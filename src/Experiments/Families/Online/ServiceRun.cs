@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
@@ -12,17 +13,21 @@ namespace Gossip.Experiments.Families.Online;
 /// <summary>The run of a <see cref="ServiceSetup"/>. Its time is the number of rows that it has learned.</summary>
 /// <param name="setup">The learner.</param>
 /// <param name="lines">The lines that it reads in turn; null where requests bring its rows.</param>
-/// <param name="services">Where requests find it.</param>
+/// <param name="services">Runs its loop, where requests bring its rows.</param>
 internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNodes? services) : Runnable
 {
-    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(200);
 
     private readonly LearnerService _service = setup.Service;
-    private readonly SaveClock _saves = new(setup.Service, setup.Experiment.Cluster.CheckpointEvery);
     private readonly LineFeed? _feed = lines is null
         ? null
         : new(lines, setup.Service.Reader, setup.Model.Lines.Skips) { TakesUnlabelled = true };
     private PredictionFile? _predictions;
+
+    public LearnerService Service => _service;
+
+    /// <summary>Whether the state is in the files of the service's loop, and not in the run's checkpoint.</summary>
+    public bool IsSavedApart { get; set; }
 
     public override string Runtime => RuntimeSettings.Sequential;
 
@@ -36,11 +41,9 @@ internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNo
 
     public override bool MayGoOn => true;
 
-    public override bool IsSaveDue => lines is null && _saves.IsDue;
-
     public override double Spacing => 0.01;
 
-    public override long Events => _service.Figures.Rows;
+    public override long Events => _service.Totals.Rows;
 
     public override double Slice => 100;
 
@@ -60,14 +63,9 @@ internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNo
     public override void Advance(double until)
     {
         if (_feed is not null)
-        {
             Read(_feed, until);
-            return;
-        }
-        if (!services!.Ready.IsCompleted)
-            services.Open([_service]);
-        _service.WaitForRows(s_patience);
-        _service.LearnWaiting();
+        else if (Task.WaitAny([services!.Ended], s_patience) == 0)
+            services.Ended.GetAwaiter().GetResult();
     }
 
     public override Row Measure(CancellationToken stop)
@@ -84,14 +82,22 @@ internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNo
     public override void Save(BinaryWriter to)
     {
         _predictions?.Flush();
-        _saves.Time(() =>
-        {
-            _service.Save(to);
-            return true;
-        });
+        if (IsSavedApart)
+            to.Write("");
+        else
+            _service.Save(to, whole: true);
     }
 
-    public override void Load(BinaryReader from) => _service.Load(from, "the checkpoint in the output folder");
+    public override void Load(BinaryReader from)
+    {
+        const string Place = "the checkpoint in the output folder";
+        if (IsSavedApart)
+            return;
+        if (from.ReadByte() == 0)
+            throw InputException.At(Place, "that of a service that was killed", "its folder 'service' beside it, which has the model");
+        from.BaseStream.Position--;
+        _service.Load([from], Place);
+    }
 
     public override void Leave(RunFolder folder) => folder.WriteModel(_service.Model());
 
@@ -106,7 +112,6 @@ internal sealed class ServiceRun(ServiceSetup setup, LineSource? lines, ServedNo
 
     public override void Dispose()
     {
-        _service.Close();
         _predictions?.Dispose();
         lines?.Dispose();
     }

@@ -20,7 +20,7 @@ internal sealed class ServiceSetup : Setup
         : base(experiment, "round,loss,recent_loss,recent_accuracy")
     {
         (Model, _options) = (new(experiment), options);
-        Service = Model.Service(node: 0, options.Stop);
+        Service = Model.Service(node: 0, TimeProvider.System, options.Stop);
         Service.Reader.Notice = line => Notice?.Invoke(line);
     }
 
@@ -61,7 +61,7 @@ internal sealed class ServiceSetup : Setup
         return new ServiceRun(this, lines, _options.Services);
     }
 
-    internal override TrainedModel LinearModel(ReadOnlySpan<double> x) => Model.Of([.. x[..Dimension]]);
+    internal override TrainedModel LinearModel(ReadOnlySpan<double> x) => Service.Model();
 
     private sealed class Telling(Experiment experiment) : RunDescription
     {

@@ -49,7 +49,6 @@ public sealed class LiveHost : ProcessHost
         {
             AwaitsGradients = definition.IsAccelerated,
             Overlap = definition.Overlap,
-            Serves = definition.Serves,
             Delays = definition.IsPrivate ? delays with { TypicalGradient = DelayTolerance.Usual.TypicalGradient } : delays,
         };
         bool isSmall = Snapshots.LongestRows(AllNodes, definition.Dimension) > 0 && own[0].Objective is not IStatefulObjective;
@@ -59,8 +58,7 @@ public sealed class LiveHost : ProcessHost
             if (checkpoints[k] is not { } from)
             {
                 _nodes[k].Start(own[k].Start);
-                if (own[k].IsResumed) _nodes[k].Resume(own[k].Start, 0);
-                else if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
+                if (definition.NewcomersAdopt) _nodes[k].AwaitModel();
                 continue;
             }
             own[k].Objective.Recall(from.X);

@@ -45,9 +45,6 @@ public sealed record LiveRun
     /// <summary>Whether a node without a checkpoint takes a neighbour's model, if the cluster has learned before it came.</summary>
     internal bool NewcomersAdopt { get; init; }
 
-    /// <inheritdoc cref="Cluster.Pacing.GraphPacer.Serves"/>
-    internal bool Serves { get; init; }
-
     /// <summary>d.</summary>
     public required int Dimension { get; init; }
 

@@ -63,9 +63,6 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>Whether nodes may exchange while they compute. Else a unit lasts a gradient and the exchanges of the busiest node.</summary>
     public bool Overlap { get; init; } = true;
 
-    /// <summary>Whether the nodes serve requests, for which they leave their links and processors idle most of the time.</summary>
-    public bool Serves { get; init; }
-
     public DelayTolerance Delays { get; init; } = nodes[0].Epoch.Kernel.Method.Delays;
 
     /// <summary>The seconds that a unit would take if exchanges took no time.</summary>
@@ -102,9 +99,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
 
     /// <summary>The seconds of a unit that a node's links ask for. An exchange takes one way, which is half a round trip.</summary>
     public double NeedOf(NodeFigures node) =>
-        Serves ? UnitRule.RoundTrips * Math.Max(node.Load, node.Slowest?.Seconds ?? 0)
-        : Overlap ? node.Load / 2
-        : Math.Max(node.Gradient + node.Load, UnitRule.TypicalGradients * node.Gradient);
+        Overlap ? node.Load / 2 : Math.Max(node.Gradient + node.Load, UnitRule.TypicalGradients * node.Gradient);
 
     protected override void Adapt()
     {

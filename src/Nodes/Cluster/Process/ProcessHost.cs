@@ -74,9 +74,6 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Has checkpoints written; null where none are kept.</summary>
     internal CheckpointWriter? Checkpoints { get; set; }
 
-    /// <summary>Whether it has found other members.</summary>
-    internal bool HasCompany => !Others().IsEmpty;
-
     /// <summary>Gives the last checkpoints to the members at these lanes, before the process leaves; null keeps them here alone.</summary>
     internal Func<IReadOnlyList<PeerAddress>, Task>? HandOver { get; set; }
 

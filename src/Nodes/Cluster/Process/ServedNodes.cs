@@ -1,47 +1,42 @@
-using System.Diagnostics;
-using System.Globalization;
 using Gossip.Core;
 using Gossip.Nodes.Engines.Services;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Process;
 
-/// <summary>
-/// The services of a process, where its requests find them. On a cluster, a thread looks after them: it saves them, and it learns the rows
-/// that their gradient actors leave waiting, as these do while the process is cut off.
-/// </summary>
+/// <summary>The services of a process, where its requests find them. It runs their <see cref="ServiceLoop"/> on a thread.</summary>
 internal sealed class ServedNodes
 {
-    private const string Mark = "gossip service 1";
-
-    private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(250);
-
-    /// <summary>A node without a model waits so long for a neighbour's, or longer once it has found other members. Then it serves its start.</summary>
-    private static readonly TimeSpan s_patienceAlone = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan s_patienceInCompany = TimeSpan.FromSeconds(60);
-
-    /// <summary>A process that leaves gossips so long after its last label.</summary>
-    private static readonly TimeSpan s_lastGossip = TimeSpan.FromSeconds(1);
-
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Pulsed when the loop has work.</summary>
+    private readonly object _alarm = new();
+
+    private bool _isWoken;
     private volatile IReadOnlyList<LearnerService> _services = [];
     private volatile string? _starting = "the service is starting";
-    private volatile ProcessHost? _host;
-    private CheckpointWriter? _checkpoints;
-    private double _saveSeconds = double.PositiveInfinity;
-    private (Task Tending, CancellationTokenSource Stop)? _running;
+    private string? _folder;
+    private double _saveSeconds;
 
     /// <summary>Told what an operator should know.</summary>
     public Action<string> Notice { get; set; } = _ => { };
 
+    public TimeProvider Wall { get; set; } = TimeProvider.System;
+
     /// <summary>The services of the process's nodes; empty before they exist.</summary>
     public IReadOnlyList<LearnerService> All => _services;
+
+    /// <summary>Null before <see cref="Start"/>.</summary>
+    public ServiceLoop? Loop { get; private set; }
 
     /// <summary>Done when requests are first answered.</summary>
     public Task Ready => _ready.Task;
 
+    /// <summary>Done when the loop has ended, and faulted if it has thrown. Whoever has started it must then end the process's run.</summary>
+    public Task Ended => _ended.Task;
+
     /// <summary>Why clients should turn elsewhere at present; null where they need not.</summary>
-    public string? Unavailable => _starting ?? (_services[0].IsClosed ? "the service is leaving" : null);
+    public string? Unavailable => _starting ?? (_services[0].Labels.IsClosed ? "the service is leaving" : null);
 
     /// <summary>The service of a node, or of the process's first one.</summary>
     /// <exception cref="ServiceRefusal">The services have not started.</exception>
@@ -61,153 +56,97 @@ internal sealed class ServedNodes
                 );
     }
 
-    /// <summary>Lets requests reach services that somebody else looks after.</summary>
-    public void Open(IReadOnlyList<LearnerService> services)
-    {
-        (_services, _starting) = (services, null);
-        _ready.TrySetResult();
-    }
-
     /// <summary>Has checkpoints kept in a folder, one every so many seconds.</summary>
-    public void Keep(string folder, double seconds) =>
-        (_checkpoints, _saveSeconds) = (new(folder, line => Notice(line), TimeProvider.System), seconds);
+    public void Keep(string folder, double seconds) => (_folder, _saveSeconds) = (folder, seconds);
 
-    /// <summary>Takes the host of the nodes, which then reports the age and the troubles of their checkpoints.</summary>
-    public void Attach(ProcessHost host) => (_host, host.Checkpoints) = (host, _checkpoints);
-
-    /// <summary>Makes a service ready to gossip, from its checkpoint if it has one.</summary>
+    /// <summary>Gives a service its checkpoint, if it has one. Returns whether it has.</summary>
+    /// <param name="service">The service.</param>
+    /// <param name="earlier">The nodes that release 0.3.0 gave this replica. Until it has saved, it takes the ids of all, and the first one's model.</param>
     /// <exception cref="InputException">The checkpoint is damaged, or of another kind of model.</exception>
-    public SharedService Resume(LearnerService service)
+    public bool Resume(LearnerService service, IEnumerable<int> earlier)
     {
         service.Reader.Notice = line => Notice(line);
-        if (PathOf(service) is not { } path || !(File.Exists(path) || File.Exists(Previous(path))))
-            return new(service);
-        string whole = ChecksummedFile.Newest(path, Previous(path))
-            ?? throw InputException.At(path, "a damaged checkpoint", "an intact one; remove it to start this node anew");
-        using BinaryReader from = ChecksummedFile.Open(whole);
-        if (from.ReadString() != Mark)
-            throw InputException.At(whole, "a checkpoint of another version", $"a '{Mark}'");
-        service.Load(from, whole);
-        Notice(
-            string.Create(
-                CultureInfo.InvariantCulture,
-                $"node {service.Node} resumes from its checkpoint after {service.Figures.Rows} rows"
-            )
-        );
-        return new(service);
+        if (_folder is null)
+            return false;
+        ServiceFiles own = new(_folder, service.Node);
+        ServiceFiles[] all = own is { Exist: true, AreOfFirstFormat: false }
+            ? []
+            : [.. earlier.Reverse().Select(node => new ServiceFiles(_folder, node)).Where(files => files.AreOfFirstFormat)];
+        if (all.Length == 0 && !own.Exist)
+            return false;
+        foreach (ServiceFiles files in all.DefaultIfEmpty(own))
+            files.Load(service);
+        return true;
     }
 
-    /// <summary>Looks after the nodes of a cluster until <see cref="Stop"/>. Requests reach them once they have models.</summary>
-    public void Start(IReadOnlyList<SharedService> nodes)
+    /// <summary>Runs the loop of some services, until they are closed. Requests reach them once they have models.</summary>
+    public ServiceLoop Start(IReadOnlyList<LearnerService> services, ServiceTopology topology)
     {
-        if (nodes.Count == 0)
-            return;
-        (_starting, _services) = ("the service waits for a neighbour's model", [.. nodes.Select(node => node.Service)]);
-        CancellationTokenSource stop = new();
-        TaskCreationOptions ownThread = TaskCreationOptions.LongRunning;
-        _running = (Task.Factory.StartNew(() => Tend(nodes, stop.Token), CancellationToken.None, ownThread, TaskScheduler.Default), stop);
+        ServiceLoop loop = Loop = new(services, topology, Wall)
+        {
+            Checkpoints = _folder is null ? null : new(_folder, line => Notice(line), Wall),
+            SaveSeconds = _saveSeconds,
+        };
+        foreach (LearnerService service in services)
+            service.Wake = Wake;
+        (_services, _starting) = (services, "the service waits for a neighbour's model");
+        Task.Factory.StartNew(() => Run(loop), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+            .ContinueWith(_ended.SetFromTask, TaskScheduler.Default);
+        return loop;
     }
 
-    /// <summary>Closes the services, saves all that they have accepted, and gives them a moment to pass it on.</summary>
+    /// <summary>Closes the services. Done when all that they have accepted is learned, passed on and saved.</summary>
     /// <exception cref="RunFailedException">The last checkpoints could not be written.</exception>
-    public async Task Stop()
+    public Task Stop()
     {
-        if (_running is not var (tending, stop))
-            return;
-        _running = null;
-        using (stop)
-        {
-            await stop.CancelAsync().ConfigureAwait(false);
-            await tending.ConfigureAwait(false);
-        }
+        foreach (LearnerService service in _services)
+            service.Labels.Close();
+        Wake();
+        return Loop is null ? Task.CompletedTask : Ended;
     }
 
-    private void Tend(IReadOnlyList<SharedService> nodes, CancellationToken stop)
+    private void Run(ServiceLoop loop)
     {
-        long began = Stopwatch.GetTimestamp();
-        long[] merges = new long[nodes.Count];
-        SaveClock[] clocks = [.. nodes.Select(node => new SaveClock(node.Service, _saveSeconds))];
-        do
+        using ITimer timer = Wall.CreateTimer(_ => Wake(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        try
         {
-            if (_starting is not null)
-                OpenInTime(nodes, Stopwatch.GetElapsedTime(began));
-            foreach ((int k, SharedService node) in nodes.Index())
+            for (double seconds = loop.Step(); !loop.IsOver; seconds = loop.Step())
             {
-                if (node.Merges == merges[k])
-                    node.Service.LearnWaiting();
-                merges[k] = node.Merges;
-                if (clocks[k].IsDue)
-                    clocks[k].Time(() => TrySave(node.Service));
-                else if (clocks[k].IsCurrent)
-                    _checkpoints?.Confirm(node.Service.Node);
+                if (_starting is not null && loop.IsServing)
+                {
+                    _starting = null;
+                    _ready.SetResult();
+                }
+                timer.Change(TimeSpan.FromMilliseconds(Math.Ceiling(1e3 * seconds)), Timeout.InfiniteTimeSpan);
+                Sleep();
             }
-        } while (!stop.WaitHandle.WaitOne(s_beat));
-        Finish(nodes);
-    }
-
-    private void OpenInTime(IReadOnlyList<SharedService> nodes, TimeSpan waited)
-    {
-        bool haveModels = nodes.All(node => node.HasModel);
-        if (!haveModels && waited < (_host?.HasCompany == true ? s_patienceInCompany : s_patienceAlone))
-            return;
-        if (!haveModels)
-            Notice("warning: no neighbour has given a model yet; this process serves its start until one does");
-        Open(_services);
-    }
-
-    private void Finish(IReadOnlyList<SharedService> nodes)
-    {
-        foreach (SharedService node in nodes)
-            node.Service.Close();
-        bool[] areSaved = [.. nodes.Select(node => TrySave(node.Service))];
-        if (nodes.Any(node => node.Merges > 0))
-            Thread.Sleep(s_lastGossip);
-        if (areSaved.Contains(false))
-            throw new RunFailedException(
-                $"the last checkpoint could not be written to {_checkpoints?.Folder}, so the latest labels may be lost"
-            );
-    }
-
-    private bool TrySave(LearnerService service)
-    {
-        service.LearnWaiting();
-        return _checkpoints?.Write(service.Node, Write) ?? true;
-
-        void Write(string folder)
+            loop.SaveLast();
+        }
+        finally
         {
-            Directory.CreateDirectory(folder);
-            ChecksummedFile.Write(PathOf(service)!, Previous(PathOf(service)!), to =>
-            {
-                to.Write(Mark);
-                service.Save(to);
-            });
+            // After a fault, no label may be accepted that nobody would learn. The checkpoint stays as it was.
+            _ = Stop();
+            foreach (ServiceNode node in loop.Nodes)
+                node.AbandonSearches();
         }
     }
 
-    private string? PathOf(LearnerService service) =>
-        _checkpoints is null ? null : NodeCheckpoint.PathOf(_checkpoints.Folder, service.Node) + ".service";
-
-    private static string Previous(string path) => path + ".previous";
-}
-
-/// <summary>Says when a service is to be saved: when it has changed, every so many seconds, and for at most a tenth of the time.</summary>
-internal sealed class SaveClock(LearnerService service, double seconds)
-{
-    private long _savedVersion = -1;
-    private long _savedAt;
-    private double _pause;
-
-    /// <summary>Whether the last checkpoint holds all that the service has.</summary>
-    public bool IsCurrent => service.Version == _savedVersion;
-
-    public bool IsDue => !IsCurrent && Stopwatch.GetElapsedTime(_savedAt).TotalSeconds >= _pause;
-
-    /// <summary>Calls a function that saves, and returns whether it could.</summary>
-    public void Time(Func<bool> save)
+    private void Sleep()
     {
-        (long version, _savedAt) = (service.Version, Stopwatch.GetTimestamp());
-        if (save())
-            _savedVersion = version;
-        _pause = Math.Max(seconds, 10 * Stopwatch.GetElapsedTime(_savedAt).TotalSeconds);
+        lock (_alarm)
+        {
+            if (!_isWoken)
+                Monitor.Wait(_alarm);
+            _isWoken = false;
+        }
+    }
+
+    private void Wake()
+    {
+        lock (_alarm)
+        {
+            _isWoken = true;
+            Monitor.Pulse(_alarm);
+        }
     }
 }

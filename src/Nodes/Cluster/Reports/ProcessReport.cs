@@ -108,7 +108,4 @@ public sealed record ProcessReport(
         for (int c = 0; c < mean.Length; c++) mean[c] /= all.Length;
         return mean;
     }
-
-    /// <summary>Whether its nodes' vectors are sums over rows, whose distances say nothing of their models.</summary>
-    internal bool HasSums => RowNames is [Methods.Online.SharedWeights.Row];
 }

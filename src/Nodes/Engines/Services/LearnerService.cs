@@ -6,252 +6,291 @@ using Gossip.Objectives.Streams;
 namespace Gossip.Nodes.Engines.Services;
 
 /// <summary>
-/// The learner of one node as a service. Any number of threads ask for predictions and bring labels. Labelled rows wait in a queue until
-/// somebody calls <see cref="LearnWaiting"/>, and no request waits for that. A request is accepted whole, or refused whole.
+/// The learner of one node as a service. Any number of threads ask for predictions, bring labels and read figures. One thread, the
+/// service's loop, does all else: it learns the rows that wait, merges what other nodes have learned, and saves.
 /// </summary>
-internal sealed class LearnerService(int node, SparseLearner learner, RowLoss loss, LineOptions lines, ServiceLimits limits)
+internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOptions lines, ServiceLimits limits, CancellationToken stop)
 {
-    /// <summary>Guards the queue and the ids.</summary>
-    private readonly Lock _gate = new();
+    /// <summary>Begins a saved state. Release 0.3.0 began with the <see cref="Kind"/>, and in the files of nodes with a mark before that.</summary>
+    private const string Mark = "gossip service 2";
+    private const string FirstMark = "gossip service 1";
 
-    /// <summary>Held while the weights change.</summary>
+    private static readonly TimeSpan s_betweenComplaints = TimeSpan.FromMinutes(1);
+
+    /// <summary>Held while the model changes or is exported. Predictions do not wait for it.</summary>
     private readonly Lock _learning = new();
 
-    /// <summary>Pulsed when rows have arrived.</summary>
-    private readonly object _arrived = new();
-
-    private readonly OpenIds _ids = new(limits);
     private readonly ServiceMeter _meter = new(limits.Wall);
-    private readonly double[] _scores = new double[loss.DimensionFor(1)];
-    private List<LabelledRow> _waiting = [];
-    private long _waitingFeatures;
-    private long _refused;
-    private long _version;
-    private volatile bool _isClosed;
+    private readonly HashSet<int> _unsaved = [];
+    private readonly bool _hasStart = learner.Model.States.Count > 0;
+    private long _savedRows;
+    private long _refusedLines;
+    private long _wrongLines;
+    private long _nextComplaint;
+    private bool _hasToldOfExpiry;
 
-    public int Node => node;
+    public int Node => learner.Node;
 
-    public int Dimension => learner.Dimension;
+    public LiveModel Weights => learner.Model;
 
-    public LineReader Reader { get; } = new(loss, lines);
+    public int Dimension => lines.Slots * Weights.Outputs;
+
+    public LabelQueue Labels { get; } = new(new(loss, lines), limits, stop);
+
+    public LineReader Reader => Labels.Reader;
 
     /// <summary>What a checkpoint must agree with, in words.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Makes the model of some weights.</summary>
-    public required Func<double[], TrainedModel> ModelOf { get; init; }
+    /// <summary>Makes the model that users get of the weights.</summary>
+    public required Func<LiveModel, TrainedModel> Export { get; init; }
 
-    /// <summary>Closes the service, as <see cref="Close"/> does.</summary>
-    public CancellationToken Stop { get; init; }
+    /// <summary>The number of the start from which the weights descend.</summary>
+    public int Generation { get; set; }
 
-    /// <summary>Whether it accepts nothing more that it would have to save.</summary>
-    public bool IsClosed => _isClosed || Stop.IsCancellationRequested;
+    /// <summary>Whether the weights are those of the service, and not only a start that another node's model would replace.</summary>
+    public bool HasModel { get; set; }
 
-    /// <summary>Grows whenever there is something new to save.</summary>
-    public long Version => Interlocked.Read(ref _version);
+    /// <summary>Whether other nodes have taken over the ids, so that they are not to be saved here.</summary>
+    public bool HasHandedOver { get; private set; }
 
-    public ServiceFigures Figures
-    {
-        get
+    /// <summary>Whether the changes since the last save cannot be told as additions.</summary>
+    public bool NeedsWholeSave { get; private set; } = true;
+
+    public bool HasUnsaved => NeedsWholeSave || _unsaved.Count > 0 || Labels.HasUnsavedIds || Totals.Rows != _savedRows;
+
+    /// <summary>Called when the loop has work.</summary>
+    public Action Wake { get; set; } = () => { };
+
+    /// <summary>Told the keys of the features that own rows have changed.</summary>
+    public Action<int[]> Learned { get; set; } = _ => { };
+
+    /// <summary>Asks the other nodes for some ids; null where ids stay at their node.</summary>
+    public Func<string[], Task<FoundIds>>? Search { get; set; }
+
+    /// <summary>The rows of its own stream, and their summed loss.</summary>
+    public (long Rows, double Loss) Totals => _meter.Totals;
+
+    public ServiceFigures Figures =>
+        Labels.AddCounts(_meter.Figures(lines.Classes is not null)) with
         {
-            lock (_gate)
-                return _meter.Figures(lines.Classes is not null) with
-                {
-                    WaitingRows = _waiting.Count,
-                    OpenIds = _ids.Count,
-                    ExpiredIds = _ids.Expired,
-                    RefusedLines = _refused,
-                    Outliers = learner.Outliers,
-                };
-        }
-    }
+            RefusedLines = Interlocked.Read(ref _refusedLines),
+            WrongLines = Interlocked.Read(ref _wrongLines),
+            QuotedNumbers = Reader.QuotedNumbers,
+            Outliers = learner.Outliers,
+        };
 
-    /// <summary>The weights that predict now.</summary>
+    /// <summary>The present weights as one vector, output after output.</summary>
     public double[] Point()
     {
+        double[] x = new double[Dimension];
         lock (_learning)
-            return learner.Point[..Dimension].ToArray();
+            Weights.WriteVector(x, lines.Bias);
+        return x;
     }
 
     /// <summary>The model that predicts now.</summary>
-    public TrainedModel Model() => ModelOf(Point());
+    public TrainedModel Model()
+    {
+        lock (_learning)
+            return Export(Weights);
+    }
 
-    /// <summary>Predicts rows, and remembers those with an id. A prediction replaces an earlier one with the same id.</summary>
-    /// <exception cref="ServiceRefusal">The ids do not fit, or the service is closed.</exception>
+    /// <summary>Predicts rows, and remembers those with an id.</summary>
+    /// <exception cref="ServiceRefusal">A row has an id, and the service is closed.</exception>
     public Prediction[] Predict(IReadOnlyList<LiveLine> rows)
     {
         Prediction[] predictions = new Prediction[rows.Count];
         List<(string Id, Feature[] X, double[] Scores)>? opened = null;
         for (int k = 0; k < rows.Count; k++)
         {
-            double[] scores = new double[_scores.Length];
-            learner.Score(rows[k].X, scores);
+            double[] scores = new double[Weights.Outputs];
+            Weights.Score(rows[k].X, scores);
             predictions[k] = Prediction.Of(scores, loss, lines.Classes);
             if (rows[k].Id is { } id)
                 (opened ??= []).Add((id, rows[k].X!, scores));
         }
-        if (opened is null)
-            return predictions;
-        if (opened.Count > limits.OpenIds)
-            throw new ServiceRefusal(
-                RefusalKind.TooLarge,
-                $"a request has at most {limits.OpenIds} ids, as problem.stream.open-ids says; split this one"
-            );
-        lock (_gate)
-        {
-            Require(_ids.HasRoomFor(opened), rows.Count, _ids.Full);
-            _ids.Add(opened);
-        }
-        Interlocked.Increment(ref _version);
+        if (opened is not null)
+            Labels.Open(opened);
         return predictions;
     }
 
-    /// <summary>Queues labelled rows, and says what became of each.</summary>
-    /// <exception cref="ServiceRefusal">The rows do not fit into the queue, or the service is closed.</exception>
-    public Acceptance[] Accept(IReadOnlyList<LiveLine> rows)
+    /// <summary>Finds the predictions of labelled rows, here or at other nodes, and queues the rows. Says what became of each.</summary>
+    /// <exception cref="ServiceRefusal">No row was accepted.</exception>
+    public async Task<Acceptance[]> Accept(IReadOnlyList<LiveLine> rows)
     {
-        Acceptance[] outcomes = new Acceptance[rows.Count];
-        lock (_gate)
-        {
-            bool hasRoom = _waiting.Count + rows.Count <= ServiceLimits.WaitingRows && _waitingFeatures < ServiceLimits.WaitingFeatures;
-            Require(hasRoom, rows.Count, "too many rows wait to be learned; send this request again in a moment");
-            for (int k = 0; k < rows.Count; k++)
-                outcomes[k] = Queue(rows[k]);
-        }
-        lock (_arrived)
-            Monitor.Pulse(_arrived);
+        string[] ids = Search is null || Labels.IsClosed ? [] : Labels.IdsToSearch(rows);
+        Acceptance[] outcomes = Labels.Accept(rows, ids.Length == 0 ? null : await Search!(ids).ConfigureAwait(false));
+        Wake();
         return outcomes;
     }
 
-    /// <summary>Waits until rows have arrived, but no longer than the patience lasts.</summary>
-    public void WaitForRows(TimeSpan patience)
+    public void CountRefusedLines(int count) => Interlocked.Add(ref _refusedLines, count);
+
+    /// <summary>Counts a line that got an error, and logs at most one a minute.</summary>
+    public void CountWrongLine(string mistake)
     {
-        lock (_arrived)
-            if (Figures.WaitingRows == 0)
-                Monitor.Wait(_arrived, patience);
+        long count = Interlocked.Increment(ref _wrongLines);
+        (long now, long due) = (limits.Wall.GetUtcNow().UtcTicks, Interlocked.Read(ref _nextComplaint));
+        if (now >= due && Interlocked.CompareExchange(ref _nextComplaint, now + s_betweenComplaints.Ticks, due) == due)
+            Reader.Notice($"a line got an error ({count} so far; one a minute is logged): {Core.Texts.ControlCharacters.Show(mistake)}");
     }
 
     /// <summary>Learns all rows that wait, and forgets the ids that are too old.</summary>
     public void LearnWaiting()
     {
-        lock (_learning)
-        {
-            List<LabelledRow> rows;
-            string? forgotten;
-            lock (_gate)
-            {
-                (rows, _waiting, _waitingFeatures) = (_waiting, [], 0);
-                forgotten = _ids.Expire();
-            }
-            foreach (LabelledRow row in rows)
-                Learn(row);
-            _meter.Publish();
-            if (forgotten is not null)
-                Reader.Notice(forgotten);
-            if (rows.Count > 0)
-                Interlocked.Increment(ref _version);
-        }
+        LearnAll(Labels.TakeRows());
+        if (_hasToldOfExpiry || Labels.ExpiredIds == 0)
+            return;
+        _hasToldOfExpiry = true;
+        Reader.Notice(
+            "the oldest predictions without a label are forgotten, as problem.stream.open-ids and id-lifetime say; "
+                + "the metric gossip_learner_expired_ids_total counts them"
+        );
     }
 
     /// <summary>Learns one row at once, for a stream that answers each row in turn. Returns the prediction before that, and its loss.</summary>
     public (Prediction Prediction, double Loss) Play(LiveLine row)
     {
-        lock (_learning)
-        {
-            double paid = Learn(new(row.X!, row.Y!, row.Weight, Served: null));
-            _meter.Publish();
-            Interlocked.Increment(ref _version);
-            return (Prediction.Of(_scores, loss, lines.Classes), paid);
-        }
+        (double[] scores, double paid) = Learn(new(row.X!, row.Y!, row.Weight, Served: null));
+        _meter.Publish();
+        return (Prediction.Of(scores, loss, lines.Classes), paid);
     }
 
-    /// <summary>Calls <see cref="SharedWeights.Merge"/> between two rows.</summary>
-    public void Merge(SharedWeights weights, ReadOnlySpan<double> vector, Span<double> change)
+    /// <summary>Merges the states of another node of the same generation. Returns the keys that this has changed.</summary>
+    public int[] Merge(List<FeatureState> states)
     {
         lock (_learning)
-            if (weights.Merge(vector, change))
-                Interlocked.Increment(ref _version);
+            Weights.Merge(states, Node);
+        return TakeChanged();
     }
 
-    /// <summary>Makes the weights that the node shares, from those that it has now.</summary>
-    public SharedWeights Share() => new(learner);
-
-    /// <summary>From now on, labels and predictions with an id are refused. Other predictions go on.</summary>
-    public void Close() => _isClosed = true;
-
-    /// <summary>Writes all that going on needs, after learning the rows that wait. So a checkpoint holds every label that was accepted before.</summary>
-    public void Save(BinaryWriter file)
+    /// <summary>Takes the whole model of another node in the place of its own.</summary>
+    public void Adopt(List<FeatureState> states, int generation)
     {
+        lock (_learning)
+            Weights.Replace(states);
+        _unsaved.Clear();
+        TakeChanged();
+        (Generation, HasModel, NeedsWholeSave) = (generation, true, true);
+    }
+
+    public void MarkHandedOver() => HasHandedOver = NeedsWholeSave = true;
+
+    /// <summary>Learns the rows that wait, and then writes all that going on needs, or what has changed since the last call.</summary>
+    public void Save(BinaryWriter file, bool whole)
+    {
+        (List<LabelledRow> rows, IdRecord[] ids) = Labels.TakeRowsAndIds(whole);
+        LearnAll(rows);
         // A checksummed file hashes each small write apart, which is slow.
-        BufferedStream buffer = new(file.BaseStream, 1 << 16);
-        BinaryWriter to = new(buffer);
+        BinaryWriter to = new(new BufferedStream(file.BaseStream, 1 << 16));
+        to.Write(Mark);
         to.Write(Kind);
-        OpenIds.Entry[] open;
-        lock (_gate)
-            open = _ids.Copy();
-        lock (_learning)
-        {
-            LearnWaiting();
-            learner.Save(to);
-            _meter.Save(to);
-        }
+        to.Write(Generation);
+        Weights.Write(to, whole ? Weights.Keys : _unsaved);
+        _meter.Save(to);
         lines.Classes?.Save(to);
-        OpenIds.Save(to, open);
-        buffer.Flush();
+        IdRecord.WriteAll(to, HasHandedOver ? [] : ids);
+        to.Flush();
+        _unsaved.Clear();
+        (NeedsWholeSave, _savedRows) = (false, Totals.Rows);
     }
 
-    /// <summary>Reads it, before the first request.</summary>
+    /// <summary>
+    /// Reads a whole state and then the changes after it, before the first request. Weights of a lower generation are left out.
+    /// </summary>
     /// <exception cref="InputException">The checkpoint, which is at <paramref name="place"/>, holds another kind of model.</exception>
-    public void Load(BinaryReader from, string place)
+    public void Load(IEnumerable<BinaryReader> parts, string place)
     {
-        if (from.ReadString() is var kind && kind != Kind)
-            throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; another folder starts anew");
-        learner.Load(from);
-        _meter.Load(from);
-        lines.Classes?.Load(from, hasRounds: Figures.Rows > 0);
-        _ids.Load(from, _scores.Length);
+        List<FeatureState> states = [];
+        int generation = 0;
+        foreach (BinaryReader from in parts)
+        {
+            string mark = from.ReadString();
+            string kind = mark is Mark or FirstMark ? from.ReadString() : mark;
+            if (kind.StartsWith(Mark[..^1], StringComparison.Ordinal))
+                throw InputException.At(place, "a checkpoint of another version", $"a '{Mark}'");
+            if (kind != Kind)
+                throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; another folder starts anew");
+            generation = mark == Mark ? from.ReadInt32() : 0;
+            states.AddRange(mark == Mark ? ReadPart(from) : ReadFirstFormat(from));
+        }
+        if (generation < Generation)
+        {
+            Reader.Notice($"node {Node} leaves the model of its checkpoint for generation {Generation}, and keeps its ids");
+            return;
+        }
+        string advice = _hasStart && lines.TakesIds ? $"; to return to start.from, set problem.stream.generation: {generation + 1}" : "";
+        Reader.Notice($"node {Node} resumes from its checkpoint after {Totals.Rows} rows{advice}");
+        Adopt(states, generation);
+        HasModel = states.Count > 0 || generation > 0;
     }
 
-    /// <summary>A row that is refused names no class, and leaves its id open.</summary>
-    private Acceptance Queue(LiveLine row)
+    private List<FeatureState> ReadPart(BinaryReader from)
     {
-        if (row.X is null && _ids.IsNew(row.Id!))
-            return Acceptance.UnknownId;
-        if (Reader.Settle(row) is not { } y)
-            return Acceptance.NoClass;
-        (Feature[] X, double[] Scores)? served = row.Id is { } id ? _ids.Take(id) : null;
-        Feature[] x = served?.X ?? row.X!;
-        _waiting.Add(new(x, y, row.Weight, served?.Scores));
-        _waitingFeatures += x.Length;
-        return Acceptance.Accepted;
+        List<FeatureState> states = Weights.Read(from);
+        ReadCounts(from);
+        Labels.RestoreIds(IdRecord.ReadAll(from, Weights.Outputs));
+        return states;
+    }
+
+    /// <summary>In release 0.3.0, a text was a feature with the value 1.</summary>
+    private IReadOnlyList<FeatureState> ReadFirstFormat(BinaryReader from)
+    {
+        bool hasTexts = lines.HashBits is not null;
+        StartWeights earlier = new(new(Weights.Slots, Weights.Outputs), lines.Bias, hasTexts);
+        HashSet<int> numbers = earlier.ReadSparse(from, Node);
+        ReadCounts(from);
+        List<IdRecord> ids = [];
+        for (int left = from.ReadInt32(); left > 0; left--)
+        {
+            (string id, DateTimeOffset servedAt) = (from.ReadString(), DateTimeOffset.FromUnixTimeMilliseconds(from.ReadInt64()));
+            OpenId open = OpenId.ReadContent(from, id, servedAt.UtcTicks, Weights.Outputs);
+            foreach (ref Feature feature in open.X.AsSpan())
+                if (hasTexts && feature.Value == 1 && !numbers.Contains(feature.Slot))
+                    feature = Feature.Text(feature.Slot);
+            ids.Add(open);
+        }
+        Labels.RestoreIds(ids);
+        return earlier.Model.States;
+    }
+
+    private void ReadCounts(BinaryReader from)
+    {
+        _meter.Load(from);
+        lines.Classes?.Load(from, hasRounds: Totals.Rows > 0);
+    }
+
+    private int[] TakeChanged()
+    {
+        int[] keys = Weights.TakeChanged();
+        _unsaved.UnionWith(keys);
+        return keys;
+    }
+
+    private void LearnAll(List<LabelledRow> rows)
+    {
+        learner.Time = (limits.Wall.GetUtcNow() - DateTimeOffset.UnixEpoch).TotalSeconds;
+        lock (_learning)
+            foreach (LabelledRow row in rows)
+                Learn(row);
+        _meter.Publish();
+        if (rows.Count > 0)
+            Learned(TakeChanged());
     }
 
     /// <summary>The loss is that of the prediction that was served, or else of the one that the row would have got.</summary>
-    private double Learn(LabelledRow row)
+    private (double[] Scores, double Loss) Learn(LabelledRow row)
     {
-        if (row.Served is null)
-            learner.Score(row.X, _scores);
-        double[] scores = row.Served ?? _scores;
+        long outliers = learner.Outliers;
+        double[] before = learner.Learn(row.X, row.Y, row.Weight);
+        double[] scores = row.Served ?? before;
         double paid = row.Weight == 0 ? 0 : row.Weight * loss.Value(scores, [1], row.Y);
         _meter.Add(paid, isRight: ModelScore.ClassOf(scores) == Math.Max(0, row.Y[0]));
-        long outliers = learner.Outliers;
-        learner.Learn(row.X, row.Y, row.Weight);
         if (outliers == 0 && learner.Outliers > 0)
             Reader.Notice(SparseLearner.OutlierNote);
-        return paid;
+        return (scores, paid);
     }
-
-    private void Require(bool hasRoom, int count, string full)
-    {
-        if (IsClosed)
-            throw new ServiceRefusal(RefusalKind.Unavailable, "this node is leaving; send this request to another node, or again later");
-        if (hasRoom)
-            return;
-        _refused += count;
-        throw new ServiceRefusal(RefusalKind.Full, full);
-    }
-
-    private readonly record struct LabelledRow(Feature[] X, double[] Y, double Weight, double[]? Served);
 }
 
 /// <summary>What a service holds at most.</summary>
@@ -274,6 +313,9 @@ internal enum Acceptance
 
     /// <summary>It has no features, and its id is not open.</summary>
     UnknownId,
+
+    /// <summary>It has no features, and its id has had a label.</summary>
+    ClosedId,
 
     /// <summary>Its label is that of no class.</summary>
     NoClass,

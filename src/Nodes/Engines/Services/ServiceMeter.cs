@@ -16,11 +16,20 @@ internal sealed record ServiceFigures(long Rows, double SummedLoss, double Recen
 
     public long ExpiredIds { get; init; }
 
-    /// <summary>The rows that were not learned, because a feature was absurdly large.</summary>
+    /// <summary>The rows of which a number was cut to its range.</summary>
     public long Outliers { get; init; }
 
     /// <summary>The lines of the requests that found no room.</summary>
     public long RefusedLines { get; init; }
+
+    /// <summary>The lines that got an error of their own.</summary>
+    public long WrongLines { get; init; }
+
+    /// <summary>The lines that were not learned, because they had been before.</summary>
+    public long RepeatedLines { get; init; }
+
+    /// <summary>The values that were numbers in quotes.</summary>
+    public long QuotedNumbers { get; init; }
 }
 
 /// <summary>Follows the losses of a service. One thread adds rows, and any thread reads what was published last.</summary>
@@ -40,6 +49,8 @@ internal sealed class ServiceMeter(TimeProvider wall)
     private (long At, long Rows) _older = (wall.GetTimestamp(), 0);
     private (long At, long Rows) _newer = (wall.GetTimestamp(), 0);
     private volatile ServiceFigures _published = new(0, 0, double.NaN, double.NaN, 0);
+
+    public (long Rows, double Loss) Totals => (_published.Rows, _published.SummedLoss);
 
     public ServiceFigures Figures(bool hasClasses) => hasClasses ? _published : _published with { RecentAccuracy = double.NaN };
 

@@ -8,8 +8,4 @@ namespace Gossip.Nodes.Live;
 /// <param name="Objective">Its objective.</param>
 /// <param name="Start">Its rows at the start, R rows of length d one after another.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HostedNode(int Node, IObjective Objective, double[] Start)
-{
-    /// <summary>Whether its start is what it has learned in an earlier life, so that it needs no neighbour's model.</summary>
-    internal bool IsResumed { get; init; }
-}
+public sealed record HostedNode(int Node, IObjective Objective, double[] Start);

@@ -1,0 +1,124 @@
+#!/usr/bin/env python3
+"""The online service on real streams: alone, dealt to three nodes, in old age, and idle.
+
+The folder has NAME.jsonl.gz with the lines for /api/learn, and peers.json with the keys of each stream and the progressive losses of other
+programs: {"NAME": {"keys": {"loss": "logistic"}, "peers": {"vw": 0.12}}}. It reads /proc, and so needs Linux.
+"""
+
+import argparse
+import gzip
+import json
+import math
+import random
+import statistics
+import time
+from contextlib import ExitStack
+from pathlib import Path
+
+from online import ROOT
+from service import BATCH, Service, cpu_seconds, free_port
+
+
+def batches(lines: list[bytes], size: int = BATCH) -> list[bytes]:
+    return [b"\n".join(lines[k : k + size]) for k in range(0, len(lines), size)]
+
+
+def cluster(stack: ExitStack, gossip: str, count: int, keys: dict[str, object]) -> list[Service]:
+    seed = free_port()
+    commands = [[gossip, "node", "--nodes", str(k), "--seeds", f"127.0.0.1:{seed}", "--port", str(0 if k else seed)] for k in range(count)]
+    nodes = [Service(stack, command, f"complete:{count}", keys) for command in commands]
+    return [node.ready() for node in nodes]
+
+
+def loss_alone(gossip: str, keys: dict[str, object], lines: list[bytes]) -> float:
+    """The summed progressive loss of one learner."""
+    with ExitStack() as stack:
+        service = Service(stack, [gossip, "run"], keys=keys).ready()
+        service.learn(batches(lines))
+        return len(lines) * service.progressive_loss()
+
+
+def loss_dealt(gossip: str, keys: dict[str, object], lines: list[bytes], rate: float) -> float:
+    """The summed loss in the second half, where the nodes get one row each in turn. A row is predicted, and then its label is sent."""
+    total = 0.0
+    with ExitStack() as stack:
+        nodes = cluster(stack, gossip, 3, keys)
+        for k, line in enumerate(lines):
+            due = time.monotonic() + 1 / rate
+            if k >= len(lines) // 2:
+                answer, y = json.loads(nodes[k % 3].ask("/api/predict", line)[1]), json.loads(line)["y"]
+                total += (
+                    -math.log(max(1e-16, answer["probabilities"][str(y)])) if "probabilities" in answer else (answer["prediction"] - y) ** 2
+                )
+            nodes[k % 3].send(line)
+            time.sleep(max(0, due - time.monotonic()))
+    return total
+
+
+def compare_streams(gossip: str, folder: Path, rate: float | None) -> None:
+    """Without a rate, one learner against the best peer. With one, three nodes against one learner."""
+    ratios = []
+    for name, stream in json.loads((folder / "peers.json").read_text()).items():
+        lines, keys = gzip.decompress((folder / f"{name}.jsonl.gz").read_bytes()).splitlines(), stream["keys"]
+        whole = loss_alone(gossip, keys, lines)
+        if rate is None:
+            ratios.append(whole / len(lines) / min(stream["peers"].values()))
+        else:
+            ratios.append(loss_dealt(gossip, keys, lines, rate) / (whole - loss_alone(gossip, keys, lines[: len(lines) // 2])))
+        print(f"  {name:12} {ratios[-1]:.2f}", flush=True)
+    what = "loss over the best peer's" if rate is None else f"loss of three nodes over one learner's, at {rate:.0f} rows a second"
+    print(f"{what}: worst {max(ratios):.2f}, median {statistics.median(ratios):.2f}", flush=True)
+
+
+def rows_to_follow(gossip: str, age: int) -> int:
+    """The slope of y = 2a + b + noise turns to -2 after so many rows. Counts the rows until nine tenths of that are followed."""
+    chance = random.Random(1)
+
+    def rows(slope: float, count: int) -> list[bytes]:
+        draws = ([chance.gauss(0, 1) for _ in range(3)] for _ in range(count))
+        return batches([b'{"x": {"a": %f, "b": %f}, "y": %f}' % (a, b, slope * a + b + noise) for a, b, noise in draws])
+
+    def predicted(a: float) -> float:
+        return float(json.loads(service.ask("/api/predict", b'{"x": {"a": %f, "b": 0}}' % a)[1])["prediction"])
+
+    with ExitStack() as stack:
+        service = Service(stack, [gossip, "run"], keys={"loss": "least-squares"}).ready()
+        service.learn(rows(2, age))
+        while predicted(1) - predicted(0) > -1.6:
+            service.learn(rows(-2, 20))
+        return int(service.metric("rows_total")) - age
+
+
+def measure_idle(gossip: str, seconds: float = 20) -> None:
+    """Two nodes have learned ten thousand features. The runtime compiles its code once more in the first minute, which is left out."""
+    with ExitStack() as stack:
+        node, _ = cluster(stack, gossip, 2, {})
+        node.learn(batches([b'{"x": {"item": "i%d"}, "y": %d}' % (k, k % 2) for k in range(10_000)]))
+        time.sleep(60)
+        sent, used = node.metric("bytes_total", "sent"), cpu_seconds(node.id)
+        time.sleep(seconds)
+        used, sent = cpu_seconds(node.id) - used, node.metric("bytes_total", "sent") - sent
+    print(f"an idle node: {sent / seconds:,.0f} bytes a second, {used / seconds:.1%} of a core", flush=True)
+
+
+def main() -> None:
+    parts = ["peers", "dealt", "drift", "idle"]
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("folder", type=Path)
+    parser.add_argument("--only", nargs="+", choices=parts, default=parts)
+    parser.add_argument("--rate", type=float, default=250, help="the rows a second that are dealt to three nodes")
+    parser.add_argument("--gossip", default=str(ROOT / "gossip"))
+    options = parser.parse_args()
+    if "peers" in options.only:
+        compare_streams(options.gossip, options.folder, None)
+    if "dealt" in options.only:
+        compare_streams(options.gossip, options.folder, options.rate)
+    if "drift" in options.only:
+        young, old = rows_to_follow(options.gossip, 1000), rows_to_follow(options.gossip, 1_000_000)
+        print(f"rows to follow a drift: {old} after a million, {young} after a thousand, {old / young:.1f} times", flush=True)
+    if "idle" in options.only:
+        measure_idle(options.gossip)
+
+
+if __name__ == "__main__":
+    main()
