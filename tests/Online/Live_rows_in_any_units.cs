@@ -292,6 +292,19 @@ public sealed class Live_rows_in_any_units
         (sum / 100_000 / mean).ShouldBe(1, 0.2);
     }
 
+    [Fact]
+    public void Stay_near_a_good_start_whose_intercept_cancels_a_year()
+    {
+        LiveModel start = new StartWeights(new(1, 1), hasBias: true, hasTexts: false).AddVector([1, -2010]).Model;
+        SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, start, hasBias: true, new SeaOmd());
+        for (int t = 0; t < 200; t++)
+        {
+            double odds = 2 * Noise();
+            learner.Learn([new(0, 2010 + odds)], [Noise() < Math.Tanh(odds / 2) ? 1 : -1], 1)[0].ShouldBe(odds, 0.5);
+        }
+        Score(learner).ShouldBe(0, 0.5);
+    }
+
     /// <summary>The pooled fit has the slope 2 − 4/101.</summary>
     [Fact]
     public void Of_a_slow_node_do_not_take_the_model_over()

@@ -49,6 +49,9 @@ internal sealed class SparseLearner
     private readonly double[] _scores;
     private readonly double[] _slopes;
 
+    /// <summary>The levels of the row's numbers, as far as all rows have them. Those of a start may cancel most of its intercept.</summary>
+    private readonly double[] _commonLevels;
+
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
     /// <param name="labels">What its targets are.</param>
@@ -59,6 +62,7 @@ internal sealed class SparseLearner
     {
         (_loss, _labels, _outputs, _start, HasBias) = (loss, labels, start.Outputs, start.States, hasBias);
         (_predicted, _scores, _slopes) = (new double[_outputs], new double[_outputs], new double[_outputs]);
+        _commonLevels = new double[_outputs];
         _optimism = options.Optimism switch
         {
             Expectation.LastGradient => (0, 1),
@@ -131,6 +135,7 @@ internal sealed class SparseLearner
     private void ListTerms(ReadOnlySpan<Feature> row, FeatureState intercept, bool isBelieved)
     {
         _terms.Clear();
+        Array.Clear(_commonLevels);
         if (HasBias)
             _terms.Add(new(intercept.Weights, First: 0, Z: 1));
         foreach (Feature feature in row)
@@ -156,7 +161,7 @@ internal sealed class SparseLearner
             moments.Believe(value);
         (double mean, double peak, bool isCut) = (moments.Mean, moments.IsOpen ? 0 : moments.Peak, moments.Cut(value) != value);
         double absence = state.Rows < intercept.Rows ? 1 - (double)state.Rows / intercept.Rows : 0;
-        double ofLevel = moments.IsOpen ? 1 : absence;
+        bool wasOpen = moments.IsOpen;
         value = moments.Add(value, centres: HasBias);
         for (int output = 0; output < _outputs; output++)
         {
@@ -165,8 +170,13 @@ internal sealed class SparseLearner
             if (peak > 0 && moments.Peak > peak && (isCut || !IsEvident(slope.Hidden * peak, output)))
                 slope.Scale(peak / moments.Peak);
             double shift = slope.Hidden * (moments.Mean - mean);
-            state.Weights[output].Add(ofLevel * shift);
-            intercept.Weights[output].Add((1 - ofLevel) * shift);
+            ref Weight level = ref state.Weights[output];
+            // The level of a given number takes all shifts, until it is known whether every row has the number.
+            double common = !wasOpen ? (1 - absence) * shift : !moments.IsOpen && absence == 0 ? shift + level.Hidden : 0;
+            level.Add(shift);
+            level.Add(-common);
+            intercept.Weights[output].Add(common);
+            _commonLevels[output] += (1 - absence) * level.Hidden;
         }
         if (HasBias && absence > 0)
             _terms.Add(new(state.Weights, First: 0, Z: 1) { Pace = absence });
@@ -241,7 +251,7 @@ internal sealed class SparseLearner
         Span<Term> terms = CollectionsMarshal.AsSpan(_terms);
         double length = 0;
         double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
-        double centre = HasBias ? slope.Centre : 0;
+        double centre = HasBias ? slope.Centre - _commonLevels[output] : 0;
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];

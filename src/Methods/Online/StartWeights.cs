@@ -8,8 +8,8 @@ namespace Gossip.Methods.Online;
 /// <param name="hasTexts">Whether features may be texts. A plain weight does not tell, so it then counts for a text and for a number.</param>
 internal sealed class StartWeights(LiveModel model, bool hasBias, bool hasTexts)
 {
-    /// <summary>The sum of (g − M)² of a given weight. It is taken to be good, so its first steps are a sixteenth of the usual ones.</summary>
-    private const double Trust = 256;
+    /// <summary>The sum of (g − M)² of a given weight. It is taken to be good, so it takes the short steps of an old learner.</summary>
+    private const double Trust = 2000;
 
     public LiveModel Model => model;
 
