@@ -295,8 +295,10 @@ problem:                    # the objective and its data
     labels: null            # (input) the labels of the classes of a live line's y, such as [ham, spam]; default: numbers from 0, or for a single
                             #   learner the texts in the order in which they come
     hash-bits: null         # (input) without features: names and texts share 2^bits weights; default 16
-    open-ids: null          # (input: http) the most predictions of a node that wait for their label; default 100000
+    open-ids: null          # (input: http) the most predictions of a node that wait for their label, beyond which the oldest are forgotten; default
+                            #   100000
     id-lifetime: null       # (input: http) the seconds for which a prediction waits for its label; default 86400
+    generation: null        # (input: http) raise it to return all nodes of a service to start.from; default 0
     kind: null              # synthetic: the movement of the mean: alternating | corrupt | drift | iid | label-shift | random-order | shift; default
                             #   iid
     amplitude: null         # alternating: the mean's distance from 0 (required)

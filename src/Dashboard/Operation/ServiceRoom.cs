@@ -96,7 +96,7 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
         }
         catch (InvalidDataException)
         {
-            throw new BadHttpRequestException("the body is not packed with gzip, although its Content-Encoding says so");
+            throw new BadHttpRequestException("the body is cut off, or not packed with gzip as its Content-Encoding says");
         }
         if (to.Bytes.Span is [0x1f, 0x8b, ..])
             throw new BadHttpRequestException("the body is packed with gzip; send it with 'Content-Encoding: gzip'");

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 
 namespace Gossip.Methods.Online;
@@ -43,6 +44,7 @@ internal sealed class FeatureState(int key, int weights)
     public int Repeats { get; set; }
 
     /// <summary>Counts rows that a node has learned at a time.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void CountRows(int node, long rows, double time)
     {
         RowsOf(node) += rows;
@@ -140,11 +142,17 @@ internal sealed class FeatureState(int key, int weights)
     private bool WinsTieWith(FeatureState other) =>
         _author != other._author ? _author < other._author : WeightBytes.SequenceCompareTo(other.WeightBytes) > 0;
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private ref long RowsOf(int node)
     {
         foreach (ref (int Node, long Rows) version in _versions.AsSpan())
             if (version.Node == node)
                 return ref version.Rows;
+        return ref AddVersion(node);
+    }
+
+    private ref long AddVersion(int node)
+    {
         _versions = [.. _versions, (node, 0)];
         return ref _versions[^1].Rows;
     }

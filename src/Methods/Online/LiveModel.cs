@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using Gossip.Objectives.Streams;
 
 namespace Gossip.Methods.Online;
@@ -41,20 +42,14 @@ internal sealed class LiveModel(int slots, int outputs)
 
     public int TextKey(int slot) => NumberKey(slots + slot);
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int KeyOf(Feature feature) => feature.IsText ? TextKey(feature.Slot) : NumberKey(feature.Slot);
 
     public FeatureState? Find(int key) => _byKey[key];
 
     /// <summary>The state of a key, made if need be, and listed as changed.</summary>
-    public FeatureState Change(int key)
-    {
-        if (_byKey[key] is not { } state)
-            _states.Add(state = _byKey[key] = Blank(key));
-        if (!state.IsListed)
-            _changed.Add(state);
-        state.IsListed = true;
-        return state;
-    }
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public FeatureState Change(int key) => _byKey[key] is { IsListed: true } state ? state : ListAsChanged(key);
 
     /// <summary>The keys that have changed since the last call.</summary>
     public int[] TakeChanged()
@@ -176,4 +171,13 @@ internal sealed class LiveModel(int slots, int outputs)
                 : key >= NumberKey(0) ? 2 * outputs
                 : 0
         );
+
+    private FeatureState ListAsChanged(int key)
+    {
+        if (_byKey[key] is not { } state)
+            _states.Add(state = _byKey[key] = Blank(key));
+        _changed.Add(state);
+        state.IsListed = true;
+        return state;
+    }
 }

@@ -107,12 +107,12 @@ internal struct RunningMoments
 
         double before = value - Mean;
         _values += _values < Memory ? 1 : 0;
-        Mean += centres ? before / _values : 0;
+        Mean += centres ? before * ShareOf(_values) : 0;
         if (!hasChanged && Math.Abs(before) <= Spread)
             return value;
         _changes += _changes < Memory ? 1 : 0;
         double variance = Spread * Spread;
-        Spread = Math.Sqrt(variance + (before * (value - Mean) - variance) / _changes);
+        Spread = Math.Sqrt(variance + (before * (value - Mean) - variance) * ShareOf(_changes));
         MoveRange();
         return value;
     }
@@ -127,6 +127,9 @@ internal struct RunningMoments
         (_values, _changes) = (Math.Max(_values, other._values), Math.Max(_changes, other._changes));
         (Peak, _calm) = (Math.Max(Spread, Math.Max(Peak, other.Peak)), Math.Max(_calm, other._calm));
     }
+
+    /// <summary>The share of the newest of so many values. A full memory needs no division.</summary>
+    private static double ShareOf(double count) => count < Memory ? 1 / count : 1 / Memory;
 
     private void Begin(double value)
     {
@@ -150,9 +153,9 @@ internal struct RunningMoments
         if (IsOpen || IsRecovering)
             (Low, High, Peak) = (Mean, Mean, IsOpen ? 2 * Spread : Spread);
         double reach = Spread * (_changes < Memory ? Math.Min(Spreads, EarlySpreads * Math.Sqrt(_changes)) : Spreads);
-        double fade = 1 / (RangeMemory * _changes);
-        Low = Math.Min(Mean - reach, Low + fade * (Mean - Low));
-        High = Math.Max(Mean + reach, High + fade * (Mean - High));
-        Peak = Peak > 2 * Spread ? (1 - fade) * Peak : Math.Max(Peak, Spread);
+        double fade = ShareOf(_changes) * (1 / RangeMemory);
+        Low = double.MinNative(Mean - reach, Low + fade * (Mean - Low));
+        High = double.MaxNative(Mean + reach, High + fade * (Mean - High));
+        Peak = Peak > 2 * Spread ? (1 - fade) * Peak : double.MaxNative(Peak, Spread);
     }
 }

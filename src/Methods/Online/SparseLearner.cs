@@ -1,4 +1,4 @@
-using System.Runtime.InteropServices;
+using System.Runtime.CompilerServices;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
 
@@ -44,13 +44,14 @@ internal sealed class SparseLearner
     private readonly int _outputs;
     private readonly (double Old, double New) _optimism;
     private readonly IReadOnlyList<FeatureState> _start;
-    private readonly List<Term> _terms = [];
     private readonly double[] _predicted;
     private readonly double[] _scores;
     private readonly double[] _slopes;
 
     /// <summary>The levels of the row's numbers, as far as all rows have them. Those of a start may cancel most of its intercept.</summary>
     private readonly double[] _commonLevels;
+    private Term[] _terms = [];
+    private int _termCount;
 
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
@@ -134,10 +135,12 @@ internal sealed class SparseLearner
     /// <summary>Lists the coordinates of a row, and lets its numbers move their moments.</summary>
     private void ListTerms(ReadOnlySpan<Feature> row, FeatureState intercept, bool isBelieved)
     {
-        _terms.Clear();
+        _termCount = 0;
+        if (_terms.Length <= 2 * row.Length)
+            _terms = new Term[2 * row.Length + 1];
         Array.Clear(_commonLevels);
         if (HasBias)
-            _terms.Add(new(intercept.Weights, First: 0, Z: 1));
+            AddTerm(intercept, first: 0, z: 1);
         foreach (Feature feature in row)
             Model.Change(Model.KeyOf(feature)).Repeats++;
         foreach (Feature feature in row)
@@ -148,7 +151,7 @@ internal sealed class SparseLearner
             if (!feature.IsText)
                 ListNumber(state, feature.Value, intercept, isBelieved);
             else if (state.Repeats > 0)
-                _terms.Add(new(state.Weights, First: 0, Z: state.Repeats));
+                AddTerm(state, first: 0, z: state.Repeats);
             state.Repeats = 0;
         }
     }
@@ -172,16 +175,26 @@ internal sealed class SparseLearner
             double shift = slope.Hidden * (moments.Mean - mean);
             ref Weight level = ref state.Weights[output];
             // The level of a given number takes all shifts, until it is known whether every row has the number.
-            double common = !wasOpen ? (1 - absence) * shift : !moments.IsOpen && absence == 0 ? shift + level.Hidden : 0;
+            double common =
+                !wasOpen ? (1 - absence) * shift
+                : !moments.IsOpen && absence == 0 ? shift + level.Hidden
+                : 0;
             level.Add(shift);
             level.Add(-common);
             intercept.Weights[output].Add(common);
             _commonLevels[output] += (1 - absence) * level.Hidden;
         }
         if (HasBias && absence > 0)
-            _terms.Add(new(state.Weights, First: 0, Z: 1) { Pace = absence });
+            AddTerm(state, first: 0, z: 1, pace: absence);
         if (2 * moments.Spread is > 0 and var unit && moments.HasUnit)
-            _terms.Add(new(state.Weights, First: _outputs, Z: (value - moments.Mean) / unit) { Unit = unit });
+            AddTerm(state, first: _outputs, z: (value - moments.Mean) / unit, unit);
+    }
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void AddTerm(FeatureState state, int first, double z, double unit = 1, double pace = 1)
+    {
+        ref Term term = ref _terms[_termCount++];
+        (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (state.Weights, first, z, unit, pace);
     }
 
     /// <summary>Whether an effect on a numeric target stands out from the residuals.</summary>
@@ -248,7 +261,7 @@ internal sealed class SparseLearner
     {
         if (slope.Unit == 0)
             return;
-        Span<Term> terms = CollectionsMarshal.AsSpan(_terms);
+        Span<Term> terms = _terms.AsSpan(0, _termCount);
         double length = 0;
         double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
         double centre = HasBias ? slope.Centre - _commonLevels[output] : 0;
@@ -256,9 +269,9 @@ internal sealed class SparseLearner
         {
             ref Weight w = ref term.Weights[term.First + output];
             double g = weight * slope.Value * term.Z;
-            double faded = w.Deviation > Lasting ? (w.Deviation - Lasting) * (1 / Memory) : 0;
+            double faded = double.MaxNative(0, w.Deviation - Lasting) * (1 / Memory);
             w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
-            double r = Math.Clamp(2 * Math.Abs(w.Hidden - centre) * term.Unit, slope.Unit, widest);
+            double r = double.MinNative(widest, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
             term.StepSize = term.Pace * C * r / Math.Sqrt(Delta + g * g + w.Deviation);
             length += term.StepSize * term.Z * term.Z;
             centre = 0;
@@ -288,18 +301,23 @@ internal sealed class SparseLearner
     }
 
     /// <summary>A coordinate of the present row.</summary>
-    /// <param name="Weights">The weights of its feature.</param>
-    /// <param name="First">The place of its weight for the first output.</param>
-    /// <param name="Z">Its value, in its <see cref="Unit"/>.</param>
-    private record struct Term(Weight[] Weights, int First, double Z)
+    private struct Term
     {
-        public double Unit { get; init; } = 1;
+        /// <summary>The weights of its feature.</summary>
+        public Weight[] Weights;
+
+        /// <summary>The place of its weight for the first output.</summary>
+        public int First;
+
+        /// <summary>Its value, in its <see cref="Unit"/>.</summary>
+        public double Z;
+        public double Unit;
 
         /// <summary>A factor of its step size.</summary>
-        public double Pace { get; init; } = 1;
+        public double Pace;
 
-        /// <summary>η for the present output, before the bound.</summary>
-        public double StepSize { get; set; }
+        /// <summary>η′ for the present output.</summary>
+        public double StepSize;
     }
 
     /// <summary>The derivative of a row's loss by one score, with the loss scaled so that this is usually about 1.</summary>

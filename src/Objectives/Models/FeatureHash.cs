@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text;
 
 namespace Gossip.Objectives.Models;
@@ -17,7 +18,7 @@ internal static class FeatureHash
     public static uint Of(ReadOnlySpan<byte> name) => Add(Basis, name);
 
     /// <summary>The hash of <c>name=text</c>, from the hash of the name.</summary>
-    public static uint WithText(uint name, ReadOnlySpan<byte> text) => Add(Add(name, "="u8), text);
+    public static uint WithText(uint name, ReadOnlySpan<byte> text) => Add((name ^ '=') * Prime, text);
 
     /// <summary>The slot of a hash. The high bits are folded in, since FNV mixes them best.</summary>
     public static int Slot(uint hash, int bits) => (int)((hash ^ (hash >> bits)) & ((1u << bits) - 1));
@@ -29,6 +30,7 @@ internal static class FeatureHash
     public static uint Add(uint hash, int number) => Add(number < 10 ? hash : Add(hash, number / 10), [(byte)('0' + number % 10)]);
 
     /// <summary>Continues a hash with more bytes.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static uint Add(uint hash, ReadOnlySpan<byte> bytes)
     {
         foreach (byte each in bytes)

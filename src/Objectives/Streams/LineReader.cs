@@ -1,6 +1,7 @@
 using System.Buffers.Text;
 using System.Collections.Concurrent;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
@@ -127,20 +128,20 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         Utf8JsonReader label = default;
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
-            Utf8JsonReader key = json;
+            ReadOnlySpan<byte> key = TextOf(ref json);
             json.Read();
-            if (key.ValueTextEquals("x"u8))
+            if (key.SequenceEqual("x"u8))
                 x = Features(ref json, place) ?? throw new JsonException("x has another form");
-            else if (key.ValueTextEquals("y"u8))
+            else if (key.SequenceEqual("y"u8))
                 label = json;
-            else if (key.ValueTextEquals("weight"u8))
+            else if (key.SequenceEqual("weight"u8))
                 weight = Weight(ref json, place);
-            else if (key.ValueTextEquals("id"u8) && options.TakesIds)
+            else if (key.SequenceEqual("id"u8) && options.TakesIds)
                 id = Id(ref json, place);
-            else if (key.ValueTextEquals("hint"u8) && options.TakesHints)
+            else if (key.SequenceEqual("hint"u8) && options.TakesHints)
                 hint = Numbers(ref json, loss.DimensionFor(options.Slots), "hint", place);
             else
-                Ignore(key.GetString()!, s_keys, place);
+                Ignore(Encoding.UTF8.GetString(key), s_keys, place);
             json.Skip();
         }
         if (!readsLabel || label.TokenType is JsonTokenType.None or JsonTokenType.Null)
@@ -291,6 +292,9 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
     {
         if (json.TokenType is JsonTokenType.True or JsonTokenType.False)
             return json.GetBoolean() ? 1 : 0;
+        // Whole numbers are common, and much quicker to read.
+        if (json.TokenType == JsonTokenType.Number && json.TryGetInt32(out int whole))
+            return whole;
         if (json.TokenType != JsonTokenType.Number || !json.TryGetDouble(out double value) || !double.IsFinite(value))
             throw Wrong(ref json, key, place, "a finite number");
         return Math.Abs(value) <= options.LargestNumber
@@ -298,14 +302,19 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
             : throw Wrong(ref json, key, place, $"a number within ±{Key.Text(options.LargestNumber)}");
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool IsMissing(ref Utf8JsonReader json) =>
-        json.TokenType == JsonTokenType.Null || (json.TokenType == JsonTokenType.String && json.ValueTextEquals("NaN"u8));
+        json.TokenType == JsonTokenType.Null || (json.TokenType == JsonTokenType.String && json.ValueSpan.SequenceEqual("NaN"u8));
 
     /// <summary>Python's infinities have become strings, but are no texts.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool IsText(ref Utf8JsonReader json) =>
-        json.TokenType == JsonTokenType.String && !json.ValueTextEquals("Infinity"u8) && !json.ValueTextEquals("-Infinity"u8);
+        json.TokenType == JsonTokenType.String
+        && !json.ValueSpan.SequenceEqual("Infinity"u8)
+        && !json.ValueSpan.SequenceEqual("-Infinity"u8);
 
     /// <summary>The bytes of the present token, without escapes.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static ReadOnlySpan<byte> TextOf(scoped ref Utf8JsonReader json) =>
         json.ValueIsEscaped ? Encoding.UTF8.GetBytes(json.GetString()!) : json.ValueSpan;
 

@@ -19,7 +19,7 @@ internal sealed record ServiceStatus(NodeReport[] Nodes, int[] Present, int[] Go
 internal sealed class ServiceLoop
 {
     /// <summary>The most seconds between two steps.</summary>
-    private const double Beat = 0.25;
+    private const double Beat = 0.4;
 
     private readonly TimeProvider _wall;
     private readonly long _began;
@@ -77,7 +77,7 @@ internal sealed class ServiceLoop
             _saveAt = now + Math.Max(SaveSeconds, 10 * (Now - now));
         }
         if (now >= _statusAt)
-            (_status, _statusAt) = (Describe(), now + Beat / 2);
+            (_status, _statusAt) = (Describe(), now + Beat / 4);
         return Math.Clamp(Nodes.Min(node => node.DueAt) - Now, 0, Beat);
     }
 
