@@ -305,6 +305,24 @@ public sealed class Live_rows_in_any_units
         Score(learner).ShouldBe(0, 0.5);
     }
 
+    /// <summary>One row in a thousand has the feature, and another one a target of 999999.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Tell_a_rare_feature_with_a_large_effect_from_rare_bad_targets(bool isText)
+    {
+        SparseLearner learner = Squares(3);
+        for (int t = 1; t < 30_000; t++)
+        {
+            (double a, int f) = (Noise(), t % 1000 == 0 ? 1 : 0);
+            learner.Learn(Row(a, f), [t % 1000 == 500 ? 999_999 : a + 50 * f + Noise() / 10], 1);
+        }
+        learner.Learn(Row(1, 0), [0], weight: 0)[0].ShouldBe(1, 0.05);
+        learner.Learn(Row(1, 1), [0], weight: 0)[0].ShouldBe(51, 0.5);
+
+        Feature[] Row(double a, int f) => [new(0, a), .. isText ? Enumerable.Repeat(Feature.Text(1), f) : [new(1, f)]];
+    }
+
     /// <summary>The pooled fit has the slope 2 − 4/101.</summary>
     [Fact]
     public void Of_a_slow_node_do_not_take_the_model_over()
@@ -379,7 +397,7 @@ public sealed class Live_rows_in_any_units
             using MemoryStream bytes = new();
             sender.Model.Write(new(bytes), sender.Model.Keys);
             foreach (SparseLearner node in nodes)
-                node.Model.Merge(node.Model.Read(new(new MemoryStream(bytes.ToArray()))), node.Node);
+                node.Model.Merge(node.Model.Read(new(new MemoryStream(bytes.ToArray()))), node.Author);
         }
     }
 }

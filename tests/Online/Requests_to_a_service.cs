@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Text;
 using System.Text.Json.Nodes;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Engines.Services;
 using Gossip.Objectives;
 using Gossip.Objectives.Streams;
@@ -66,6 +67,7 @@ public sealed class Requests_to_a_service
     [InlineData("[\r\n R,\r\n W,\r\n R\r\n]\r\n", "+-+")]
     [InlineData("[R, null, W, 3]\n[R]", "+---+")]
     [InlineData("RWN R", "+-++")]
+    [InlineData(",,,\nW", "--")]
     [InlineData("[ ]", "")]
     [InlineData("W\nx=1&y=2", "--")]
     public async Task Are_read_however_their_rows_are_laid_out(string layout, string outcomes)
@@ -92,13 +94,14 @@ public sealed class Requests_to_a_service
     [Fact]
     public void Of_mangled_bytes_get_answers_and_spoil_no_later_line()
     {
-        const string Good = """[{"x": {"a": [1, "b\n", {"c": NaN}], "d": "5"}, "id": "é", "y": 1, "weight": 2}, {"x": [3], "y": 0}]""";
+        const string Good = """{"x": {"a": [1, "b\n", {"c": NaN}], "d": "5"}, "id": "é", "y": 1, "weight": 2}, {"x": [3], "y": 0}""";
         (Random random, LearnerService service) = (new(1), Service());
         Learn(service, Good);
+        Should.Throw<ServiceRefusal>(() => Learn(service, $"[{Good},")).Kind.ShouldBe(RefusalKind.Malformed);
         for (int turn = 0; turn < 2000; turn++)
         {
             string mangled = string.Concat(Good.Select(each => random.Next(30) == 0 ? "{}[]\",:\\\n9"[random.Next(10)] : each));
-            Learn(service, mangled[..random.Next(mangled.Length)], Row + """, "y": 1}""")[^1]["accepted"].ShouldNotBeNull(mangled);
+            Learn(service, mangled[..random.Next(mangled.Length)], Row + """, "y": 1}""", "[]")[^1]["accepted"].ShouldNotBeNull(mangled);
         }
     }
 
@@ -117,7 +120,8 @@ public sealed class Requests_to_a_service
     {
         LearnerService service = Service();
         string line = Row + """, "id": 7, "y": 1}""";
-        Learn(service, line, line, line, Row + """, "id": 7, "y": 0}""").ShouldAllBe(answer => answer["error"] == null);
+        Learn(service, line, line, """{"y": 1, "id": 7, "x": {"job": "cook", "age": 40}}""", Row + """, "id": 7, "y": 0}""")
+            .ShouldAllBe(answer => answer["error"] == null);
         (service.Figures.WaitingRows, service.Figures.RepeatedLines).ShouldBe((2, 2));
     }
 
@@ -218,6 +222,22 @@ public sealed class Requests_to_a_service
         Learn(service, """{"id": "a", "y": 0}""")[0]["accepted"].ShouldNotBeNull();
         loss.Released.Set();
         await learning;
+    }
+
+    [Fact]
+    public async Task Are_refused_once_the_loop_has_failed_and_has_told_its_owner()
+    {
+        HeldLoss broken = new();
+        broken.Dispose();
+        ServedNodes process = new();
+        process.Start([Service(broken)], ServiceTopology.Alone);
+        await process.Ready;
+        Learn(process.Find(null), Row + """, "y": 1}""");
+        await Should.ThrowAsync<ObjectDisposedException>(
+            process.Ended.WaitAsync(Effort.Patience(60), TestContext.Current.CancellationToken)
+        );
+        process.Unavailable.ShouldNotBeNull();
+        Should.Throw<ServiceRefusal>(() => Learn(process.Find(null), Row + """, "y": 1}""")).Kind.ShouldBe(RefusalKind.Unavailable);
     }
 
     private static string WithId(string id) => Row + $$""", "id": "{{id}}"}""";

@@ -116,16 +116,19 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
         {
             ServiceRefusal { Kind: RefusalKind.Full } => StatusCodes.Status429TooManyRequests,
             ServiceRefusal { Kind: RefusalKind.Unavailable } => StatusCodes.Status503ServiceUnavailable,
+            ServiceRefusal { Kind: RefusalKind.Malformed } => StatusCodes.Status400BadRequest,
             ServiceRefusal => StatusCodes.Status413PayloadTooLarge,
             BadHttpRequestException bad => bad.StatusCode,
             InputException => StatusCodes.Status404NotFound,
             _ => null,
         };
 
-    /// <summary>Bytes in an array of the shared pool. Large bodies would otherwise fill the heap of large objects.</summary>
+    /// <summary>Bytes in an array of a pool. The shared pool would keep hundreds of megabytes after a burst of large bodies.</summary>
     private sealed class PooledBuffer : IBufferWriter<byte>, IDisposable
     {
-        private byte[] _array = ArrayPool<byte>.Shared.Rent(4096);
+        private static readonly ArrayPool<byte> s_pool = ArrayPool<byte>.Create(maxArrayLength: 1 << 20, maxArraysPerBucket: 16);
+
+        private byte[] _array = s_pool.Rent(4096);
         private int _length;
 
         public ReadOnlyMemory<byte> Bytes => _array.AsMemory(0, _length);
@@ -138,14 +141,14 @@ internal sealed class ServiceRoom(ServedNodes services) : IEndpointModule, IDisp
         {
             if (_array.Length - _length < Math.Max(1, sizeHint))
             {
-                byte[] larger = ArrayPool<byte>.Shared.Rent(Math.Max(2 * _array.Length, _length + sizeHint));
+                byte[] larger = s_pool.Rent(Math.Max(2 * _array.Length, _length + sizeHint));
                 Bytes.CopyTo(larger);
-                ArrayPool<byte>.Shared.Return(_array);
+                s_pool.Return(_array);
                 _array = larger;
             }
             return _array.AsMemory(_length);
         }
 
-        public void Dispose() => ArrayPool<byte>.Shared.Return(Interlocked.Exchange(ref _array, []));
+        public void Dispose() => s_pool.Return(Interlocked.Exchange(ref _array, []));
     }
 }

@@ -58,6 +58,17 @@ internal static class ServiceRules
                 Check = (e, _) =>
                     e.Serves && e.Stop.Rounds is not null ? new("stop.rounds", "no rounds: a service runs until it is stopped") : null,
             },
+            new Rule<LearnerOptions>("generation-without-start", Reason.Unsound)
+            {
+                Example = Example.Learner(Served, "stop=null", "problem.stream.generation=1"),
+                Check = (e, _) =>
+                    e.Problem.Stream?.Generation > 0 && e.Start.From == Settings.StartSettings.Auto
+                        ? new(
+                            "problem.stream.generation",
+                            "start.from as well: the model to return to, or origin to forget all that was learned"
+                        )
+                        : null,
+            },
             new Rule<LearnerOptions>("sharing-of-services", Reason.NotBuilt)
             {
                 Example = Example.Learner(Served, "stop=null", "graph=ring:4", "method.mixing=gradient-tracking"),

@@ -173,6 +173,9 @@ internal struct Weight
     /// <summary>The fading sum of (g − M)².</summary>
     public double Deviation;
 
+    /// <summary>How many rounds of this weight in a row have had a surprising residual; negative where they asked for a larger weight.</summary>
+    public double Surprises;
+
     public void Add(double change) => (Hidden, Played) = (Hidden + change, Played + change);
 
     public void Scale(double factor) => (Hidden, Played) = (factor * Hidden, factor * Played);

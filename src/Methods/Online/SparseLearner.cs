@@ -39,6 +39,10 @@ internal sealed class SparseLearner
     /// <summary>Except for classes, a radius is at most so many usual residuals. Longer steps would add more noise than the rows have.</summary>
     private const double WidestRadius = 8;
 
+    /// <summary>A residual of so many usual ones is a surprise. It is put down to a feature that has come with so many surprises in a row.</summary>
+    private const double Surprising = 5;
+    private const double SurprisesToBlame = 3;
+
     private readonly RowLoss _loss;
     private readonly Labels _labels;
     private readonly int _outputs;
@@ -80,6 +84,15 @@ internal sealed class SparseLearner
 
     /// <summary>The node whose rows it learns.</summary>
     public int Node { get; init; }
+
+    /// <summary>
+    /// A node has two places in version vectors, and changes between them at each start. After a crash, other nodes may have counted more
+    /// of its rows than its checkpoint has, and would take its new rows for those.
+    /// </summary>
+    public bool IsOddStart { get; set; }
+
+    /// <summary>Its present place in version vectors.</summary>
+    public int Author => 2 * Node + (IsOddStart ? 1 : 0);
 
     /// <summary>The time of the next rows, in seconds since 1970. Only merges use it.</summary>
     public double Time { get; set; }
@@ -128,7 +141,7 @@ internal sealed class SparseLearner
     private FeatureState CountRow(int key)
     {
         FeatureState state = Model.Change(key);
-        state.CountRows(Node, 1, Time);
+        state.CountRows(Author, 1, Time);
         return state;
     }
 
@@ -147,7 +160,7 @@ internal sealed class SparseLearner
         {
             FeatureState state = Model.Find(Model.KeyOf(feature))!;
             if (state.Repeats > 0)
-                state.CountRows(Node, 1, Time);
+                state.CountRows(Author, 1, Time);
             if (!feature.IsText)
                 ListNumber(state, feature.Value, intercept, isBelieved);
             else if (state.Repeats > 0)
@@ -233,6 +246,7 @@ internal sealed class SparseLearner
             return default;
 
         ref RunningMoments residuals = ref CountRow(Model.ResidualKey(output)).Moments;
+        BlameRareFeatures(output, residual, residuals);
         // Where most targets are 0, the others have rare large residuals. To cut these would bias the mean.
         if (isUsual)
             residuals.Believe(residual);
@@ -244,6 +258,35 @@ internal sealed class SparseLearner
         double slope = SlopeAt(cut) / usualSlope;
         // L is that of the parabola that touches the loss here. It counts twice, since a round takes two steps.
         return new(slope, unit, L: 2 * slope / cut) { Centre = targets.Mean };
+    }
+
+    /// <summary>
+    /// A rare feature with a large effect looks like a bad target each time, and steps of the usual size would never reach that effect.
+    /// But its surprises have one sign, and come with each of its rows. Its weight then takes up to half of the residual.
+    /// </summary>
+    private void BlameRareFeatures(int output, double residual, in RunningMoments residuals)
+    {
+        double limit = Surprising * residuals.Spread;
+        bool isSurprise = Math.Abs(residual) > limit;
+        ref double wasSurprise = ref Model.Find(LiveModel.Intercept)!.Weights[output].Surprises;
+        // A run of bad targets comes with all features, so only its first row counts.
+        if (isSurprise && wasSurprise != 0)
+            return;
+        wasSurprise = isSurprise ? 1 : 0;
+        foreach (ref Term term in _terms.AsSpan()[(HasBias ? 1 : 0).._termCount])
+        {
+            // A number near its mean is not there, as it were.
+            if (Math.Abs(term.Z) < 0.25)
+                continue;
+            ref Weight w = ref term.Weights[term.First + output];
+            double sign = isSurprise ? Math.CopySign(1, residual * term.Z) : 0;
+            w.Surprises = sign + (sign * w.Surprises > 0 ? w.Surprises : 0);
+            if (Math.Abs(w.Surprises) < SurprisesToBlame)
+                continue;
+            double taken = Math.CopySign(Math.Min(Math.Abs(residual) / 2, Math.ScaleB(limit, (int)Math.Abs(w.Surprises))), residual);
+            w.Add(-taken / (term.Z * term.Unit));
+            residual -= taken;
+        }
     }
 
     /// <summary>The derivative of the loss of a numeric target at a residual.</summary>

@@ -208,6 +208,49 @@ public class A_service_under_all_conditions
         run[0].Figures.Rows.ShouldBe(rows);
     }
 
+    [Fact]
+    public void Keeps_the_rows_from_before_and_after_a_crash_that_its_checkpoint_lacks()
+    {
+        using SimulatedService run = new(2, new(2, [new(0, 1)]));
+        run.Teach(1, slope: 2, rows: 100);
+        run.Run(1.5);
+        run.Teach(1, slope: 2, rows: 200);
+        run.Run(0.5);
+        run.Kill(1);
+        run.Start(1);
+        run.Teach(1, slope: 2, rows: 50);
+        run.Run(3);
+        (run[1].Figures.Rows, run[0].Weights.Rows).ShouldBe((150, 350));
+    }
+
+    [Fact]
+    public void Gets_the_last_weights_of_a_paused_replica_that_leaves()
+    {
+        using SimulatedService run = new(2);
+        run.Pause(1);
+        run.Teach(1, slope: 2, rows: 100);
+        run.Run(1);
+        run[0].Weights.Rows.ShouldBe(0);
+        run.Stop(1);
+        run.Run(1);
+        run[0].Weights.Rows.ShouldBe(100);
+    }
+
+    [Fact]
+    public void Closes_an_id_at_all_replicas_that_have_predicted_it_also_after_a_refusal()
+    {
+        using SimulatedService run = new(3);
+        run.Predict(0, "twice");
+        run.Predict(1, "twice");
+        Task<FoundIds> search = run[2].Search!(["twice"]);
+        run.Run(0.5);
+        run.Label(0, "twice", 1).ShouldBeNull();
+        run.Stop(2);
+        Should.Throw<ServiceRefusal>(() => run[2].Labels.Accept([], search.Result));
+        run.Run(0.5);
+        (run.Label(0, "twice", 1), run.Label(1, "twice", 1)).ShouldBe((Acceptance.Accepted, Acceptance.ClosedId));
+    }
+
     /// <summary>Gives each node that serves 400 rows a second, and returns their number.</summary>
     private static long TeachAll(SimulatedService run, double slope, double seconds)
     {

@@ -86,6 +86,8 @@ internal sealed class SimulatedService : TimeProvider, IDisposable
         TellMembers();
     }
 
+    public void Pause(int node) => _loops[node].Nodes[0].IsPaused = true;
+
     public void Stop(int node) => this[node].Labels.Close();
 
     public void Kill(int node)

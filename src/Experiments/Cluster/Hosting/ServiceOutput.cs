@@ -29,7 +29,10 @@ internal sealed class ServiceOutput(SiteSetup setup, LearnerService first, RunFo
             return;
         bool isNew = !continues || !File.Exists(folder[RunFolder.Experiment]) || File.Exists(folder[RunFolder.Summary]);
         RunOptions options = new() { Folder = folder.Path, Notice = note => observer.Tell($"note: {note}") };
-        ServiceSession.WriteIfPossible(() => RunOutput.Prepare(setup, folder, options, isNew, keepsNodes: true));
+        if (isNew)
+            RunOutput.Prepare(setup, folder, options, isNew, keepsNodes: true);
+        else
+            ServiceSession.WriteIfPossible(() => RunOutput.Prepare(setup, folder, options, isNew));
     }
 
     /// <summary>Takes the figures of the service, and the names of its members. New rows are shown at most once a second.</summary>

@@ -46,9 +46,6 @@ internal sealed record SiteModel(Experiment Experiment, int Nodes, IReadOnlyList
     /// <summary>The rounds of each learner.</summary>
     public long? Rounds { get; init; }
 
-    /// <summary>Makes the model's numbers of a mean of the nodes' vectors.</summary>
-    public Func<double[], double[]> OfMean { get; init; } = mean => mean;
-
     public FeatureMap? Features => Problem?.Features;
 
     public static SiteModel Of(Experiment experiment, GraphParts parts) =>

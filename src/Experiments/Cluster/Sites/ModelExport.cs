@@ -24,7 +24,7 @@ internal static class ModelExport
             RunFolder folder = new(scratch.FullName);
             if (model.Experiment.Privacy is not null)
                 folder = new ModelStamp(model.Experiment, asked.Maxima[0]).On(folder);
-            setup.WriteModel(folder, model.OfMean(asked.Vector).AsSpan(0, model.Dimension));
+            setup.WriteModel(folder, asked.Vector.AsSpan(0, model.Dimension));
             // The visitor has written the states of all nodes under this name.
             DiskFile.Delete(Path.Combine(scratch.FullName, RunFolder.State));
             using MemoryStream archive = new();

@@ -162,7 +162,9 @@ internal sealed class Site : ISite, IDisposable
 
     public Task Write(byte[] result) => _work!.Write(result);
 
-    public Task Delay(double seconds, CancellationToken stop) => Task.Delay(TimeSpan.FromSeconds(seconds), Request.Wall, stop);
+    /// <summary>A service that has its seat keeps the roll call going only for latecomers, and so takes its time.</summary>
+    public Task Delay(double seconds, CancellationToken stop) =>
+        Task.Delay(TimeSpan.FromSeconds(Experiment.Serves && State.Roster is not null ? 2 : seconds), Request.Wall, stop);
 
     public void Store(StudyState state)
     {

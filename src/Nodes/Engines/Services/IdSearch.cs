@@ -21,8 +21,8 @@ internal sealed class IdSearch(string[] ids, double began)
         _found.Leased.UnionWith(answer.Ids);
         foreach (IdRecord record in answer.Records)
         {
-            if (record is OpenId)
-                _found.Holders.Add((node, record.Id));
+            if (record is OpenId open)
+                _found.Holders.Add((node, open));
             if (!_found.Latest.TryGetValue(record.Id, out IdRecord? known) || known.Ticks < record.Ticks)
                 _found.Latest[record.Id] = record;
         }

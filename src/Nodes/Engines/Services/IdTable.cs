@@ -99,12 +99,12 @@ internal sealed class IdTable(ServiceLimits limits)
     /// <summary>The time of a new record: now, but after the one that it replaces, and after all that were made here.</summary>
     public long NextTicks(long now, IdRecord? replaced) => _lastTicks = Math.Max(now, 1 + Math.Max(_lastTicks, replaced?.Ticks ?? 0));
 
-    /// <summary>Keeps a record, unless a later one of its id is here.</summary>
+    /// <summary>Keeps a record, unless a later one of its id is here. The copy of an open record replaces it, and has no lease.</summary>
     public void Put(IdRecord record)
     {
         if (Find(record.Id) is { } known)
         {
-            if (known.Ticks >= record.Ticks)
+            if (known.Ticks > record.Ticks)
                 return;
             Remove(known);
         }

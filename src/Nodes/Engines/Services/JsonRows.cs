@@ -9,7 +9,10 @@ namespace Gossip.Nodes.Engines.Services;
 /// </summary>
 internal ref struct JsonRows(ReadOnlySpan<byte> body)
 {
-    private bool _isInArray;
+    private bool _followsRow;
+
+    /// <summary>Whether an array of rows has been opened, and not closed.</summary>
+    public bool IsInArray { get; private set; }
 
     /// <summary>The bytes from the start of the present row to the end of the body.</summary>
     public ReadOnlySpan<byte> Rest { get; private set; } =
@@ -33,11 +36,11 @@ internal ref struct JsonRows(ReadOnlySpan<byte> body)
         for (; Rest is [var next, .. var after]; Skip(1))
         {
             if (next == '[' && after.TrimStart(LineReader.WhiteSpace) is [(byte)'{' or (byte)']', ..])
-                _isInArray = true;
-            else if (next == ']' && _isInArray)
-                _isInArray = false;
-            else if (next != ',' && !LineReader.WhiteSpace.Contains(next))
-                return true;
+                IsInArray = true;
+            else if (next == ']' && IsInArray)
+                IsInArray = false;
+            else if (!(next == ',' && _followsRow) && !LineReader.WhiteSpace.Contains(next))
+                return _followsRow = true;
         }
         return false;
     }
@@ -64,8 +67,8 @@ internal ref struct JsonRows(ReadOnlySpan<byte> body)
                 case '"' or '\n':
                     isInText = !isInText && Rest[k] == '"';
                     break;
-                case ',' or ']' when !isInText && _isInArray && depth <= 0:
-                    return k;
+                case ',' or ']' when !isInText && IsInArray && depth <= 0:
+                    return Math.Max(1, k);
                 case '{' or '[' when !isInText:
                     depth++;
                     break;

@@ -14,7 +14,7 @@ internal sealed class FoundIds
     public Dictionary<string, IdRecord> Latest { get; } = [];
 
     /// <summary>The nodes at which they are open.</summary>
-    public List<(int Node, string Id)> Holders { get; } = [];
+    public List<(int Node, OpenId Record)> Holders { get; } = [];
 
     /// <summary>The ids that a third node is about to close.</summary>
     public HashSet<string> Leased { get; } = [];
@@ -34,7 +34,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
     private readonly Lock _gate = new();
     private readonly IdTable _ids = new(limits);
     private List<LabelledRow> _waiting = [];
-    private List<(int Node, IdRecord Record)> _closedElsewhere = [];
+    private List<(int Node, IdRecord Record)> _forHolders = [];
     private long _waitingFeatures;
     private long _repeated;
     private volatile bool _isClosed;
@@ -43,6 +43,9 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
     public bool IsClosed => _isClosed || stop.IsCancellationRequested;
 
     public LineReader Reader => reader;
+
+    /// <summary>Whether clients cannot choose their node, so that an id which is open here may have a later prediction elsewhere.</summary>
+    public bool SearchesOpenIds { get; set; }
 
     public bool HasUnsavedIds => _ids.HasChanged;
 
@@ -78,11 +81,17 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         }
     }
 
-    /// <summary>The ids of some rows of which other nodes may know more: all but those that are open here, and that nobody has asked for.</summary>
+    /// <summary>The ids of some rows of which other nodes may know more.</summary>
     public string[] IdsToSearch(IReadOnlyList<LiveLine> rows)
     {
         lock (_gate)
-            return [.. rows.Select(row => row.Id).OfType<string>().Where(id => _ids.Find(id) is not OpenId { Lease.Until: 0 }).Distinct()];
+            return
+            [
+                .. rows.Select(row => row.Id)
+                    .OfType<string>()
+                    .Where(id => SearchesOpenIds || _ids.Find(id) is not OpenId { Lease.Until: 0 })
+                    .Distinct(),
+            ];
     }
 
     /// <summary>Tells another node the records of some ids, and leases the open ones to it. Also returns those that a third node has leased.</summary>
@@ -104,18 +113,20 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
     {
         lock (_gate)
         {
-            RequireOpen();
-            if (_waiting.Count + rows.Count > ServiceLimits.WaitingRows || _waitingFeatures >= ServiceLimits.WaitingFeatures)
-                throw new ServiceRefusal(RefusalKind.Full, "too many rows wait to be learned; send this request again in a moment");
-            long now = Now;
-            foreach (LiveLine row in rows)
-                RequireKnownFate(row, found, now);
-            Acceptance[] outcomes = [.. rows.Select(row => Queue(row, Latest(row.Id, found), now))];
-            foreach ((int node, string id) in found?.Holders ?? [])
-                if (Latest(id, found) is ClosedId closed)
-                    _closedElsewhere.Add((node, closed));
-            _ids.ForgetOldest(now);
-            return outcomes;
+            try
+            {
+                return QueueAll(rows, found);
+            }
+            finally
+            {
+                // A record that is still open ends its lease, so that the request can be repeated at any node.
+                foreach ((int node, OpenId held) in found?.Holders ?? [])
+                {
+                    IdRecord? closed = Latest(held.Id, found) as ClosedId;
+                    if (closed is not null || !found!.Leased.Contains(held.Id))
+                        _forHolders.Add((node, closed ?? held));
+                }
+            }
         }
     }
 
@@ -140,11 +151,11 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         }
     }
 
-    /// <summary>The ids that were closed here since the last call, each with a node at which it is still open.</summary>
-    public List<(int Node, IdRecord Record)> TakeClosedElsewhere()
+    /// <summary>What has become of the ids that other nodes have leased to this one, since the last call.</summary>
+    public List<(int Node, IdRecord Record)> TakeRecordsForHolders()
     {
         lock (_gate)
-            return Interlocked.Exchange(ref _closedElsewhere, []);
+            return Interlocked.Exchange(ref _forHolders, []);
     }
 
     public IdRecord[] CopyIds()
@@ -168,6 +179,31 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         _ids.Expired = 0;
     }
 
+    private Acceptance[] QueueAll(IReadOnlyList<LiveLine> rows, FoundIds? found)
+    {
+        RequireOpen();
+        if (_waiting.Count + rows.Count > ServiceLimits.WaitingRows || _waitingFeatures >= ServiceLimits.WaitingFeatures)
+            throw new ServiceRefusal(RefusalKind.Full, "too many rows wait to be learned; send this request again in a moment");
+        long now = Now;
+        foreach (LiveLine row in rows)
+            RequireKnownFate(row, found, now);
+        Acceptance[] outcomes = [.. rows.Select(row => Queue(row, Latest(row.Id, found), now))];
+        _ids.ForgetOldest(now);
+        return outcomes;
+    }
+
+    /// <summary>A hash of a row, whatever the order of its features.</summary>
+    private static uint HashOf(Feature[] x, double[] y)
+    {
+        uint sum = 0;
+        for (int k = 0; k < x.Length; k++)
+        {
+            uint hash = FeatureHash.Of(MemoryMarshal.AsBytes(x.AsSpan(k, 1)));
+            sum += hash * (hash >> 15 | 1);
+        }
+        return FeatureHash.Add(sum, MemoryMarshal.AsBytes<double>(y));
+    }
+
     private IdRecord? Latest(string? id, FoundIds? found)
     {
         if (id is null)
@@ -181,7 +217,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         string? doubt = Latest(row.Id, found) switch
         {
             null when row.X is null && found?.Away is { } node => $"may be open at node {node}, which is away",
-            OpenId open when open.Lease.Until >= now || found?.Leased.Contains(open.Id) == true => "has just got a label at another node",
+            OpenId open when open.Lease.Until >= now || found?.Leased.Contains(open.Id) == true => "is being looked up by another node",
             _ => null,
         };
         if (doubt is not null)
@@ -198,7 +234,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
             return Acceptance.NoClass;
         if (row.Id is { } id)
         {
-            uint hash = FeatureHash.Add(FeatureHash.Of(MemoryMarshal.AsBytes<Feature>(row.X ?? x)), MemoryMarshal.AsBytes<double>(y));
+            uint hash = HashOf(row.X ?? x, y);
             if (known is ClosedId closed && closed.RowHash == hash)
             {
                 _repeated++;

@@ -161,7 +161,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     public int[] Merge(List<FeatureState> states)
     {
         lock (_learning)
-            Weights.Merge(states, Node);
+            Weights.Merge(states, learner.Author);
         return TakeChanged();
     }
 
@@ -187,6 +187,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         to.Write(Mark);
         to.Write(Kind);
         to.Write(Generation);
+        to.Write(learner.IsOddStart);
         Weights.Write(to, whole ? Weights.Keys : _unsaved);
         _meter.Save(to);
         lines.Classes?.Save(to);
@@ -228,6 +229,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
 
     private List<FeatureState> ReadPart(BinaryReader from)
     {
+        learner.IsOddStart = !from.ReadBoolean();
         List<FeatureState> states = Weights.Read(from);
         ReadCounts(from);
         Labels.RestoreIds(IdRecord.ReadAll(from, Weights.Outputs));
@@ -239,7 +241,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     {
         bool hasTexts = lines.HashBits is not null;
         StartWeights earlier = new(new(Weights.Slots, Weights.Outputs), lines.Bias, hasTexts);
-        HashSet<int> numbers = earlier.ReadSparse(from, Node);
+        HashSet<int> numbers = earlier.ReadSparse(from, learner.Author);
         ReadCounts(from);
         List<IdRecord> ids = [];
         for (int left = from.ReadInt32(); left > 0; left--)
@@ -332,6 +334,9 @@ internal enum RefusalKind
 
     /// <summary>It will never have room for this request.</summary>
     TooLarge,
+
+    /// <summary>The rows of the body cannot be told apart.</summary>
+    Malformed,
 }
 
 /// <summary>A service has accepted nothing of a request.</summary>

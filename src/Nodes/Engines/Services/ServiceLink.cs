@@ -59,6 +59,8 @@ internal sealed class ServiceLink(int node, double since)
     /// <summary>The seconds before which no further keys are sent, to bound the traffic.</summary>
     public double RestsUntil { get; private set; }
 
+    public bool HasUnconfirmedWeights => _keys.Count > 0 || UnderWay is { States.Count: > 0 };
+
     public bool IsOverdue(double now) => UnderWay is not null && now - _sentAt > Patience;
 
     public bool IsPresent(double now) => Standing is { Stage: < ServiceStage.Left } && now - HeardAt < Silence;
@@ -97,7 +99,7 @@ internal sealed class ServiceLink(int node, double since)
         {
             _queued.Remove(key);
             states.Add(model.Find(key)!);
-            bytes += 32 * (1 + states[^1].Weights.Length);
+            bytes += 40 * (1 + states[^1].Weights.Length);
         }
         _unsent = Math.Max(0, _unsent - states.Count);
         if (model is not null && _keys.Count == 0)

@@ -42,8 +42,9 @@ internal sealed class ServiceNode
     /// <summary>A node is heard from at least once a second.</summary>
     private const double BetweenHeartbeats = 0.7;
 
-    /// <summary>What was heard is passed on after so many seconds. By then, most neighbours have it from its source.</summary>
+    /// <summary>What was heard is passed on after so many seconds. Replicas have it from its source, unless a link is broken.</summary>
     private const double RelayDelay = 0.1;
+    private const double RelayDelayOfReplicas = 1;
 
     /// <summary>The bytes of weights that a node sends in a second at most, on all its links together.</summary>
     private const double BytesPerSecond = 8e6;
@@ -84,6 +85,7 @@ internal sealed class ServiceNode
         _standing = new(life, _stage, ServiceStanding.NoModel);
         service.Learned = keys => Spread(keys, _now, except: null);
         service.Search = topology.SharesIds ? Search : null;
+        service.Labels.SearchesOpenIds = topology.IsOfReplicas;
         foreach (int node in Enumerable.Range(0, topology.Nodes).Except([service.Node]))
             LinkTo(node);
     }
@@ -141,7 +143,7 @@ internal sealed class ServiceNode
         // Asked before the queue is emptied, so that no row comes after the last one that is learned.
         bool isClosed = Service.Labels.IsClosed;
         Service.LearnWaiting();
-        foreach ((int node, IdRecord record) in Service.Labels.TakeClosedElsewhere())
+        foreach ((int node, IdRecord record) in Service.Labels.TakeRecordsForHolders())
             _links[node].Records.Enqueue(record);
         AdvanceStage(isClosed);
         SendHeartbeats();
@@ -228,7 +230,10 @@ internal sealed class ServiceNode
     private void Merge(ServiceLink link)
     {
         int[] changed = Service.Merge(link.Arrived);
-        Spread(changed, _now + RelayDelay, except: link);
+        // A node that went on relaying would never be done with leaving.
+        if (_stage >= ServiceStage.Leaving)
+            return;
+        Spread(changed, _now + (_topology.IsOfReplicas ? RelayDelayOfReplicas : RelayDelay), except: link);
         IEnumerable<FeatureState> behind = link.Arrived.Where(state => Service.Weights.Find(state.Key)!.Rows > state.Rows);
         link.Queue(behind.Select(state => state.Key).Intersect(changed), _now + RelayDelay);
     }
@@ -300,9 +305,13 @@ internal sealed class ServiceNode
             _bequest.Clear();
         }
         bool areIdsTaken = heirs.All(link => link.Records.Count == 0 && link.UnderWay is not { Records.Count: > 0 });
-        bool areWeightsTaken = heirs.All(link => link.UnderWay is null && double.IsInfinity(WeightsDueAt(link)));
+        bool areWeightsTaken = !Service.HasModel || heirs.All(link => !link.HasUnconfirmedWeights || !_neighbours.Contains(link.Node));
         if (!(areIdsTaken && areWeightsTaken) && _now < _leavesAt)
             return;
+        if (!(areIdsTaken && areWeightsTaken))
+            Service.Reader.Notice(
+                $"warning: not all nodes have taken the last weights and ids of node {Service.Node}; its checkpoint keeps them"
+            );
         _stage = _topology.IsOfReplicas && heirs.Length > 0 && areIdsTaken ? ServiceStage.HandedOver : ServiceStage.Left;
         if (_stage == ServiceStage.HandedOver)
             Service.MarkHandedOver();
@@ -343,10 +352,12 @@ internal sealed class ServiceNode
         }
     }
 
+    /// <summary>A replica that leaves may never return, so no pause holds its weights back.</summary>
     private double WeightsDueAt(ServiceLink link) =>
-        Service.HasModel && !IsPaused && link.UnderWay is null && _neighbours.Contains(link.Node)
-            ? Math.Max(link.DueAt, link.RestsUntil)
-            : double.PositiveInfinity;
+        !Service.HasModel || link.UnderWay is not null || !_neighbours.Contains(link.Node) ? double.PositiveInfinity
+        : _topology.IsOfReplicas && _stage == ServiceStage.Leaving ? link.DueAt
+        : IsPaused ? double.PositiveInfinity
+        : Math.Max(link.DueAt, link.RestsUntil);
 
     private void SendBatch(ServiceLink link)
     {

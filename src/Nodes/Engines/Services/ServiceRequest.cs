@@ -28,17 +28,20 @@ internal sealed class ServiceRequest
     /// <param name="body">The rows.</param>
     /// <param name="isLabelled">Whether they are to be learned, or else predicted.</param>
     /// <param name="reserve">Asked for the bytes that further rows need; it throws if there is no room.</param>
-    /// <exception cref="ServiceRefusal">The body has too many rows.</exception>
+    /// <exception cref="ServiceRefusal">The body has too many rows, or a broken array.</exception>
     public ServiceRequest(LearnerService service, ReadOnlySpan<byte> body, bool isLabelled, Action<long>? reserve = null)
     {
         (_service, _isLabelled) = (service, isLabelled);
-        for (JsonRows rows = new(body); rows.MoveToRow(); rows.Skip(ReadRow(rows)))
+        JsonRows rows = new(body);
+        for (; rows.MoveToRow(); rows.Skip(ReadRow(rows)))
         {
             if (_outcomes.Count == ServiceLimits.WaitingRows)
                 throw new ServiceRefusal(RefusalKind.TooLarge, $"a request has at most {ServiceLimits.WaitingRows} lines; split this one");
             if (_outcomes.Count % RowsAtOnce == RowsAtOnce - 1)
                 reserve?.Invoke(RowsAtOnce * (BytesOfRow + (isLabelled ? 0L : BytesOfOutput) * service.Weights.Outputs));
         }
+        if (rows.IsInArray)
+            throw new ServiceRefusal(RefusalKind.Malformed, "an array of rows does not end: the body is cut off, or a row lacks a bracket");
         _understood = _rows.Count;
     }
 
