@@ -323,6 +323,18 @@ public sealed class Live_rows_in_any_units
         Feature[] Row(double a, int f) => [new(0, a), .. isText ? Enumerable.Repeat(Feature.Text(1), f) : [new(1, f)]];
     }
 
+    [Fact]
+    public void Keep_the_slope_of_a_sensor_that_drops_out_in_every_hundredth_row()
+    {
+        SparseLearner learner = Squares(2);
+        for (int t = 1; t <= 10_000; t++)
+        {
+            double a = Noise();
+            learner.Learn([new(0, t > 1000 && t % 100 == 0 ? 0 : 1000 + a)], [3 * a + Noise() / 10], 1);
+        }
+        Point(learner)[0].ShouldBe(3, 0.05);
+    }
+
     /// <summary>The pooled fit has the slope 2 − 4/101.</summary>
     [Fact]
     public void Of_a_slow_node_do_not_take_the_model_over()

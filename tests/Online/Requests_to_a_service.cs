@@ -230,8 +230,8 @@ public sealed class Requests_to_a_service
         HeldLoss broken = new();
         broken.Dispose();
         ServedNodes process = new();
-        process.Start([Service(broken)], ServiceTopology.Alone);
-        await process.Ready;
+        process.Start([Service(broken)], ServiceTopology.Alone with { Nodes = 0 });
+        await process.Ready.WaitAsync(Effort.Patience(60), TestContext.Current.CancellationToken);
         Learn(process.Find(null), Row + """, "y": 1}""");
         await Should.ThrowAsync<ObjectDisposedException>(
             process.Ended.WaitAsync(Effort.Patience(60), TestContext.Current.CancellationToken)

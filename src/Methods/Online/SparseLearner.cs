@@ -43,6 +43,10 @@ internal sealed class SparseLearner
     private const double Surprising = 5;
     private const double SurprisesToBlame = 3;
 
+    /// <summary>A row is left out if its target refutes a value that was cut: so many rows at once, and this share of all.</summary>
+    private const double MostRefuted = 10;
+    private const double RefutedShare = 0.05;
+
     private readonly RowLoss _loss;
     private readonly Labels _labels;
     private readonly int _outputs;
@@ -56,6 +60,7 @@ internal sealed class SparseLearner
     private readonly double[] _commonLevels;
     private Term[] _terms = [];
     private int _termCount;
+    private double _refuted;
 
     /// <summary>A learner before its first round.</summary>
     /// <param name="loss">The loss of a row.</param>
@@ -109,7 +114,14 @@ internal sealed class SparseLearner
         if (weight < 2 / LargestNumber)
             return _predicted;
         bool isBelieved = isBeyond && IsExplainedUncut(row, y);
-        Outliers += isBeyond && !isBelieved && Model.Rows >= YoungRows ? 1 : 0;
+        bool isOutlier = isBeyond && !isBelieved && Model.Rows >= YoungRows;
+        Outliers += isOutlier ? 1 : 0;
+        _refuted = Math.Max(0, _refuted - RefutedShare);
+        if (isOutlier && _refuted < MostRefuted && HasSurprisingResidual(y))
+        {
+            _refuted++;
+            return _predicted;
+        }
         Array.Clear(_slopes);
         if (!isBelieved)
             _predicted.CopyTo(_scores, 0);
@@ -136,6 +148,14 @@ internal sealed class SparseLearner
             return false;
         Model.Score(row, _scores, cuts: false);
         return 4 * _loss.Value(_scores, [1], y) < _loss.Value(_predicted, [1], y);
+    }
+
+    private bool HasSurprisingResidual(ReadOnlySpan<double> y)
+    {
+        for (int output = 0; HasNumericTargets && output < _outputs; output++)
+            if (Math.Abs(_predicted[output] - y[output]) > Surprising * Model.Find(Model.ResidualKey(output))?.Moments.Spread)
+                return true;
+        return false;
     }
 
     private FeatureState CountRow(int key)

@@ -78,10 +78,16 @@ internal sealed partial class References(Manifests all, params string[] elsewher
         all.Variable("GOSSIP_PUBLIC_HOST").ShouldBe($"$(GOSSIP_NAME).{peers}");
         // the names that the headless service gives to the pods, and that a process would find by itself
         string[] names = [.. Enumerable.Range(0, (int)all.Set.Spec.Replicas!).Select(i => $"{all.Set.Metadata.Name}-{i}.{peers}:{all.Port("control")}")];
-        all.Variable("GOSSIP_SEEDS")!.Split(',').ShouldBe(names);
+        ValueOf("GOSSIP_SEEDS")!.Split(',').ShouldBe(names);
         PodIdentity.Peers($"{all.Set.Metadata.Name}-0.{peers}", all.Port("control"), names.Length).Select(p => p.ToString()).ShouldBe(names);
-        all.Variable("GOSSIP_REPLICAS").ShouldBe($"{all.Set.Spec.Replicas}");
+        ValueOf("GOSSIP_REPLICAS").ShouldBe($"{all.Set.Spec.Replicas}");
     }
+
+    /// <summary>The value of a variable, which may come from a ConfigMap.</summary>
+    private string? ValueOf(string variable) =>
+        all.Container.Env.Single(each => each.Name == variable).ValueFrom?.ConfigMapKeyRef is { } source
+            ? all.Named<V1ConfigMap>(source.Name).ShouldNotBeNull().Data[source.Key]
+            : all.Variable(variable);
 
     private void Volumes()
     {
