@@ -90,7 +90,7 @@ public sealed class A_service(TestCluster cluster)
         Curl(user, 0, "api/export | tar -x");
         Ask(user, 1, "learn", string.Concat(Enumerable.Repeat("""{"x": {"price": 3}, "y": "kept"}""", 100)));
         user.Until(() => Chance(0) < 0.1);
-        user.Run(Readme.Commands["Return to an exported model"], seconds: 300);
+        user.Follow("Return to an exported model", seconds: 300);
         Enumerable.Range(0, 3).Select(Chance).ShouldBe([good, good, good], 1e-9);
 
         double Chance(int pod) =>

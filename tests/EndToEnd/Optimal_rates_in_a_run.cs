@@ -51,7 +51,7 @@ public sealed class Optimal_rates_in_a_run : IDisposable
     public void Leave_their_plan_beside_the_run_which_is_replayed_from_it()
     {
         Digest("first");
-        Files("first").ShouldBe(["convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "plan.json", "report.html", "summary.json"]);
+        Files("first").ShouldBe([".gossip-files", "convergence.svg", "experiment.yaml", "metrics.csv", "model.json", "plan.json", "report.html", "summary.json"]);
         _shell.Inside("certify", "first/plan.json").Code.ShouldBe(0);
         JsonNode summary = JsonNode.Parse(_shell.Read("first/summary.json"))!, plan = JsonNode.Parse(_shell.Read("first/plan.json"))!;
         summary["chi1"]!.GetValue<double>().ShouldBe(plan["chi1"]!.GetValue<double>(), 1e-12);

@@ -11,7 +11,7 @@ public sealed record AsyncFedAvg : ServerOptions
     public CombineRule? Combine { get; init; }
 
     /// <summary>See <see cref="FederatedMethod.Momentum"/>; null means 0.9.</summary>
-    [Key("the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the rule is slower, but proven for any delays", Least = 0, Most = FederatedMethod.UsualMomentum, Beside = "combine: latest-models")]
+    [Key("the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the rule is slower, but proven for any delays", Least = 0, Most = 0.9, Beside = "combine: latest-models")]
     public double? Momentum { get; init; }
 
     /// <summary>See <see cref="BufferTrigger.MaxStaleness"/>.</summary>

@@ -42,7 +42,7 @@ internal sealed class Operator : IDisposable
     public Lab Files { get; }
 
     /// <summary>Runs the commands under a heading of deploy/README.md, word for word.</summary>
-    public string Follow(string heading) => Run(Readme.Commands[heading]);
+    public string Follow(string heading, double seconds = UsualSeconds) => Run(Readme.Commands[heading], seconds);
 
     /// <summary>Runs commands that must all succeed, and returns what they print.</summary>
     public string Run(string commands, double seconds = UsualSeconds)
