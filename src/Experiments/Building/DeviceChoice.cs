@@ -2,6 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Gossip.Experiments.Config.Earlier;
 using Gossip.Objectives.Likelihoods;
+using Gossip.Objectives.Programs;
 using Gossip.Objectives.Streams;
 using Gossip.Torch.LinearLosses;
 
@@ -26,6 +27,13 @@ internal static class DeviceChoice
         bool needsFloat64 = experiment.Problem.Network is not { Type: "float32" };
         Torch.Placement seen = Torch.Placement.Parse(Torch.Placement.Auto, experiment.Place("problem", "device"), needsFloat64);
         return seen.IsCpu ? seen.Notes[0] : null;
+    }
+
+    /// <summary>Refuses a device for a linear loss that this machine lacks, before a launcher writes anything. This opens no device.</summary>
+    public static void RequireOfLinear(Experiment experiment)
+    {
+        if (experiment.Problem is { Device: not (null or Cpu or AutoChoice.Word), Network: null, Program: null })
+            _ = Open(experiment, firstNode: 0);
     }
 
     /// <summary>The devices; null for the CPU.</summary>

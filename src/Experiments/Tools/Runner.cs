@@ -26,6 +26,7 @@ public static class Runner
         SupportTable.Require(experiment, SupportTable.PlaceOf(experiment), isNew: !options.Resume && (!experiment.Runtime.IsReal || (options.Cluster?.Checkpoint ?? experiment.Cluster.Checkpoint) is null));
         RunExports.Check(experiment);
         bool isCluster = experiment.Runtime.Kind == RuntimeSettings.Cluster;
+        if (isCluster) Building.DeviceChoice.RequireOfLinear(experiment);
         using DeviceProcesses? devices = isCluster && options.Cluster is { } launch && DeviceProcesses.AreWanted(experiment) ? new(launch, options.Planning) : null;
         experiment = experiment with { OnlyMeasures = isCluster, Processes = devices };
         if (devices is not null) options = options with { Cluster = options.Cluster! with { Devices = devices } };

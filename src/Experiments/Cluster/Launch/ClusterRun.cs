@@ -52,7 +52,6 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 metrics.Flush();
             };
             using ClusterFile states = new(folder[RunFolder.Cluster], continues: earlier.Count > 0);
-            _experiment.RequireMeasures(Accounted(meter.Start));
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
             else Add(Accounted(meter.Start));

@@ -30,6 +30,7 @@ internal static class ClusterRunner
     {
         Experiment experiment = setup.Experiment;
         int processes = Processes(experiment, setup.Nodes);
+        experiment.RequireMeasures(setup.Account?.Count(_ => 0).AddTo(meter.Start) ?? meter.Start);
         RunFolder folder = new(options.Folder);
         string? kept = launch.Checkpoint ?? (experiment.Cluster.Checkpoint is { } path ? experiment.Locate(path) : null);
         string checkpoints = Path.GetFullPath(kept ?? folder[RunFolder.Checkpoints]);
