@@ -113,6 +113,20 @@ internal sealed class LiveModel(int slots, int outputs)
         }
     }
 
+    /// <summary>The distance of some states' weights from the own ones, and whether they are the longer of the two.</summary>
+    public (double Distance, bool AreLonger) Compare(IEnumerable<FeatureState> heard)
+    {
+        (double squares, double excess) = (0, 0);
+        foreach (FeatureState state in heard)
+            for (int k = 0; k < state.Weights.Length; k++)
+            {
+                (double theirs, double ours) = (state.Weights[k].Played, _byKey[state.Key]?.Weights[k].Played ?? 0);
+                squares += (theirs - ours) * (theirs - ours);
+                excess += theirs * theirs - ours * ours;
+            }
+        return (Math.Sqrt(squares), excess > 0);
+    }
+
     /// <summary>Merges the states of another node into those of <paramref name="node"/>.</summary>
     public void Merge(IEnumerable<FeatureState> heard, int node)
     {

@@ -11,7 +11,7 @@ namespace Gossip.Experiments.Families.Online;
 internal sealed class ServiceParts
 {
     /// <summary>The keys that concern averaging on Poisson clocks.</summary>
-    private static readonly string[] s_unused = ["edge-rates", "cluster.screening", "cluster.time-scale", "cluster.float32"];
+    private static readonly string[] s_unused = ["edge-rates", "cluster.time-scale", "cluster.float32"];
 
     private readonly Experiment _experiment;
 

@@ -34,7 +34,7 @@ internal static class ClusterConfig
           logger-startup-timeout = 10m
           log-dead-letters = off
           log-dead-letters-during-shutdown = off
-          scheduler.tick-duration = 100ms
+          scheduler.tick-duration = {{options.TickMilliseconds}}ms
           log-serializer-override-on-start = off
           coordinated-shutdown.run-by-clr-shutdown-hook = off
           coordinated-shutdown.run-by-actor-system-terminate = off
@@ -61,7 +61,7 @@ internal static class ClusterConfig
           cluster {
             roles = [{{string.Join(", ", roles.ToRoles().Select(role => $"\"{role}\""))}}]
             log-info = off
-            scheduler.tick-duration = 100ms
+            scheduler.tick-duration = {{options.TickMilliseconds}}ms
             use-dispatcher = "heartbeats"
             downing-provider-class = "Akka.Cluster.SBR.SplitBrainResolverProvider, Akka.Cluster"
             split-brain-resolver { active-strategy = keep-majority, stable-after = {{(long)Math.Ceiling(1000 * (options.StableAfter ?? LeastStableAfter))}}ms, down-all-when-unstable = off }

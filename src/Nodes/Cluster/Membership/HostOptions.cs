@@ -72,6 +72,9 @@ public sealed record HostOptions
     /// <summary>Which vectors of others are suspect.</summary>
     public Screening Screening { get; init; } = new();
 
+    /// <summary>The resolution of the membership's timers. Waking for them is much of what an idle process does.</summary>
+    internal int TickMilliseconds { get; init; } = 100;
+
     /// <summary>The privacy that the process's worst node has spent, given the releases of a server here; null without privacy.</summary>
     public Func<double, double?> Epsilon { get; init; } = _ => null;
 

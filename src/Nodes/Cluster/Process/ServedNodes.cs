@@ -38,7 +38,7 @@ internal sealed class ServedNodes
     /// <summary>Why clients should turn elsewhere at present; null where they need not.</summary>
     public string? Unavailable => _starting ?? (_services[0].Labels.IsClosed ? "the service is leaving" : null);
 
-    /// <summary>The service of a node, or of the process's first one.</summary>
+    /// <summary>The service of a node, or of the process's first one. A replica answers for every node.</summary>
     /// <exception cref="ServiceRefusal">The services have not started.</exception>
     /// <exception cref="InputException">The node is not here.</exception>
     public LearnerService Find(int? node)
@@ -46,7 +46,7 @@ internal sealed class ServedNodes
         if (_starting is { } why)
             throw new ServiceRefusal(RefusalKind.Unavailable, $"{why}; send this request again in a moment");
         IReadOnlyList<LearnerService> services = _services;
-        return node is null
+        return node is null || Loop!.Topology is { IsOfReplicas: true, SharesIds: true }
             ? services[0]
             : services.FirstOrDefault(service => service.Node == node)
                 ?? throw InputException.At(

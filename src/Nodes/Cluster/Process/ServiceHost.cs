@@ -31,6 +31,9 @@ internal sealed class ServiceHost : ProcessHost
     {
         (_loop, Checkpoints, Pacer) = (loop, loop.Checkpoints, new SteadyPacer(Clock));
         loop.Send = Send;
+        loop.IsExcluded = node => Orders.Excluded.Contains(node);
+        foreach (ServiceNode node in loop.Nodes)
+            node.Screen = NewScreen();
         Wire.Received = Receive;
         _ = new ReportHandler(Wire, Report, Stop, Obey);
     }
@@ -50,7 +53,8 @@ internal sealed class ServiceHost : ProcessHost
     public static Task<ServiceHost> Start(ServiceLoop loop, ReadOnlyMemory<byte> digest, HostOptions options)
     {
         HostOptions own = options.For(loop.Topology.Nodes, options.Nodes.Count, unit: 1);
-        return Started(new ServiceHost(loop, digest, own with { Unit = 1, Float32 = false, CheckpointFolder = null }));
+        own = own with { Unit = 1, Float32 = false, CheckpointFolder = null, TickMilliseconds = 250 };
+        return Started(new ServiceHost(loop, digest, own));
     }
 
     /// <summary>Only an export asks for all rows, and only then do the weights travel in a report.</summary>

@@ -50,6 +50,9 @@ internal sealed class ServiceLoop
     /// <summary>Hands a message to the wire, from a node to one of another process.</summary>
     public Action<int, int, byte[]> Send { get; set; } = (_, _, _) => { };
 
+    /// <summary>Whether the cluster has excluded a node. Even the nodes of its own process then no longer hear it.</summary>
+    public Func<int, bool> IsExcluded { get; set; } = _ => false;
+
     public ServiceStatus Status => _status;
 
     public bool IsServing => Nodes.All(node => node.Stage == ServiceStage.Serving);
@@ -95,6 +98,8 @@ internal sealed class ServiceLoop
 
     private void Route(int from, int to, byte[] bytes)
     {
+        if (IsExcluded(from) || IsExcluded(to))
+            return;
         if (Find(to) is { } own)
             own.Receive(from, bytes);
         else

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Gossip.Methods.Online;
+using Gossip.Nodes.Live;
 using Gossip.Topology;
 
 namespace Gossip.Nodes.Engines.Services;
@@ -97,6 +98,9 @@ internal sealed class ServiceNode
     /// <summary>Whether it is to send no weights for the time being.</summary>
     public bool IsPaused { get; set; }
 
+    /// <summary>Judges the weights that it hears; null outside a cluster.</summary>
+    public Screen? Screen { get; set; }
+
     /// <summary>The batches that it has sent again.</summary>
     public long Resends { get; private set; }
 
@@ -171,8 +175,10 @@ internal sealed class ServiceNode
     private void CountPresent()
     {
         int[] present = [.. _links.Values.Where(link => link.IsPresent(_now)).Select(link => link.Node)];
-        if (!present.SequenceEqual(_present))
-            (_present, _neighbours) = (present, _topology.NeighboursOf(Service.Node, present));
+        if (present.SequenceEqual(_present))
+            return;
+        (_present, _neighbours) = (present, _topology.NeighboursOf(Service.Node, present));
+        Screen?.Forget();
     }
 
     private void Take(ServiceLink link, ServiceMessage message)
@@ -219,11 +225,20 @@ internal sealed class ServiceNode
         link.Arrived.AddRange(batch.States);
         if (!batch.IsModelComplete)
             return;
-        if (Service.HasModel && generation == Service.Generation)
-            Merge(link);
-        else
+        if (!Service.HasModel || generation > Service.Generation)
             Adopt(link, generation);
+        else if (PassesScreen(link))
+            Merge(link);
         (link.Arrived, _hasHeardModel) = ([], true);
+    }
+
+    /// <summary>Both ends see the same distance, so it is the fault of the one with the longer weights.</summary>
+    private bool PassesScreen(ServiceLink link)
+    {
+        if (Screen is not { } screen)
+            return true;
+        (double distance, bool areLonger) = Service.Weights.Compare(link.Arrived);
+        return !(screen.Suspects(link.Node, distance) && areLonger && screen.Drops(link.Node, distance));
     }
 
     /// <summary>The sender hears of a change only where this node had rows that it lacks.</summary>
