@@ -37,7 +37,7 @@ public sealed class A_late_joiner : IDisposable
             cluster: { min-time-scale: 0.02 }
             """
         );
-        string port = $"{ThreeSites.FreePort()}";
+        string port = $"{Ports.Reserve()}";
         Running first = _lab.Start("node", "late.yaml", "--nodes", "0-1", "--port", port);
         Seen(first, 0, 60).ShouldBe(1, 1e-3);
 

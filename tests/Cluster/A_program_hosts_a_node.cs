@@ -24,7 +24,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
     private readonly Lab _lab = new();
     private readonly ConcurrentQueue<string> _notices = [];
-    private readonly int _port = FreePort();
+    private readonly int _port = Ports.Reserve();
     private readonly TextWriter _out = Console.Out;
     private readonly TextWriter _error = Console.Error;
     private readonly StringWriter _console = new();
@@ -501,13 +501,6 @@ public sealed class A_program_hosts_a_node : IDisposable
         (await Ends(With(new(20))))[0].Parameters[0].ShouldBe(20, 1e-3);
 
         (await Ends(With(new(20) { PushedFrom = 15 })))[0].Parameters[0].ShouldBe(19, 1e-3);
-    }
-
-    private static int FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private static async Task Leave(params GossipNode[] nodes)

@@ -108,7 +108,7 @@ public class A_site_loses_nothing
     public void Not_even_the_reason_why_an_export_fails()
     {
         using Lab lab = new();
-        string port = $"{ThreeSites.FreePort()}";
+        string port = $"{Ports.Reserve()}";
         Dictionary<string, string> variables = new() { ["TMPDIR"] = lab["no-such-folder"] };
         Running node = lab.Start(variables, "node", "lab.yaml", "--nodes", "0-7", "--port", port);
         node.Tells("8 of 8");

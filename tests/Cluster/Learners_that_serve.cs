@@ -19,7 +19,7 @@ public sealed class Learners_that_serve : IDisposable
     private static readonly HttpClient s_http = new();
 
     private readonly Lab _lab = new();
-    private readonly int _port = ThreeSites.FreePort();
+    private readonly int _port = Ports.Reserve();
 
     private static CancellationToken Never => TestContext.Current.CancellationToken;
 
@@ -84,6 +84,21 @@ public sealed class Learners_that_serve : IDisposable
         Running alone = await Ready(Node("2", 0));
         (await Metric(alone, "rows_total")).ShouldBe(20_007);
         (await Predict(alone)).ShouldBe(3, 0.1);
+    }
+
+    [FullFact]
+    public async Task Screen_the_weights_of_a_node_with_absurd_labels_and_exclude_it()
+    {
+        _lab.Write("line.yaml", Line + "graph: complete:3\ncluster: { screening: { longest: 10, exclude: true } }");
+        Running all = await Ready(Node("0-2", _port));
+        all.Tells("membership: 3 of 3");
+        await Post(all, "learn?node=1", Rows(2000));
+        await Probes.Until(async () => Math.Abs(await Predict(all, "?node=0") - 2) < 0.01);
+        await Post(all, "learn?node=2", Rows(5000, intercept: 1000));
+        all.Tells("node 2 sent a vector of length .*, above the limit of 10");
+        all.Tells("node 2 is excluded");
+        (await Predict(all, "?node=2")).ShouldBeGreaterThan(100);
+        (await Predict(all, "?node=0")).ShouldBe(2, 0.01);
     }
 
     [FullFact]
@@ -174,6 +189,7 @@ public sealed class Learners_that_serve : IDisposable
         Running third = await Ready(Replica(2));
         double good = await Predict(third);
         good.ShouldBe(2, 0.01);
+        (await Predict(third, "?node=1")).ShouldBe(good, 0.01);
         await TarFile.ExtractToDirectoryAsync(await s_http.GetStreamAsync(Address(third, "export"), Never), _lab.Folder, true, Never);
 
         await Post(third, "predict", string.Concat(Enumerable.Range(0, 9).Select(id => $$"""{"x": {"a": 1}, "id": {{id}}}""")));

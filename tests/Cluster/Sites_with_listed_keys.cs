@@ -11,7 +11,7 @@ public class Sites_with_listed_keys
     public void End_with_the_pooled_fit_through_a_relay_that_can_neither_export_nor_stop()
     {
         using Lab lab = new();
-        string port = $"{ThreeSites.FreePort()}";
+        string port = $"{Ports.Reserve()}";
         string[] lines = [.. s_names.Select(name => Done("key", name)), Done("key", "hub", "--relay")];
         string ofLaptop = Done("key", "laptop");
         FiveSites.Write(lab);

@@ -117,7 +117,7 @@ public class Sites_with_their_own_tables
     {
         using ThreeSites sites = new(apart: false);
         File.WriteAllText(sites["run.yaml"], Logistic + "graph: complete:3\nstop: { time: 1.0e6 }\n");
-        string seed = $"127.0.0.1:{ThreeSites.FreePort()}";
+        string seed = $"127.0.0.1:{Ports.Reserve()}";
         Running[] nodes =
         [
             .. ThreeSites.Names.Select(

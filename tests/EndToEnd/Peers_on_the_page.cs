@@ -1,7 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 
 namespace Gossip.EndToEnd.Tests;
@@ -40,7 +38,7 @@ public sealed class Peers_on_the_page : IDisposable
     {
         Browser.Require();
         _shell.Write("train.py", Loop);
-        string port = FreePort();
+        string port = $"{Ports.Reserve()}";
         Array.ForEach([StartLoop("a", port), StartLoop("b", port)], loop => loop.StandardOutput.ReadLine().ShouldBe("trains"));
         _started.Add(_shell.Start("dashboard", "--seeds", $"127.0.0.1:{port}", "--http", "127.0.0.1:0"));
 
@@ -56,13 +54,6 @@ public sealed class Peers_on_the_page : IDisposable
     }
 
     private static double Number(string text) => double.Parse(text, CultureInfo.InvariantCulture);
-
-    private static string FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return $"{((IPEndPoint)listener.LocalEndpoint).Port}";
-    }
 
     private Process StartLoop(string name, string port)
     {

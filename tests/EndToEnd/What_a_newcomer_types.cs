@@ -110,7 +110,7 @@ public sealed class What_a_newcomer_types : IDisposable
             """;
         _shell.Write("notebook.py", Script);
         string line =
-            $"PATH={AppContext.BaseDirectory}:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONPATH={Repository.PathOf("python")} {Python.With("numpy", "networkx")} notebook.py";
+            $"PATH={AppContext.BaseDirectory}:$PATH PYTHONDONTWRITEBYTECODE=1 PYTHONPATH={AppContext.BaseDirectory}python {Python.With("numpy", "networkx")} notebook.py";
 
         using Process process = _shell.StartIn(line);
 

@@ -1,6 +1,4 @@
 using System.Collections.Concurrent;
-using System.Net;
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Gossip.Core;
@@ -105,8 +103,9 @@ public sealed class Second_runs : IDisposable
         {
             bool mustRun = change is Nothing or Later || (first != First.Interrupted && !(way == Way.Sites && change == Edited));
             (mustRun && fresh.Failure is null).ShouldBeFalse(refusal.Message);
-            // Only a measurement shows that a goal does not exist, and only the other site that a table does not fit.
-            bool isLate = fresh.Failure is not null && (change.StartsWith("stop.") || way == Way.Sites);
+            // Members learn only from each other that a goal has no measure, or that a table does not fit.
+            bool isMember = way is not (Way.Simulation or Way.LocalCluster);
+            bool isLate = isMember && fresh.Failure is not null && (change.StartsWith("stop.") || way == Way.Sites);
             (isUnchanged || isLate).ShouldBeTrue($"a refusal has changed files: {refusal.Message}");
             return;
         }
@@ -335,9 +334,7 @@ public sealed class Second_runs : IDisposable
             Bowl[]? code = Way == Way.OwnCode ? [new(0), new(Centre), new(2), new(5)] : null;
             if (Way != Way.Sites)
                 return [new(Read(keys), options with { Nodes = [0, 1, 2, 3], Objectives = code })];
-            using TcpListener free = new(IPAddress.Loopback, 0);
-            free.Start();
-            int port = ((IPEndPoint)free.LocalEndpoint).Port;
+            int port = Ports.Reserve();
             options = options with { Seeds = $"127.0.0.1:{port}", Changes = [.. keys.Select(Yaml.Change.OfOption)] };
             return [Site(0, port), Site(1, 0)];
 

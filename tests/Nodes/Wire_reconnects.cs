@@ -11,7 +11,7 @@ public class Wire_reconnects
     public async Task A_peer_that_was_killed_and_started_again_is_reached_again()
     {
         await using Inbox a = Inbox.Tcp("a");
-        int port = FreePort();
+        int port = Ports.Reserve();
         PeerAddress at = new("127.0.0.1", port);
         for (ulong life = 1; life <= 5; life++)
         {
@@ -69,7 +69,7 @@ public class Wire_reconnects
     public async Task A_forgotten_peer_is_not_dialled_any_more()
     {
         await using Inbox a = Inbox.Tcp("a");
-        PeerAddress nobody = new("127.0.0.1", FreePort());
+        PeerAddress nobody = new("127.0.0.1", Ports.Reserve());
         a.Transport.TrySend(nobody, Inbox.Header(), [1.0]).ShouldBeTrue();
         await Inbox.Until(() => a.Of(nobody).Dropped > 0, "the first attempt to fail");
         a.Of(nobody).Problem.ShouldNotBeNull();
@@ -123,12 +123,5 @@ public class Wire_reconnects
             BackOff.Pause(a, b, attempt, limit).TotalMilliseconds.ShouldBeInRange(full / 2, full);
             BackOff.Pause(a, b, attempt, limit).ShouldNotBe(BackOff.Pause(a, c, attempt, limit));
         }
-    }
-
-    private static int FreePort()
-    {
-        using Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        return ((IPEndPoint)socket.LocalEndPoint!).Port;
     }
 }

@@ -70,10 +70,15 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
     [MemberData(nameof(Losses))]
     public void Say_the_same_in_ONNX_Runtime(string loss) => ShouldAgreeWithOnnx(loss, null);
 
-    private static void ShouldAgreeWithOnnx(string loss, int? gates)
+    [Fact]
+    public void Cut_their_numbers_to_their_ranges_in_ONNX_Runtime_too() =>
+        ShouldAgreeWithOnnx("least-squares", null, ranges: new() { ["age"] = (39, 41) });
+
+    private static void ShouldAgreeWithOnnx(string loss, int? gates, Dictionary<string, (double, double)>? ranges = null)
     {
         string file = (string)Expected(loss)["file"]!;
         TrainedModel model = Trained(loss, file, gates);
+        model = model with { Features = model.Features with { Ranges = ranges } };
         ModelRows rows = ModelRows.Read(Repository.Data("models", file), model);
         ModelScore score = ModelScore.Of(model, rows);
         using InferenceSession session = new(OnnxFile.ToBytes(model));

@@ -33,7 +33,7 @@ internal sealed class ThreeSites : IDisposable
         if (apart)
             Wire(_spaces = $"gossip-site{Environment.ProcessId}-{Interlocked.Increment(ref s_made)}");
         else
-            _port = FreePort();
+            _port = Ports.Reserve();
     }
 
     public string this[string file] => _lab[file];
@@ -111,13 +111,6 @@ internal sealed class ThreeSites : IDisposable
         foreach (string name in _spaces is null ? [] : Names)
             Spaces.Ip($"netns delete {_spaces}-{name}");
         _lab.Dispose();
-    }
-
-    public static int FreePort()
-    {
-        using System.Net.Sockets.TcpListener listener = new(System.Net.IPAddress.Loopback, 0);
-        listener.Start();
-        return ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
     }
 
     private string Said() => string.Join("\n\n", _started.Select(site => site.Said));

@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Gossip.Core;
 using Gossip.Experiments;
@@ -85,7 +83,7 @@ public sealed class Programs_of_the_third_release : IDisposable
     [FullFact]
     public void Two_loops_in_Python_end_with_one_model()
     {
-        (string python, string port) = (Python.With("torch"), FreePort());
+        (string python, string port) = (Python.With("torch"), $"{Ports.Reserve()}");
         _shell.Write("loops.gossip", _shell.Read("stored/sites-newton.gossip").Replace(":24990", $":{port}", StringComparison.Ordinal));
         using Process first = Start(python, "programs/join.py", "0", "loops.gossip", port);
         using Process second = Start(python, "programs/join.py", "1", "loops.gossip", port);
@@ -119,13 +117,6 @@ public sealed class Programs_of_the_third_release : IDisposable
             (long, IReadOnlyList<string>, long, double) facts = (peer.Steps, peer.Members, peer.BytesSent, peer.Every);
             Console.WriteLine(facts);
         }
-    }
-
-    private static string FreePort()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        return $"{((IPEndPoint)listener.LocalEndpoint).Port}";
     }
 
     private Process Start(string python, params string[] arguments) =>

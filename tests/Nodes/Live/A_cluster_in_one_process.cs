@@ -36,7 +36,7 @@ public class A_cluster_in_one_process
     public async Task Comes_together_again_after_all_have_left_it_at_once()
     {
         await using Hosts hosts = new("ring:8");
-        int[] ports = [.. Enumerable.Range(0, 4).Select(_ => Hosts.FreePort()).OrderDescending()];
+        int[] ports = [.. Enumerable.Range(0, 4).Select(_ => Ports.Reserve()).OrderDescending()];
         // the one that begins has the highest address, so it is not the one to begin again
         for (int p = 0; p < 4; p++)
         {
@@ -53,7 +53,7 @@ public class A_cluster_in_one_process
     public async Task The_first_seed_begins_and_joins_what_it_has_begun_when_it_was_killed()
     {
         await using Hosts hosts = new("ring:8");
-        PeerAddress[] seeds = [.. Enumerable.Range(0, 3).Select(_ => new PeerAddress("127.0.0.1", Hosts.FreePort()))];
+        PeerAddress[] seeds = [.. Enumerable.Range(0, 3).Select(_ => new PeerAddress("127.0.0.1", Ports.Reserve()))];
         await Start(1);
         await Start(2);
         await Task.Delay(6000, TestContext.Current.CancellationToken);
@@ -73,7 +73,7 @@ public class A_cluster_in_one_process
     public async Task Another_seed_begins_where_the_first_does_not_come()
     {
         await using Hosts hosts = new("path:2");
-        PeerAddress[] seeds = [.. Enumerable.Range(0, 3).Select(_ => new PeerAddress("127.0.0.1", Hosts.FreePort()))];
+        PeerAddress[] seeds = [.. Enumerable.Range(0, 3).Select(_ => new PeerAddress("127.0.0.1", Ports.Reserve()))];
         await hosts.Start("p2", [1], seeds, o => o with { Port = seeds[2].Port });
         await hosts.Start("p1", [0], seeds, o => o with { Port = seeds[1].Port });
         await hosts.Reach(1e-9, [0, 1]);
@@ -84,10 +84,10 @@ public class A_cluster_in_one_process
     public async Task Two_islands_become_one()
     {
         await using Hosts hosts = new("path:2");
-        (int port, int own) = (Hosts.FreePort(), Hosts.FreePort());
+        (int port, int own) = (Ports.Reserve(), Ports.Reserve());
         // "one" is told of a seed that is not there yet, so it begins a cluster; so does "two", which is told of nobody
         await hosts.Start("one", [0], [new("127.0.0.1", port)], o => o with { Port = own, Seeds = [new("127.0.0.1", own), .. o.Seeds] });
-        await Task.Delay(4000, TestContext.Current.CancellationToken);
+        await hosts.Tell("waiting for nodes");
         await hosts.Start("two", [1], [], o => o with { Port = port });
         await hosts.Reach(1e-9, [0, 1]);
         hosts.Story.ShouldContain("joining the larger part of the cluster");

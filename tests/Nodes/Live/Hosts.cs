@@ -38,13 +38,6 @@ internal sealed class Hosts : IAsyncDisposable
         _client.Refused += line => Note("client", line);
     }
 
-    public static int FreePort()
-    {
-        using System.Net.Sockets.TcpListener listener = new(System.Net.IPAddress.Loopback, 0);
-        listener.Start();
-        return ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
-    }
-
     /// <summary>Looks on, and gives orders.</summary>
     public ClusterClient Client => _client;
 
