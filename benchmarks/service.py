@@ -176,7 +176,7 @@ def vw_seconds(vw: list[str], file: Path) -> float:
 
 
 def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
-    """Both learn the table eight times in a turn, from JSON. The first turn warms them up."""
+    """Both learn the table eight times in a turn, from JSON. Three turns warm them up, and nine count."""
     batches = 8 * bodies(rows)
     with ExitStack() as stack:
         service = Service(stack, [gossip, "run"]).ready()
@@ -184,14 +184,14 @@ def compare_speeds(rows: list[Row], gossip: str, vw: list[str]) -> None:
         lines.write_text(8 * "".join(json.dumps({"_label": 2 * y - 1, "x": x}) + "\n" for x, y in rows))
         empty.touch()
         turns, sizes = [], []
-        for _ in range(4):
+        for _ in range(12):
             before = cpu_seconds(service.id)
             service.learn(batches)
             turns.append((cpu_seconds(service.id) - before, vw_seconds(vw, lines) - vw_seconds(vw, empty)))
             sizes.append(service.sizes())
-        ours, theirs = (8 * len(rows) / statistics.median(seconds) for seconds in zip(*turns[1:], strict=True))
+        ours, theirs = (8 * len(rows) / statistics.median(seconds) for seconds in zip(*turns[3:], strict=True))
         print(f"rows for each CPU second: {ours:,.0f} against {theirs:,.0f}, {ours / theirs:.2f} times", flush=True)
-        service.learn(16 * batches)
+        service.learn(8 * batches)
         print(
             f"peak memory and checkpoint: {sizes[1]} after {16 * len(rows):,} rows, {service.sizes()} after ten times as many", flush=True
         )
