@@ -958,7 +958,7 @@ def design(places, **options):
 
 def _rated(command, graph, file, options):
     said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
-    names = list(graph.nodes) if _is_network(graph) else said.get("names") or range(said.nodes)
+    names = _ordered_nodes(graph) if _is_network(graph) else said.get("names") or range(said.nodes)
     said["rates"] = {(names[edge["i"]], names[edge["j"]]): edge["rate"] for edge in said.edges}
     said.update({key: [(names[i], names[j]) for i, j in said[key]] for key in ("added", "removed") if key in said})
     return said
@@ -1216,6 +1216,13 @@ def _numbers(facts: dict) -> Dict[str, float]:
     """The attributes of a node or an edge that are finite numbers; `pos` gives x and y."""
     merged = {**dict(zip("xy", facts.get("pos", ()))), **facts}
     return {str(key): float(value) for key, value in merged.items() if isinstance(value, (int, float, np.number)) and math.isfinite(value)}
+
+
+def _ordered_nodes(graph: Any) -> List[Any]:
+    """The nodes of a networkx graph as Gossip numbers them: ascending if all are whole numbers from 0 on, else in the graph's order."""
+    nodes = list(graph.nodes)
+    numbers = {str(node) for node in nodes if str(node).isascii() and str(node).isdigit() and int(str(node)) < 2**63}
+    return sorted(nodes, key=lambda node: int(str(node))) if len(numbers) == len(nodes) else nodes
 
 
 def _node_link(graph: Any) -> str:

@@ -79,6 +79,7 @@ public sealed class Gossip_and_Python : IDisposable
 
             plan = gossip.plan(graph)
             assert plan.names == ["north", "south"] and np.isclose(plan.value, 3 * 0.5 ** 0.5), plan    # one edge needs the rate √½
+            assert set(gossip.plan(networkx.Graph([(2, 0), (0, 1)])).rates) == {(0, 1), (0, 2)}
             places = pandas.DataFrame({"latitude": [0, 0, 0], "longitude": [179, -179, 170]}, index=["west", "east", "far"])
             assert {frozenset(link) for link in gossip.design(places, links=2).rates} == {frozenset(("west", "east")), frozenset(("west", "far"))}
             """;

@@ -20,7 +20,7 @@ public class Measurements_of_links
     }
 
     [Theory]
-    [InlineData("source,target,latency|a,b,12 ms|b,c,1", "a - b has no latency ('12 ms' is not a plain number)")]
+    [InlineData("source,target,latency|a,b,12 km|b,c,1", "a - b has no latency ('12 km' is not a plain number)")]
     [InlineData("source,target,latency|a,b,3|a,b,-1|b,c,1", "failed measurements are ignored where a link has others")]
     [InlineData("source,target,bandwidth|a,b,10|b,a,1000|b,c,1|c,d,1", "a - b is listed both ways with unlike numbers")]
     public void What_does_not_count_as_it_seems_is_told(string text, string part) =>
@@ -71,6 +71,15 @@ public class Measurements_of_links
     [InlineData("%MatrixMarket matrix coordinate real symmetric|3 3 3|2 1 1|3 1 2|3 2 3")]
     [InlineData("graph { edge [latency=1]; a -- b; { edge [latency_us=3000]; b -- c }; a -- c [latency_ms=2] }")]
     [InlineData("graph { edge [latency=2]; { edge [latency=1]; a -- b }; b -- c [latency=3]; a -- c }")]
+    [InlineData("site,a,b,c|a,-,1ms,2 ms|b,1ms,-,0.003 s|c,2ms,3ms,-")]
+    [InlineData("a,b,1 ms|a,c,2 ms|b,c,3 ms")]
+    [InlineData("source;target;latency_s|a;b;1,0 ms|a;c;0.002|b;c;3000 µs")]
+    [InlineData("source target latency|a b 1 ms|a c 2 ms|b c 3 ms")]
+    [InlineData("source,target,latency,rtt|a,b,1,2|a,c,,4|b,c,3,6")]
+    [InlineData("Paris,+France1 Rome,+Italy2 1|Paris,+France1 Oslo,+Norway3 2|Rome,+Italy2 Oslo,+Norway3 3")]
+    [InlineData("New York,San Jose,1|New York,La Paz,2|San Jose,La Paz,3")]
+    [InlineData("(0, 0) (0, 1) {'latency': 1}|(0, 0) (1, 0) {'latency': 2}|(0, 1) (1, 0) {'latency': 3}")]
+    [InlineData("graph { x [label=2]; y [label=0]; z [label=1]; y -- z [latency=\"1 ms\"]; y -- x [latency=2]; z -- x [latency=3] }")]
     public void Matrices_and_defaults_give_the_latencies_that_people_see(string text) =>
         Read(text, LinkWeight.Latency).Milliseconds()!.Value.ToArray().ShouldBe([1, 2, 3], 1e-9);
 
@@ -83,8 +92,20 @@ public class Measurements_of_links
     [InlineData("source,target,latency|a,b,1|b,a,slow", "net, line 3: found 'slow', expected a latency")]
     [InlineData("-,5,7,9|5,-,3,4|7,3,-,6|9,4,6,-", "net: found a first row that may be names or measurements")]
     [InlineData(",5,7,9|5,,3,4|7,3,,6|9,4,6,", "net: found a first row that may be names or measurements")]
+    [InlineData("source,target,latency,bandwidth|a,b,5,100|b,c,3,1 Gbps", "net, link a - b: found a bandwidth without a unit")]
+    [InlineData("a,b,1 tick|a,c,2 tick|b,c,3 tick", "net, line 1: found '1 tick'")]
     public void Another_value_is_refused_by_its_cell(string text, string message) =>
         Should.Throw<InputException>(() => Read(text, LinkWeight.Latency)).Message.ShouldStartWith(message);
+
+    [Theory]
+    [InlineData("source,target,rtt|a,b,5|b,c,|c,d,7", 7)]
+    [InlineData("source,target,rtt,latency|a,b,5,1|b,c,NA,3|c,d,7,1", 6)]
+    [InlineData("source,target,rtt|a,b,5|b,c,1 s|c,d,7|a,d,-1 s", 1000)]
+    public void A_blank_or_a_unit_drops_its_column_only_in_earlier_runs(string text, double time)
+    {
+        Read(text, null).Times!.Value.ShouldBe([5, time, 7]);
+        GraphFile.Parse(text.Replace('|', '\n'), "net", new() { Edition = 4 }).Times.ShouldBeNull();
+    }
 
     private static GraphFile Read(string text, LinkWeight? weight) => GraphFile.Parse(text.Replace('|', '\n'), "net", new(Weight: weight));
 }

@@ -13,6 +13,7 @@ internal static class GraphDraws
     {
         GraphSettings settings = experiment.Graph;
         IReadOnlyList<string> named = settings.Named;
+        GraphReading reading = (settings.Reading ?? GraphReading.Usual) with { Edition = experiment.Problem.Edition };
         bool isDrawnAnew = settings.Draws is not null;
         GraphFile[] firsts = [.. named.Select((_, turn) => Draw(turn, isDrawnAnew))];
         if (settings.Specs.Count > named.Count)
@@ -32,7 +33,7 @@ internal static class GraphDraws
         GraphFile Draw(int turn, bool hasOwnSeed)
         {
             ulong seed = hasOwnSeed && turn > 0 ? StreamOf(experiment, turn).Bits(0) : experiment.Seed;
-            return GraphSpec.Resolve(named[turn % named.Count], seed, experiment.Folder, place, settings.Reading, isPart: named.Count > 1);
+            return GraphSpec.Resolve(named[turn % named.Count], seed, experiment.Folder, place, reading, isPart: named.Count > 1);
         }
 
         string? Note()

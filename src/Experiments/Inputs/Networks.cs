@@ -27,13 +27,13 @@ internal static class Networks
     public static GraphFile[] Graphs(Experiment experiment)
     {
         string place = experiment.Source.Root.Place("graph");
-        GraphFile[] files = GraphDraws.Of(experiment, place);
+        GraphFile[] files = RateUse.Noted(experiment, GraphDraws.Of(experiment, place));
         if (files is [var only]) return [only.Rounds is null || experiment.Profile.MixesInStep ? only : WithoutRounds(only, experiment)];
         files = AlternatingGraphs.OnSameNodes([.. files.Select(file => file.Rounds is null ? file : WithoutRounds(file, null) with { Rates = null, HasMeanRates = false })], place);
         if (experiment.Profile.IsInRounds && !experiment.Profile.Is(Traits.NeedsConnected) || files.All(file => file.Graph.IsConnected())) return files;
         if (experiment.Graph.LinkFailure is not null) throw experiment.Refusal("graph.link-failure", "no link-failure: the graphs of the schedule are connected only together");
         GraphFile union = AlternatingGraphs.Mean(files);
-        return [union with { Notes = [.. union.Notes, $"the graphs of the schedule are connected only together: {experiment.Method.Name} uses their union with mean rates, and graph.every has no effect"] }];
+        return [union with { Notes = [.. union.Notes, $"the graphs of the schedule are connected only together: {experiment.Method.Name} uses their union{(RateUse.HasRates(experiment) ? " with mean rates" : "")}, and graph.every has no effect"] }];
     }
 
     /// <summary>Gives the graphs their rates, and refuses those with χ₁χ₂ above <paramref name="product"/>.</summary>
@@ -82,6 +82,7 @@ internal static class Networks
         {
             null => "a schedule uses only their union",
             { Profile.HasServer: true } => "servers use their union with Metropolis weights",
+            _ when !RateUse.HasRates(experiment) => $"{experiment.Method.Name} does not use these weights",
             _ => $"{experiment.Method.Name} has clocks, and uses their union with mean rates unless edge-rates says otherwise",
         }],
     };

@@ -13,8 +13,8 @@ public static class RateFile
         if (!IsPlan(path)) return GraphFile.ReadRates(path, graph);
         Plan plan = PlanFile.Read(path);
         Graph planned = plan.Program.Graph;
-        RatedGraph? found = !planned.Names.IsEmpty && !graph.Names.IsEmpty ? plan.Rated.On(graph)
-            : planned.Nodes == graph.Nodes && planned.Edges.SequenceEqual(graph.Edges) ? new(graph, plan.Rated.Rates) : null;
+        bool mayGoByPosition = (planned.Names.IsEmpty || graph.Names.IsEmpty) && planned.Nodes == graph.Nodes && planned.Edges.SequenceEqual(graph.Edges);
+        RatedGraph? found = (planned.Names.IsEmpty ? null : plan.Rated.On(graph)) ?? (mayGoByPosition ? new(graph, plan.Rated.Rates) : null);
         return found ?? throw InputException.At(path, $"a plan for another graph ({planned.Name}: {planned.Nodes} nodes, {planned.Edges.Length} edges)",
             $"a plan for {graph.Name} ({graph.Nodes} nodes, {graph.Edges.Length} edges)");
     }

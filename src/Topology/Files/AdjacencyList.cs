@@ -15,7 +15,7 @@ internal sealed class AdjacencyList : GraphFormat
     {
         if (file.Start.StartsWith('#') && file.Start.Contains("\n# GMT ", StringComparison.Ordinal)) return true;
         HashSet<string> first = [], all = [], lengths = [];
-        foreach ((_, string[] cells, string data) in Rows(file))
+        foreach ((_, string[] cells, string data) in Rows(file, FirstSeparator(file)))
         {
             if (data != "" || !first.Add(cells[0])) return false;
             all.UnionWith(cells);
@@ -26,10 +26,14 @@ internal sealed class AdjacencyList : GraphFormat
 
     public override void Read(GraphText file, GraphDraft to)
     {
-        bool isMultiline = Rows(file).Any(row => row.Data != "");
+        char usual = FirstSeparator(file);
+        // names may have commas, so the separator is the one by which the whole file fits
+        char separator = to.Reading.UnifiesFormats ? ((char[])[usual, '\t', ';', ' ']).FirstOrDefault(each => Fits(file, each), usual) : usual;
+        bool isMultiline = Rows(file, separator).Any(row => row.Data != "");
+        if (to.Reading.UnifiesFormats) AddNodes(Rows(file, separator), isMultiline, to);
         HashSet<int> first = [];
         int node = 0, left = 0;
-        foreach ((int line, string[] cells, string data) in Rows(file))
+        foreach ((int line, string[] cells, string data) in Rows(file, separator))
         {
             to.Line = line;
             if (isMultiline && cells.Length != (left > 0 ? 1 : 2)) throw file.Wrong(line, $"'{string.Join(' ', cells)}'", $"{(left > 0 ? "a neighbour and its data" : "a node and the number of its neighbours")}; {Blanks}");
@@ -49,11 +53,31 @@ internal sealed class AdjacencyList : GraphFormat
         if (missing >= 0) throw InputException.At(file.Name, $"no line that begins with node {to.Names[missing]}", $"one for each node; {Blanks}");
     }
 
-    /// <summary>The cells of each line that says something, and the attributes in braces behind them.</summary>
-    private static IEnumerable<(int Line, string[] Cells, string Data)> Rows(GraphText file)
+    /// <summary>Adds the nodes in the order of their own lines, which is their order in the other formats.</summary>
+    private static void AddNodes(IEnumerable<(int Line, string[] Cells, string Data)> rows, bool isMultiline, GraphDraft to)
     {
-        // a node without neighbours stands alone in its line, which then has no separator
-        char separator = EdgeList.Rows(file).Take(9).SelectMany(row => row.Text.Split('{')[0]).FirstOrDefault(c => c is '\t' or ';' or ',', ' ');
+        string[] nodes = [.. rows.Where(row => row.Data == "").Select(row => row.Cells[0]).Distinct()];
+        foreach (string node in nodes) to.Node(node);
+        IEnumerable<string> mentioned = rows.SelectMany(row => isMultiline ? row.Cells[..1] : row.Cells).Distinct();
+        if (to.Reading.Edition is null && !nodes.All(node => node.All(char.IsAsciiDigit)) && !nodes.SequenceEqual(mentioned))
+            to.Notes.Add($"data are assigned to the nodes in the order of their lines{to.Reading.Earlier("goes by their first mention")}");
+    }
+
+    /// <summary>Whether a separator gives links, and each neighbour a line of its own.</summary>
+    private static bool Fits(GraphText file, char separator)
+    {
+        IEnumerable<(int Line, string[] Cells, string Data)> rows = Rows(file, separator);
+        HashSet<string> nodes = [.. rows.Where(row => row.Data == "").Select(row => row.Cells[0])];
+        IEnumerable<string> neighbours = rows.Any(row => row.Data != "") ? rows.Where(row => row.Data != "").SelectMany(row => row.Cells) : rows.SelectMany(row => row.Cells.Skip(1));
+        return neighbours.Any() && neighbours.All(nodes.Contains);
+    }
+
+    /// <summary>Several lines count, since a node without neighbours stands alone in its line.</summary>
+    private static char FirstSeparator(GraphText file) => EdgeList.Rows(file).Take(9).SelectMany(row => row.Text.Split('{')[0]).FirstOrDefault(c => c is '\t' or ';' or ',', ' ');
+
+    /// <summary>The cells of each line that says something, and the attributes in braces behind them.</summary>
+    private static IEnumerable<(int Line, string[] Cells, string Data)> Rows(GraphText file, char separator)
+    {
         foreach ((int line, string text) in EdgeList.Rows(file))
         {
             int brace = text.IndexOf('{', StringComparison.Ordinal);

@@ -12,7 +12,7 @@ internal static class AdjacencyMatrix
         double largest = rows.Max(row => row.Max(value => double.IsFinite(value) ? Math.Abs(value) : 0));
         bool isSymmetric = rows.Index().All(row => row.Item.Index().All(cell => cell.Item == rows[cell.Index][row.Index] || Math.Abs(cell.Item - rows[cell.Index][row.Index]) <= 1e-9 * largest));
         to.IsDirected = !isSymmetric;
-        if (rows.Index().Any(row => row.Item[row.Index] != 0) && rows.All(row => Math.Abs(row.Sum() - 1) < 1e-6))
+        if (to.Reading.Weight is null or LinkWeight.Ignore && rows.Index().Any(row => row.Item[row.Index] != 0) && rows.All(row => Math.Abs(row.Sum() - 1) < 1e-6))
             to.Notes.Add("this is a mixing matrix, of which only the links are used; to run with its weights, save it as .npy of shape (1, n, n)");
         for (int i = 0; i < rows.Length; i++) AddRow(to, i, isSymmetric ? rows[i].Take(i) : rows[i]);
 

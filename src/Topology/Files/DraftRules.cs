@@ -16,6 +16,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         LinkMeasurements measured = new(draft, reading, Note);
         if (reading is { ReadsMeasurements: true, Weight: LinkWeight.Ignore }) measured.FindSilentLinks();
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
+        if (reading.UnifiesFormats) CellUnits.Convert(draft);
         draft.Notes.ForEach(Note);
         if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
         int[] position = Numbered();
@@ -30,7 +31,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         else if (links.Parallel > 0 && !isSum) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
-            if (draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
+            if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
                 Note($"the link {draft.NameOf(lacking)} has no {weight.ToString().ToLowerInvariant()}{(weight == LinkWeight.Time ? " above 0" : "")}{Unread(weight, lacking)}, so the times of exchanges do not use that column");
         return new(
             new Graph(position.Length, links.Edges, Path.GetFileName(draft.Name)) { Names = Named(position), Places = Placed(position) },
@@ -47,7 +48,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         };
     }
 
-    /// <summary>Shows the text that a link has in the place of a number, such as one with a unit.</summary>
+    /// <summary>Shows the text that a link has in the place of a number, such as one with an unknown unit.</summary>
     private string Unread(LinkWeight weight, int link) =>
         draft.Numbers.Odd(weight).Where(cell => cell.Link == link && LinkMeasurements.ValueOf(cell.Text) is null).Select(cell => $" ('{cell.Text}' is not a plain number)").FirstOrDefault("");
 
@@ -68,18 +69,36 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         return together.Min() == fastest ? null : [.. together.Select(speed => fastest / speed)];
     }
 
-    /// <summary>The new number of each node: in order of their numbers where all ids are numbers, else of appearance.</summary>
+    /// <summary>The new number of each node: in ascending order of names, labels or ids, whichever first are all numbers; else of appearance.</summary>
     private int[] Numbered()
     {
-        int[] position = [.. Enumerable.Range(0, draft.Ids.Count)], order = [.. position];
-        long[] numbers = [.. draft.Ids.Select(id => long.TryParse(id, NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : -1)];
-        if (numbers.Length == 0 || numbers.Contains(-1)) return position;
-        Array.Sort(numbers, order);
-        for (int k = 0; k < order.Length; k++) position[order[k]] = k;
+        int[] position = [.. Enumerable.Range(0, draft.Ids.Count)];
+        int[]? byIds = Ascending(draft.Ids);
         bool areNames = draft.Names.SequenceEqual(draft.Ids);
-        if (areNames && numbers[^1] != order.Length - 1) Note($"the nodes are numbered {numbers[0]} to {numbers[^1]}; data are assigned to them in ascending order");
+        int[]? byNames = areNames ? byIds : ByOwn(draft.Names);
+        int[] order = byNames ?? ByOwn(position.Select(node => draft.Labels.GetValueOrDefault(node, ""))) ?? byIds ?? [.. position];
+        if (reading.Edition is null && !order.SequenceEqual(byIds ?? position))
+            Note($"data are assigned to the nodes in ascending order of their labels{reading.Earlier("keeps the file's order")}");
+        else if (byNames is [var first, .., var last] && NumberOf(draft.Names[last]) != order.Length - 1)
+            Note($"the nodes are numbered {NumberOf(draft.Names[first])} to {NumberOf(draft.Names[last])}; data are assigned to them in ascending order");
+        for (int k = 0; k < order.Length; k++) position[order[k]] = k;
         return position;
+
+        // labels that repeat are classes, not the numbers of nodes
+        int[]? ByOwn(IEnumerable<string> texts) => reading.UnifiesFormats && texts.Distinct().Count() == position.Length ? Ascending(texts) : null;
     }
+
+    /// <summary>The nodes in ascending order of their texts; null unless all are whole numbers from 0 on.</summary>
+    private static int[]? Ascending(IEnumerable<string> texts)
+    {
+        long[] numbers = [.. texts.Select(NumberOf)];
+        if (numbers.Contains(-1)) return null;
+        int[] order = [.. Enumerable.Range(0, numbers.Length)];
+        Array.Sort(numbers, order);
+        return order;
+    }
+
+    private static long NumberOf(string text) => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long number) ? number : -1;
 
     /// <summary>The names by new number, each different; none where they are the numbers.</summary>
     private ImmutableArray<string> Named(int[] position)

@@ -74,7 +74,7 @@ internal sealed partial class EdgeList : GraphFormat
         int.TryParse(Rows(file).FirstOrDefault().Text?.Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out int nodes) && Rows(file).Skip(1).Any() ? nodes : null;
 
     /// <summary>Where the attributes of a link begin, outside quotes; −1 where there are none.</summary>
-    private static int BraceIn(string text)
+    internal static int BraceIn(string text)
     {
         int brace = text.IndexOf('{', StringComparison.Ordinal);
         while (brace >= 0 && int.IsOddInteger(text.AsSpan(0, brace).Count('"')))
@@ -100,7 +100,7 @@ internal sealed partial class EdgeList : GraphFormat
         lines.Where(line => !line.Text.StartsWith('%')).Select(line => (line.Line, Text: line.Text.Contains('#') ? Comment().Replace(line.Text, "") : line.Text)).Where(line => !string.IsNullOrWhiteSpace(line.Text));
 
     /// <summary>Whether the first line has the numbers of nodes and links, as some programs write it.</summary>
-    private static bool BeginsWithCounts(GraphText file)
+    internal static bool BeginsWithCounts(GraphText file)
     {
         if (LineCells.Of(Rows(file).FirstOrDefault().Text ?? "") is not [var first, var second] || !int.TryParse(first, out int nodes) || !int.TryParse(second, out int links)) return false;
         HashSet<string> ids = [];
@@ -122,7 +122,7 @@ internal sealed partial class EdgeList : GraphFormat
     private static void Unnamed(GraphText file, GraphDraft to, LinkWeight weight, string cell)
     {
         if (cell == "") return;
-        if (LinkMeasurements.ValueOf(cell) is null)
+        if (!CellUnits.IsMeasurement(cell))
             throw file.Wrong(to.Line, $"'{cell}'", "a number; names with blanks need quotes, or commas or tabs between them");
         to.OfLink(weight, cell);
     }

@@ -11,6 +11,9 @@ internal static class FormatChoice
         GraphFormat guessed = GraphFormat.Of(file);
         if (reading.IsLegacy)
             return Draft(file, guessed, reading);
+        bool mayBeLinks = guessed is EdgeList && OfEnding(file.Name) is null or EdgeList;
+        if (mayBeLinks && reading.UnifiesFormats && SpacedLinks.WithTabs(file, reading) is { } tabbed)
+            return Draft(tabbed, guessed, reading);
         if (OfEnding(file.Name) is { } named && IsBareText(guessed) && guessed.GetType() != named.GetType())
         {
             try
@@ -31,7 +34,7 @@ internal static class FormatChoice
 
     private static GraphDraft Draft(GraphText file, GraphFormat format, GraphReading reading)
     {
-        GraphDraft draft = new(file) { IsLegacy = reading.IsLegacy, ReadsMeasurements = reading.ReadsMeasurements };
+        GraphDraft draft = new(file) { Reading = reading };
         format.Read(file, draft);
         draft.Notes.InsertRange(0, file.Notes);
         return draft;

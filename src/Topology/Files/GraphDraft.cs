@@ -48,11 +48,20 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The line that is read, where the format has lines.</summary>
     public int Line { get; set; }
 
+    /// <summary>How the user wants the file to be read.</summary>
+    internal GraphReading Reading { get; init; } = GraphReading.Usual;
+
+    /// <summary>The labels that nodes have. In GML and Pajek, NetworkX writes a node there, and numbers the ids itself.</summary>
+    internal Dictionary<int, string> Labels { get; } = [];
+
+    /// <summary>Whether the name of the column of bandwidths, or its cells, state a unit.</summary>
+    internal bool HasBandwidthUnit { get; set; }
+
     /// <summary>See <see cref="GraphReading.IsLegacy"/>.</summary>
-    internal bool IsLegacy { get; init; }
+    internal bool IsLegacy => Reading.IsLegacy;
 
     /// <summary>See <see cref="GraphReading.ReadsMeasurements"/>.</summary>
-    internal bool ReadsMeasurements { get; init; } = true;
+    internal bool ReadsMeasurements => Reading.ReadsMeasurements;
 
     /// <summary>The node of an id; a new one where it was not there before.</summary>
     public int Node(ReadOnlySpan<char> id)
@@ -81,6 +90,7 @@ public sealed class GraphDraft(GraphText file)
     {
         Place place = Places[node];
         double number = GraphText.Number(value);
+        if (key == "label") Labels[node] = value;
         switch (key.ToLowerInvariant())
         {
             case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = IsLegacy ? name : SameText.Normalise(name); break;
@@ -107,7 +117,8 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The same of any link. All formats read their attributes here.</summary>
     internal void OfLink(int link, string key, string value)
     {
-        if (ColumnOf(key) is not var (weight, factor) || string.IsNullOrWhiteSpace(value)) return;
+        if (ColumnOf(key) is not (var weight, var factor) column || string.IsNullOrWhiteSpace(value)) return;
+        HasBandwidthUnit |= weight == LinkWeight.Bandwidth && (column.HasUnit || key.Equals("LinkSpeedRaw", StringComparison.OrdinalIgnoreCase));
         if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(link, weight, scaled);
         else Numbers.Add(link, weight, value, Line);
     }

@@ -19,7 +19,10 @@ public sealed record GraphReading(
     /// <summary>From this edition on, both directions of a link count, and so do failed measurements.</summary>
     internal const int EditionOfMeasurements = 4;
 
-    /// <summary>The key <c>reading</c> of a run that keeps earlier rules; null for the latest.</summary>
+    /// <summary>From this edition on, the order of nodes, units in cells and blank cells are read alike in all formats.</summary>
+    private const int EditionOfFormats = 5;
+
+    /// <summary>The key <c>reading</c> of a run; null where it is not given, which means the latest.</summary>
     internal int? Edition { get; init; }
 
     /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs.</summary>
@@ -27,6 +30,12 @@ public sealed record GraphReading(
 
     /// <summary>Whether the rules of <see cref="EditionOfMeasurements"/> hold.</summary>
     internal bool ReadsMeasurements => Edition is null or >= EditionOfMeasurements;
+
+    /// <summary>Whether the rules of <see cref="EditionOfFormats"/> hold.</summary>
+    internal bool UnifiesFormats => Edition is null or >= EditionOfFormats;
+
+    /// <summary>The end of a note on one of those rules, for users who have not chosen an edition.</summary>
+    internal string Earlier(string difference) => Edition is null ? $"; reading: {EditionOfFormats - 1} {difference}, as earlier releases did" : "";
 
     /// <summary>What holds where nobody says anything.</summary>
     public static readonly GraphReading Usual = new();

@@ -11,6 +11,9 @@ internal sealed class LabelledMatrix(GraphText file, string corner, string[] col
     /// <summary>Whether each name stands once above and once in front.</summary>
     public bool HasSameNames => rows.Count == columns.Length && Labels.Intersect(columns).Count() == columns.Length;
 
+    /// <summary>Whether some cells state a unit.</summary>
+    public bool HasUnits => rows.Exists(row => row.Cells.Skip(1).Any(CellUnits.HasUnit));
+
     private IEnumerable<string> Labels => rows.Select(row => row.Cells[0]);
 
     /// <summary>A symmetric matrix without names and with a blank diagonal begins its rows and its columns with the same numbers.</summary>
@@ -36,13 +39,13 @@ internal sealed class LabelledMatrix(GraphText file, string corner, string[] col
             : head[1..];
         string[] cells = [.. rows.SelectMany(row => row.Cells.Skip(1)).Where(cell => cell != "")];
         bool hasNames = 2 * rows.Select(row => row.Cells.FirstOrDefault("")).Intersect(columns).Count() > Math.Max(2, columns.Length);
-        bool hasNumbers = 2 * cells.Count(cell => LinkMeasurements.ValueOf(cell) is not null) > cells.Length;
+        bool hasNumbers = 2 * cells.Count(CellUnits.IsMeasurement) > cells.Length;
         return hasNames && hasNumbers ? new(file, corner, columns, rows) : null;
     }
 
     /// <summary>The names in the order of the rows, and the numbers in that order; NaN for a blank.</summary>
     /// <exception cref="InputException">A name or a cell spoils the matrix.</exception>
-    public (string[] Names, double[][] Rows) Read()
+    public (string[] Names, double[][] Rows) Read(LinkWeight? kind)
     {
         string[] names = [.. Labels];
         if (MayBeBare)
@@ -61,16 +64,16 @@ internal sealed class LabelledMatrix(GraphText file, string corner, string[] col
         }
         if (columns.Where((_, place) => !places.Contains(place)).FirstOrDefault() is { } lacking)
             throw InputException.At(file.Name, $"the column '{lacking}' without a row", "one row for each name above the columns");
-        return (names, [.. rows.Select(row => places.Select(place => Number(row, place)).ToArray())]);
+        return (names, [.. rows.Select(row => places.Select(place => Number(row, place, kind)).ToArray())]);
     }
 
     /// <summary>A first cell such as nan or inf belongs to a matrix without names.</summary>
     private static bool IsNumber(string corner) => corner is not ("" or "-") && LinkMeasurements.ValueOf(corner) is not null;
 
-    private double Number((int Line, string[] Cells) row, int place)
+    private double Number((int Line, string[] Cells) row, int place, LinkWeight? kind)
     {
         string cell = row.Cells.ElementAtOrDefault(place + 1) ?? "";
-        double? number = LinkMeasurements.ValueOf(cell);
+        double? number = LinkMeasurements.ValueOf(cell) ?? CellUnits.ValueOf(cell, kind);
         // The diagonal says nothing about links, and people mark it in many ways.
         return number is null && columns[place] != row.Cells[0]
             ? throw file.Wrong(row.Line, $"'{cell}' in the column '{columns[place]}'", "a number or a blank")

@@ -7,6 +7,9 @@ namespace Gossip.Topology.Files;
 /// <param name="Factor">Turns the numbers into milliseconds, kilometres or bits per second.</param>
 internal readonly partial record struct LinkColumn(LinkWeight Weight, double Factor)
 {
+    /// <summary>Whether the name states a unit.</summary>
+    public bool HasUnit { get; private init; }
+
     /// <summary>Reads a name such as <c>latency_ms</c>, <c>RTT (µs)</c> or <c>bandwidthMbps</c>; null where the meaning or the unit is unknown.</summary>
     public static LinkColumn? Of(string name)
     {
@@ -26,11 +29,18 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
             weight =
                 weight == LinkWeight.Rate && unit != "" && FactorOf(LinkWeight.Bandwidth, unit) is not null ? LinkWeight.Bandwidth : weight;
             return unit == "" ? new(weight, 1)
-                : FactorOf(weight, unit) is { } factor ? new(weight, factor)
+                : FactorOf(weight, unit) is { } factor ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
                 : null;
         }
         return null;
     }
+
+    /// <summary>The factor of a unit as people write it behind a number, such as <c>Mbits/sec</c>; null where it is unknown.</summary>
+    public static double? FactorOfUnit(LinkWeight weight, string unit) =>
+        FactorOf(weight, PerSecond().Replace(unit.ToLowerInvariant(), "s")) * BitsIn(weight, unit);
+
+    /// <summary>MB/s and MBps count bytes, while Mb/s and Mbps count bits.</summary>
+    private static int BitsIn(LinkWeight weight, string text) => weight == LinkWeight.Bandwidth && Bytes().IsMatch(text) ? 8 : 1;
 
     private static double? FactorOf(LinkWeight weight, string unit) =>
         (weight, unit) switch
@@ -50,6 +60,12 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
             (LinkWeight.Cost, "ms") => 1,
             _ => null,
         };
+
+    [GeneratedRegex(@"(?<!\p{Ll}{2})B[p/_]s\b")]
+    private static partial Regex Bytes();
+
+    [GeneratedRegex("(?<=b|bit)s?/s(ec)?$")]
+    private static partial Regex PerSecond();
 
     [GeneratedRegex(@"\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
     private static partial Regex Word();

@@ -14,6 +14,7 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
     private static readonly LinkWeight[] s_measured = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Bandwidth, LinkWeight.Cost];
 
     private readonly HashSet<int> _down = [];
+    private BlankCells? _blanks;
 
     /// <summary>Whether the file has measured links in both directions.</summary>
     public bool HasDirections { get; private set; }
@@ -32,6 +33,9 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
 
     /// <summary>Whether a link is left out.</summary>
     public bool IsDown(int link) => _down.Contains(link);
+
+    /// <summary>Whether a column counts although it has blanks.</summary>
+    public bool KeepsBlanks(LinkWeight weight) => weight != LinkWeight.Time && _blanks?.Settled.Contains(weight) == true;
 
     /// <summary>Finds the links without an answer among numbers that have no name, before <c>weight: ignore</c> drops these.</summary>
     public void FindSilentLinks() => FindFailures(LinkWeight.Ignore);
@@ -60,6 +64,11 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
         int[] unused = [.. Enumerable.Range(0, draft.Links.Count).Where(link => IsDown(link) || IsLoop(link))];
         foreach (LinkWeight weight in Enum.GetValues<LinkWeight>().Where(weight => unused.Length > 0 && Of(weight) is not null))
             Array.ForEach(unused, link => draft.Numbers.Add(link, weight, 1));
+        if (reading.UnifiesFormats)
+        {
+            _blanks = new(draft, [.. Enumerable.Range(0, draft.Links.Count).Where(link => !IsDown(link) && !IsLoop(link))], note);
+            _blanks.Fill();
+        }
         if (Of(LinkWeight.Bandwidth) is { } speeds && Array.FindIndex(speeds, double.IsNaN) is >= 0 and var lacking)
             note($"the link {draft.NameOf(lacking)} has no bandwidth, so the costs of exchanges do not use that column");
     }

@@ -58,9 +58,12 @@ public sealed class LinkNumbers(GraphText file)
         }
         if (wanted is { } kind and not LinkWeight.Ignore && !_columns.ContainsKey(kind)) throw InputException.At(file.Name, $"links without a {Word(kind)}", "a number for each link");
         if (wanted is not null || isNamed) return null;
-        return usual != LinkWeight.Ignore ? $"the third column is read as {Word(usual)}s; set 'weight' to confirm or change that"
+        return usual != LinkWeight.Ignore ? ReadAs(usual)
             : _columns.Count == 1 ? "the numbers at the links are ignored; set 'weight' to rate, cost, latency, bandwidth or length to use them" : null;
     }
+
+    /// <summary>The note on numbers without a name that are taken to be of one kind.</summary>
+    internal static string ReadAs(LinkWeight kind) => $"the third column is read as {Word(kind)}s; set 'weight' to confirm or change that";
 
     /// <summary>The numbers of one kind by link, NaN where one has none; null where none has.</summary>
     public double[]? Of(LinkWeight weight, int links) =>

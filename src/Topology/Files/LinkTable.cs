@@ -17,6 +17,9 @@ internal static class LinkTable
     public static bool IsWorkbook(GraphText file) =>
         file.Bytes is [(byte)'P', (byte)'K', 3, 4, ..] && file.Bytes.AsSpan().IndexOf("xl/workbook.xml"u8) >= 0;
 
+    /// <summary>Whether a file has nothing but numbers between blanks.</summary>
+    public static bool HasOnlyNumbers(GraphText file) => !file.Bytes.AsSpan().ContainsAnyExcept(s_plainNumbers);
+
     /// <summary>The plain lines of a workbook's sheet.</summary>
     public static GraphText OfWorkbook(GraphText file, string? sheet)
     {
@@ -31,7 +34,7 @@ internal static class LinkTable
     /// <summary>The plain lines of a text; null where it is no regular table, or is plain already.</summary>
     public static GraphText? OfText(GraphText file)
     {
-        if (!file.Bytes.AsSpan().ContainsAnyExcept(s_plainNumbers))
+        if (HasOnlyNumbers(file))
             return null;
         using StreamReader reader = file.Open();
         List<(int Number, string Text)> comments = [];

@@ -12,7 +12,8 @@ internal sealed class MatrixText : GraphFormat
     {
         (LabelledMatrix? labelled, (string[]?, double[][])? square) = (LabelledMatrix.Of(file), Square(file));
         bool goesByName = square is null || (labelled is { HasSameNames: true } && to.ReadsMeasurements);
-        (string[]? names, double[][] rows) = goesByName ? labelled!.Read() : square!.Value;
+        (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : square!.Value;
+        to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
         to.Nodes(rows.Length, from: 0);
         if (names is not null)
             for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", names[node]);

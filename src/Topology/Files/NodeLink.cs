@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using Gossip.Core;
 
 namespace Gossip.Topology.Files;
 
 /// <summary>JSON with a list of nodes and one of links, as NetworkX's <c>node_link_data</c> and D3 have it. Without ids, nodes are known by their number.</summary>
 [Choice("node-link", "JSON of NetworkX's node_link_data and of D3")]
-internal sealed class NodeLink : GraphFormat
+internal sealed partial class NodeLink : GraphFormat
 {
     public override bool Knows(GraphText file) => file.Start.StartsWith('{');
 
@@ -36,11 +37,15 @@ internal sealed class NodeLink : GraphFormat
 
     private static string Text(JsonElement value) => value.ValueKind == JsonValueKind.String ? value.GetString()! : value.GetRawText();
 
+    /// <summary>Python writes NaN and Infinity, which JSON allows only in quotes.</summary>
+    [GeneratedRegex(@"""(?>\\.|[^""\\]+)*""?|NaN|-?Infinity")]
+    private static partial Regex TextOrNonFinite();
+
     private static JsonDocument Parse(GraphText file)
     {
         try
         {
-            return JsonDocument.Parse(file.Whole);
+            return JsonDocument.Parse(TextOrNonFinite().Replace(file.Whole, found => found.ValueSpan[0] == '"' ? found.Value : $"\"{found.Value}\""));
         }
         catch (JsonException error)
         {

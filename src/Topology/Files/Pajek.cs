@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 
@@ -16,7 +17,7 @@ internal sealed partial class Pajek : GraphFormat
         foreach ((int line, string text) in file.Lines())
         {
             to.Line = line;
-            string[] cells = [.. Cell().Matches(text).Select(cell => cell.Value.Trim('"'))];
+            string[] cells = Cells(text, to.Reading);
             if (cells.Length == 0 || text.TrimStart().StartsWith('%')) continue;
             if (cells[0].StartsWith('*'))
             {
@@ -31,10 +32,12 @@ internal sealed partial class Pajek : GraphFormat
                 case "*vertices":
                     if (cells.Length > 1) to.OfNode(first, "label", cells[1]);
                     if (cells.Length > 3) to.Drawn(first, cells[2], cells[3]);
+                    foreach (string[] pair in Attributes(from: 5)) to.OfNode(first, pair[0], pair[1]);
                     break;
                 case "*edges" or "*arcs":
                     to.Link(first, Node(cells.ElementAtOrDefault(1) ?? ""));
                     if (cells.Length > 2) to.OfLink(LinkWeight.Ignore, cells[2]);
+                    foreach (string[] pair in Attributes(from: 3)) to.OfLink(pair[0], pair[1]);
                     break;
                 case "*edgeslist" or "*arcslist":
                     foreach (string cell in cells.Skip(1)) to.Link(first, Node(cell));
@@ -45,8 +48,22 @@ internal sealed partial class Pajek : GraphFormat
             }
 
             int Node(string cell) => file.NodeIndex(line, cell, to.Ids.Count);
+
+            IEnumerable<string[]> Attributes(int from) => to.Reading.UnifiesFormats ? cells.Skip(from).Chunk(2).Where(pair => pair.Length == 2) : [];
         }
+        // NetworkX puts all nodes without a place at the origin
+        if (to.Reading.UnifiesFormats && to.Places.TrueForAll(place => place is { X: 0, Y: 0 })) CollectionsMarshal.AsSpan(to.Places).Fill(Place.Unknown);
     }
+
+    private static string[] Cells(string line, GraphReading reading) => reading.UnifiesFormats
+        ? [.. EscapedCell().Matches(line).Select(cell => cell.Value is ['"', .. var text, '"'] ? Escape().Replace(text, "$1") : cell.Value)]
+        : [.. Cell().Matches(line).Select(cell => cell.Value.Trim('"'))];
+
+    [GeneratedRegex(@"""(?:\\.|[^""\\])*""|""[^""]*""|[^\s""]+")]
+    private static partial Regex EscapedCell();
+
+    [GeneratedRegex(@"\\([""\\])")]
+    private static partial Regex Escape();
 
     [GeneratedRegex(@"\A(\s*%[^\n]*\n|\s*\*network[^\n]*\n)*\s*\*vertices", RegexOptions.IgnoreCase)]
     private static partial Regex Beginning();

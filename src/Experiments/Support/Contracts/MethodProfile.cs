@@ -27,6 +27,9 @@ internal sealed record MethodProfile
     /// <summary>Whether the server adds each update to its model as it arrives.</summary>
     public bool AddsEachUpdate { get; private init; }
 
+    /// <summary>Whether the server weighs the clients' updates by a given list.</summary>
+    public bool HasGivenWeights { get; private init; }
+
     /// <summary>Whether nodes learn from streams, and are measured by their regret.</summary>
     public bool IsOnline { get; private init; }
 
@@ -47,6 +50,9 @@ internal sealed record MethodProfile
 
     /// <summary>Whether all nodes exchange at once, so that a graph's given rounds of weights apply.</summary>
     public bool MixesInStep { get; private init; }
+
+    /// <summary>Whether the rates of the edges set its clocks, or the weights of its gossip steps.</summary>
+    public bool UsesRates { get; private init; }
 
     /// <summary>Whether nodes take gradients between their exchanges.</summary>
     public bool TakesGradients { get; private init; } = true;
@@ -80,6 +86,7 @@ internal sealed record MethodProfile
                 IsOfPeers = graph is Methods.Peers.PeerMethod,
                 IsInRounds = graph is RoundOptions,
                 MixesInStep = graph is RoundOptions,
+                UsesRates = graph is not RoundOptions { Weights: GossipWeights.Metropolis },
                 Traits = graph.Traits,
                 TakesGradients = graph.TakesGradients,
                 CountsGradients = graph is Methods.Linear.EventOptions && graph.Is(Traits.Biased),
@@ -93,6 +100,7 @@ internal sealed record MethodProfile
                 HasAsynchronousRounds = server.Trigger is not CohortTrigger,
                 KeepsLatestModels = server is AsyncFedAvg { Combine: CombineRule.LatestModels },
                 AddsEachUpdate = server is AsyncFedAvg { Combine: not CombineRule.LatestModels },
+                HasGivenWeights = server.Weights is GivenWeights,
                 Local = server.Local,
                 Aggregator = server.Aggregator,
                 Scheduled = server.Local,
@@ -101,6 +109,7 @@ internal sealed record MethodProfile
             {
                 IsOnline = true,
                 MixesInStep = learner.Pace != LearnerSchedule.Asynchronous,
+                UsesRates = learner.Pace == LearnerSchedule.Asynchronous,
                 CountsGradients = learner.Pace == LearnerSchedule.Asynchronous,
                 Scheduled = learner as IScheduled,
             },
