@@ -58,10 +58,10 @@ public static class RateValidator
             FormattableString.Invariant($"at most {kappa:G6}, which these proportions reach at a total rate of {RoundUp(total * factor):G8}"));
     }
 
-    /// <summary>Eight digits, never below the value: what is printed must pass when typed in.</summary>
-    private static double RoundUp(double value)
+    /// <summary>So many digits, never below the value: what is printed must pass when typed in.</summary>
+    internal static double RoundUp(double value, int digits = 8)
     {
-        double unit = Math.Pow(10, Math.Floor(Math.Log10(value)) - 7);
+        double unit = Math.Pow(10, Math.Floor(Math.Log10(value)) + 1 - digits);
         return Math.Ceiling(value / unit) * unit;
     }
 }

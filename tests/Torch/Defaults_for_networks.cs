@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Gossip.Experiments;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Sweeps;
@@ -115,6 +116,22 @@ public sealed class Defaults_for_networks : NeedsLibtorch, IDisposable
         run.Summary.OneProcess.ShouldBeNull();
         using Setup asked = Setup.Of(Read([.. large, "record.every=2"]));
         asked.Experiment.Record.Every.ShouldBe(2);
+    }
+
+    [Theory]
+    [InlineData("found by", @"^(\S+): (\S+),", "stop.time=3")]
+    [LongData("no comparison", @"; (\S+): (\S+) adds", "problem.hidden=[1000, 500];method.step-size=0.01;stop.time=40")]
+    public void Name_a_value_that_ends_their_note(string words, string pattern, string changes)
+    {
+        Match advice = Regex.Match(Notes(changes).ShouldHaveSingleItem(), pattern);
+        Notes($"{changes};{advice.Groups[1]}={advice.Groups[2]}").ShouldBeEmpty();
+
+        List<string> Notes(string keys)
+        {
+            List<string> notes = [];
+            Runner.Run(Read(["graph=ring:3", .. keys.Split(';')]), new() { Folder = _lab["out"], Notice = notes.Add, Compares = true });
+            return notes.FindAll(note => note.Contains(words));
+        }
     }
 
     [FullFact]

@@ -1,9 +1,9 @@
-using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Families.Graphs;
 using Gossip.Experiments.Settings;
+using Gossip.Methods;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Rounds;
-using Gossip.Methods;
 using Gossip.Nodes;
 using Gossip.Objectives;
 using Gossip.Topology;
@@ -70,12 +70,7 @@ internal static class Theories
             yield return $"{constants} may diverge beside a node below {(dadao.IsTuned ? "half" : "four fifths of")} the speed, so the others slow down: a unit of time lasts {NumberFormat.Number(stretch)} gradients";
         if (dadao.IsCertified && setup.Machines.AwayShare > MostCertifiedDowntime) yield return "certified constants may diverge where nodes are away for more than a quarter of the time; take method.constants: tuned or paper";
         else if (setup.Machines.Presence < 1) yield return $"{constants} may diverge with so much downtime, so nodes that are there compute and exchange more often in a unit of time";
-        else if (setup.Machines.AwayShare is > 0 and var away)
-        {
-            double happen = (1 - away) * (1 - away);
-            if (setup.Chi1 * setup.Schedule.Chi2 > setup.Experiment.LargestChiProduct * happen * happen * (1 + Rounding))
-                yield return string.Create(CultureInfo.InvariantCulture, $"outside the safe region: exchanges need both nodes, so only {happen:P0} happen; set edge-rates.total = {NumberFormat.Number(setup.Schedule.Graphs.Max(g => g.TotalRate) / happen)}");
-        }
+        else if (DowntimeAdvice.Note(setup, dadao) is { } advice) yield return advice;
         if (IsStochastic(setup)) yield return "stochastic gradients: the error levels off above zero, and the convergence proof does not apply";
         if (dadao.Chi1 > setup.Chi1) yield return $"{constants} may diverge with so large a method.chi1, so they take {NumberFormat.Number(setup.Chi1)}";
         else if (IsBelowRates(setup)) yield return "method.chi1 is too small for these rates: the convergence proof does not apply";

@@ -81,6 +81,9 @@ internal static class Terms
         { Graph.Specs.Count: > 0 } => "extra or dadao",
         { Profile.Aggregator: not null } => "a run without an aggregator",
         { Method: FedAvg { Sampling: null or SamplingKind.All, Local: { Steps: 1, Epochs: null } } } => null,
+        // scaffold is refused beside secure sums and given weights
+        { Exchange.Secure: true } => "fedavg with all clients and method.local.steps: 1",
+        { Profile.HasGivenWeights: true } => "method.local.correction: scaffold with aggregation-weights: unbiased",
         _ => "method.local.correction: scaffold",
     };
 
