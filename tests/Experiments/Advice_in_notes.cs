@@ -22,6 +22,7 @@ public sealed class Advice_in_notes : IDisposable
         ["sizes.csv"] = Table("a,b,y", r => $"{A(r)},{1000 * B(r)},{Y(r)}"),
         ["shifted.csv"] = Table("a,b,y", r => $"{A(r)},{B(r)},{Y(r) + 50}"),
         ["above.csv"] = Table("a,y", r => $"{A(r) + 9},{(A(r) > 0 ? 1 : 0)}"),
+        ["alike.csv"] = Table("a,b,c,d,y", r => $"{A(r)},{9 * A(r) + B(r)},{9 * A(r) + r % 4},{r % 7 + 9},{(Y(r) + r % 11 > 5 ? 1 : 0)}"),
         ["counts.csv"] = Table("a,y", r => $"{A(r)},{(r % 7 == 0 ? 30 : 1)}"),
         ["classes.csv"] = Table("a,y", r => $"{A(r)},{2 * (r % 3)}"),
         ["commas.csv"] = Table("a;y", r => $"{1 + r % 5},125;{Y(r)}"),
@@ -94,7 +95,9 @@ public sealed class Advice_in_notes : IDisposable
     [InlineData(
         "'hint' is ignored",
         "method.optimism",
-        Learner + "method=sea-omd;problem={ stream: { input: stdin, loss: least-squares, features: 1 } }"
+        Learner + "method=sea-omd;problem={ stream: { input: stdin, loss: least-squares, features: 1 } }",
+        null,
+        "method.step-size=0.1"
     )]
     [InlineData("zeros may be wrong; raise", "problem.standardise", "problem.data=sizes.csv;method=extra;stop.time=400;" + Lasso)]
     [InlineData("the run is short", "problem.standardise", "problem.data=sizes.csv;stop.time=400")]
@@ -130,7 +133,7 @@ public sealed class Advice_in_notes : IDisposable
     )]
     [InlineData("the penalty shrinks", "problem.l2", "method=newton;method.standard-errors=classical")]
     [InlineData("overdispersion", "method.standard-errors", "method=newton;stop=null;problem={ data: counts.csv, loss: poisson }")]
-    [InlineData("raise stop.time", "method", "method=lbfgs;stop.time=1")]
+    [InlineData("raise stop.time", "method", "method=lbfgs;stop.time=9;problem={ data: alike.csv, loss: logistic, l2: 0.001 }")]
     [InlineData("privacy is simulated", "privacy.generator", Private)]
     [InlineData("epsilon does not cover the texts", "problem.categories", "problem.data=texts.csv;problem.categories=auto;" + Private)]
     [InlineData(

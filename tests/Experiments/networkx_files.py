@@ -58,7 +58,7 @@ def write_case(seed: int, folder: Path) -> None:
             graph.add_edge(i, j, latency=ms, bandwidth_mbps=float(mbps))
     if seed % 3:
         cells = graph.edges[links[0][:2]]
-        cells.update(dict.fromkeys(cells, math.nan))
+        cells.update(dict.fromkeys(cells, "NA" if seed // 4 % 2 else math.nan))
         if seed % 3 == 1:
             cells.clear()
         links[0][2:] = max(link[2] for link in links[1:]), min(link[3] for link in links[1:])

@@ -111,7 +111,7 @@ public sealed class Live_lines
         heeded.Hint[0].ShouldBe(0.5);
         _told.ShouldBeEmpty();
         while (ignored.Next()) ignored.Hint.IsEmpty.ShouldBeTrue();
-        _told.ShouldBe(["lines, line 1: 'hint' is ignored: method.optimism: hint would use it"]);
+        _told.ShouldBe(["lines, line 1: 'hint' is ignored: sea-omd with method.optimism: hint and a step-size would use it"]);
     }
 
     [Theory]

@@ -94,6 +94,7 @@ public class Measurements_of_links
     [InlineData(",5,7,9|5,,3,4|7,3,,6|9,4,6,", "net: found a first row that may be names or measurements")]
     [InlineData("source,target,latency,bandwidth|a,b,5,100|b,c,3,1 Gbps", "net, link a - b: found a bandwidth without a unit")]
     [InlineData("a,b,1 tick|a,c,2 tick|b,c,3 tick", "net, line 1: found '1 tick'")]
+    [InlineData("source,target,latency,bandwidth_mbps|a,b,,100|b,c,,10", "net: found bandwidths, expected the numbers that")]
     public void Another_value_is_refused_by_its_cell(string text, string message) =>
         Should.Throw<InputException>(() => Read(text, LinkWeight.Latency)).Message.ShouldStartWith(message);
 

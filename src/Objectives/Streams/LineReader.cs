@@ -335,6 +335,8 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         lock (_unknown)
             if (_unknown.Count >= MostUnknown || !_unknown.Add(key))
                 return;
-        Notice($"{place}: '{Shown(key)}' is ignored{(key == "hint" ? ": method.optimism: hint would use it" : Nearest.Hint(key, known))}");
+        Notice(
+            $"{place}: '{Shown(key)}' is ignored{(key == "hint" && !options.TakesIds ? ": sea-omd with method.optimism: hint and a step-size would use it" : Nearest.Hint(key, known))}"
+        );
     }
 }

@@ -16,6 +16,8 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         LinkMeasurements measured = new(draft, reading, Note);
         if (reading is { ReadsMeasurements: true, Weight: LinkWeight.Ignore }) measured.FindSilentLinks();
         if (draft.Numbers.Settle(reading.Weight, draft.Unnamed) is { } settled) Note(settled);
+        bool isMistaken = reading.Weight is LinkWeight.Time or LinkWeight.Latency or LinkWeight.Length && draft.HasBandwidthUnit && draft.Numbers.Of(LinkWeight.Bandwidth, draft.Links.Count) is null;
+        if (isMistaken && reading.UnifiesFormats) throw InputException.At(draft.Name, "bandwidths", "the numbers that 'weight' names, or 'weight: bandwidth'");
         if (reading.UnifiesFormats) CellUnits.Convert(draft);
         draft.Notes.ForEach(Note);
         if (SameText.FindCaseTwins(draft.Names.Where(name => name.Length > 1)) is { } twins) Note($"the nodes {twins} differ only by letter case, and are kept apart");
