@@ -225,7 +225,7 @@ problem:                    # the objective and its data
                             #   ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per
                             #   node. mu, L and x0 come from a problem.json in the folder, unless set below
   loss: null                # optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours
-                            #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/dispatch.md): cox |
+                            #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/constraints.md): cox |
                             #   functional-tucker | huber | least-squares | logistic | multi-output-least-squares | poisson | rastrigin | relu-network
                             #   | softmax | squared-hinge | quadratic | dispatch | torch | process
   rank: null                # functional-tucker: R: the functions of each coordinate; default 3

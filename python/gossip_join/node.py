@@ -1,4 +1,4 @@
-"""The child process `gossip peer`, and the lines and the mirror that it shares with the loop (docs/reference/peer-protocol.md)."""
+"""The child process `gossip peer`, and the lines and the mirror that it shares with the loop (docs/architecture.md)."""
 
 from __future__ import annotations
 

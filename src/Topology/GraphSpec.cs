@@ -36,7 +36,7 @@ public static class GraphSpec
         if (File.Exists(path)) return GraphFile.Read(path, reading, isPart);
         if (Respelt(text.Trim()) is var usual && usual != text.Trim()) return Resolve(usual, seed, folder, place, reading, isPart);
         throw InputException.At(place, $"'{text.Trim()}', neither a generator nor a file in {Path.GetFullPath(folder)}",
-            "a graph file or one of " + string.Join(" ", Generators) + (Nearest.Hint(name, Generators) + UserPath.Hint(text) is { Length: > 0 } hint ? hint : "; docs/add-a-method.md shows how to add one"));
+            "a graph file or one of " + string.Join(" ", Generators) + (Nearest.Hint(name, Generators) + UserPath.Hint(text) is { Length: > 0 } hint ? hint : "; docs/how-to/plug-ins.md shows how to add one"));
     }
 
     /// <summary>The edges as long as there is room for them.</summary>

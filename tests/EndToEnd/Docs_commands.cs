@@ -49,8 +49,6 @@ public sealed partial class Docs_commands : IDisposable
     [InlineData("docs/how-to/graphs-and-rates.md")]
     [InlineData("docs/how-to/optimal-rates.md")]
     [InlineData("docs/how-to/design-a-network.md")]
-    [InlineData("docs/how-to/resume-and-replay.md")]
-    [InlineData("docs/how-to/runtimes.md")]
     [InlineData("docs/how-to/cluster.md")]
     [InlineData("docs/how-to/federated.md")]
     [InlineData("docs/how-to/neural-networks.md")]

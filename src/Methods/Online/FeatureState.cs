@@ -5,7 +5,7 @@ namespace Gossip.Methods.Online;
 
 /// <summary>
 /// All that a <see cref="SparseLearner"/> knows of one feature. It is the unit that nodes exchange and save. A version vector counts the
-/// rows of each node that it has taken in, so states may be merged in any order, and twice (docs/adr/0036-services-share-counted-weights.md).
+/// rows of each node that it has taken in, so states may be merged in any order, and twice (docs/adr/cluster.md).
 /// </summary>
 internal sealed class FeatureState(int key, int weights)
 {

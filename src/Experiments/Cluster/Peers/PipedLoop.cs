@@ -10,7 +10,7 @@ namespace Gossip.Experiments.Cluster.Peers;
 
 /// <summary>
 /// A training loop in another process, which has started this one. They share the mirror as a mapped file, and speak in lines
-/// (docs/reference/peer-protocol.md). The node leaves when the loop closes its end.
+/// (docs/architecture.md). The node leaves when the loop closes its end.
 /// </summary>
 internal sealed class PipedLoop : IPeerDriver, IDisposable
 {

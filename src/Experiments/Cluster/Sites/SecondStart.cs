@@ -5,7 +5,7 @@ using Gossip.Experiments.Running;
 namespace Gossip.Experiments.Cluster.Sites;
 
 /// <summary>
-/// Decides what a start does with the run that it finds in its folder of checkpoints (docs/adr/0037-one-identity.md). The same identity
+/// Decides what a start does with the run that it finds in its folder of checkpoints (docs/adr/sites.md). The same identity
 /// continues. A run of another identity is moved aside if it has ended, and refused if it has not.
 /// </summary>
 /// <param name="checkpoints">The folder.</param>

@@ -35,7 +35,7 @@ internal static class Binder
         // a set may be named by its own key: { ball: 2 }
         string? usual = section.Has(word) ? key.Usual : names.FirstOrDefault(section.Has) ?? key.Usual;
         string? misplaced = section.Word(word) is { } given && !names.Contains(given) ? Elsewhere(given) : null;
-        string? name = (string?)section.Value(word, usual, ValueFormat.Of(names, text => text) with { Advice = misplaced ?? "docs/add-a-method.md shows how to add one" }) ?? usual;
+        string? name = (string?)section.Value(word, usual, ValueFormat.Of(names, text => text) with { Advice = misplaced ?? "docs/how-to/plug-ins.md shows how to add one" }) ?? usual;
         Entry? chosen = choices.FirstOrDefault(choice => choice.Name == name);
         foreach (IGrouping<string, (Key Key, Entry Owner)> other in choices.SelectMany(choice => choice.Keys.Select(each => (Key: each, Owner: choice))).GroupBy(pair => pair.Key.Name))
         {

@@ -8,7 +8,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Cluster.Connections;
 
 /// <summary>
-/// All connections of a process, on at most one port (docs/adr/0033-one-port.md). <see cref="Dial"/> gives a secured connection to a service of
+/// All connections of a process, on at most one port (docs/adr/sites.md). <see cref="Dial"/> gives a secured connection to a service of
 /// any member, whether that listens or not. Each service has its own connections, so heartbeats never queue behind vectors. Calls block.
 /// </summary>
 internal sealed class Switchboard : IDisposable

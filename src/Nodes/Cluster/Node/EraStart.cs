@@ -21,7 +21,7 @@ internal enum EstimateSource
 }
 
 /// <summary>
-/// How the members start an era (docs/adr/0012-eras.md). They agree on its logical time: the latest that one of them has reached.
+/// How the members start an era (docs/adr/cluster.md). They agree on its logical time: the latest that one of them has reached.
 /// For a method with dual rows, they also agree on a point: the mean of their estimates.
 /// Each takes a gradient there, and one sum tells each how far its gradient deviates from the mean gradient.
 /// <para>

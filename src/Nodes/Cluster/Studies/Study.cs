@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Cluster.Studies;
 /// <summary>
 /// A member's way through a run without a coordinator: the roll call, the topics of the set-up, the training, the agreed result, and the
 /// farewell. All members run this same program on the same sums, so all take the same turns. When the members change, it starts again
-/// from the log (docs/adr/0032-one-sum.md). All calls must come one after another, on the scheduler that runs it.
+/// from the log (docs/adr/sites.md). All calls must come one after another, on the scheduler that runs it.
 /// </summary>
 internal sealed class Study(StudyPlan plan, StudyState state, ISite site)
 {

@@ -49,7 +49,7 @@ public static class DataFile
                 FileKind.Zipped => NumpyArchive.Read(path, options, reading),
                 FileKind.Parquet => ParquetFile.Read(path, options, reading),
                 FileKind.Arrow => ArrowFile.Read(path, options, reading),
-                _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/add-a-method.md shows how to add one"),
+                _ => throw InputException.At(path, "a file of unknown kind", $"{Kinds}; docs/how-to/plug-ins.md shows how to add one"),
             }, options);
             if (decoding.Note is { } assumed) data = data with { Notes = [.. data.Notes, assumed] };
             return kind is FileKind.Csv or FileKind.Arff or FileKind.Excel ? Codes.InCategories(data, options, reading) : data;
