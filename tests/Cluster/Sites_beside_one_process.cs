@@ -76,6 +76,16 @@ public class Sites_beside_one_process
         ((double)sites.Json("graz/out/summary.json")["r2"]!).ShouldBe(0.5, 1e-4);
     }
 
+    private static void ShouldShowOneAccuracy(ThreeSites sites)
+    {
+        JsonNode summary = sites.Json("bern/out/summary.json");
+        string headline = (string)summary["outcome"]!;
+        JsonArray matrix = summary["confusion_matrix"]!.AsArray();
+        double[][] counts = [.. matrix.Select(row => row!.AsArray().GetValues<double>().ToArray())];
+        double pooled = counts.Select((row, label) => row[label]).Sum() / counts.Sum(row => row.Sum());
+        headline.ShouldContain(FormattableString.Invariant($", accuracy {pooled:0.#####}"));
+    }
+
     private static void Compare(string kind)
     {
         bool hasTorch = OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64;
@@ -101,6 +111,8 @@ public class Sites_beside_one_process
             ((string?)own["digest"]).ShouldBe((string?)sites.Json("bern/out/summary.json")["digest"]);
             File.ReadAllText(sites[$"{name}/out/report.html"]).ShouldNotContain("To reproduce");
         }
+        if (kind is "plain" or "server")
+            ShouldShowOneAccuracy(sites);
         if (kind == "private")
             ShouldShowThePrivacyOfAll(sites);
 

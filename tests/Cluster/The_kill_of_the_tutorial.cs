@@ -14,13 +14,15 @@ public sealed partial class The_kill_of_the_tutorial : IDisposable
     {
         Match step = Step().Match(File.ReadAllText(Repository.PathOf("docs/tutorial.md")));
         Directory.CreateSymbolicLink(_lab["examples"], Repository.PathOf("examples"));
-        Running run = _lab.Start(step.Groups["command"].Value.Split(' '));
+        Running run = _lab.Start(step.Groups["command"].Value.Replace(":8080", ":0").Split(' '));
         _lab.WaitForTime("runs/killed", 100, run);
         Running.Signal(run.Child("p3"), Running.Kill);
         run.Code(300).ShouldBe(0, run.Said);
         string[] shown = [.. step.Groups["output"].Value.TrimEnd().Split('\n').Where(line => line != "…").Select(Words)];
         shown.Length.ShouldBeGreaterThan(3);
         shown.ShouldBeSubsetOf(run.Said.Split('\n').Select(Words));
+        run.Said.ShouldNotContain("bottleneck");
+        run.Said.Split('\n').Where(line => line.Contains("take part, without")).ShouldAllBe(line => line.Contains("without 6-7;"));
     }
 
     private static string Words(string line) => Number().Replace(line, "N");

@@ -8,8 +8,6 @@ public partial class The_pages_of_the_docs
     /// <summary>Its tables are the navigation of the site.</summary>
     private const string Start = "docs/README.md";
 
-    private const string Decisions = "docs/adr/README.md";
-
     [Fact]
     public void Link_to_files_and_headings_that_exist()
     {
@@ -25,15 +23,31 @@ public partial class The_pages_of_the_docs
     }
 
     [Fact]
-    public void Are_all_in_the_tables_of_the_first_one_or_among_the_decisions()
+    public void Are_all_in_the_tables_of_the_first_one()
     {
-        string[] listed = [.. Listed(Start, Row()), .. Listed(Decisions, Link())];
+        string[] listed = [.. Listed()];
         Pages().Where(page => page.StartsWith("docs/", StringComparison.Ordinal) && page != Start).Except(listed).ShouldBeEmpty();
         listed.ShouldBeUnique();
     }
 
-    private static IEnumerable<string> Listed(string index, Regex entry) => entry.Matches(Text(index))
-        .Select(match => Path.GetFullPath(match.Groups[1].Value, Path.GetDirectoryName(Repository.PathOf(index))!))
+    [Fact]
+    public void Exist_wherever_a_message_or_a_comment_names_one()
+    {
+        string[] named =
+        [
+            .. from folder in new[] { "src", "python", "deploy", "examples", "benchmarks" }
+               from file in Directory.EnumerateFiles(Repository.PathOf(folder), "*", SearchOption.AllDirectories)
+               where Path.GetExtension(file) is ".cs" or ".py" or ".yaml" or ".tpl" or ".targets"
+               where !Path.GetRelativePath(Repository.Root, file).Split(Path.DirectorySeparatorChar).Any(part => part is "bin" or "obj")
+               from Match page in PageName().Matches(File.ReadAllText(file))
+               select page.Value,
+        ];
+        named.ShouldNotBeEmpty();
+        named.Where(page => !Exists("README.md", page)).ShouldBeEmpty();
+    }
+
+    private static IEnumerable<string> Listed() => Row().Matches(Text(Start))
+        .Select(match => Path.GetFullPath(match.Groups[1].Value, Path.GetDirectoryName(Repository.PathOf(Start))!))
         .Select(path => Path.GetRelativePath(Repository.Root, path).Replace('\\', '/'));
 
     private static bool Exists(string page, string target)
@@ -59,6 +73,9 @@ public partial class The_pages_of_the_docs
 
     [GeneratedRegex(@"^\| \[[^]]+\]\(([^)\s]+)\) \|", RegexOptions.Multiline)]
     private static partial Regex Row();
+
+    [GeneratedRegex(@"\b(docs|deploy)/[\w/-]+\.md(#[\w-]+)?")]
+    private static partial Regex PageName();
 
     [GeneratedRegex(@"^#+ (.+)$", RegexOptions.Multiline)]
     private static partial Regex Heading();

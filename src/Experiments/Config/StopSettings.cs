@@ -41,6 +41,6 @@ public sealed record StopSettings(
     public Column? Reached(Row now) => now.Time <= 0 ? null : Goals?.Where(goal => Column.Of(goal.Key).Reaches(now[goal.Key], goal.Value)).Select(goal => Column.Of(goal.Key)).FirstOrDefault();
 
     /// <summary>The measures that are not as good as asked, each with its value now; empty where there are none.</summary>
-    internal string Missed(Row now) => string.Concat((Goals ?? []).Where(goal => Column.Of(goal.Key) is { Kind: not (MeasureKind.Count or MeasureKind.Budget) } measure && !measure.Reaches(now[goal.Key], goal.Value))
-        .Select(goal => $"; {Column.Of(goal.Key).Title} is {NumberFormat.Number(now[goal.Key])} instead of {NumberFormat.Number(goal.Value)}"));
+    internal string Missed(Row now, Func<Column, string>? titleOf = null) => string.Concat((Goals ?? []).Where(goal => Column.Of(goal.Key) is { Kind: not (MeasureKind.Count or MeasureKind.Budget) } measure && !measure.Reaches(now[goal.Key], goal.Value))
+        .Select(goal => $"; {titleOf?.Invoke(Column.Of(goal.Key)) ?? Column.Of(goal.Key).Title} is {NumberFormat.Number(now[goal.Key])} instead of {NumberFormat.Number(goal.Value)}"));
 }

@@ -42,6 +42,23 @@ internal sealed record RunFigures(IReadOnlyList<Row> Points)
         };
     }
 
+    /// <summary>The same figures, with another title over the plot and the numbers of a column.</summary>
+    public RunFigures Retitled(string name, string title)
+    {
+        Column usual = Column.Of(name);
+        return this with
+        {
+            Panels = [.. Panels.Select(panel => panel.Title == usual.Heading ? Renamed(panel) : panel)],
+            Table = [.. Table.Select(cell => cell.Column == name ? (title, name) : cell)],
+        };
+
+        PlotPanel Renamed(PlotPanel panel) => panel with
+        {
+            Title = (usual with { Title = title }).Heading,
+            Curves = [.. panel.Curves.Select(curve => curve.Name == usual.Title ? curve with { Name = title } : curve)],
+        };
+    }
+
     private PlotPanel Plot(Column column)
     {
         Curve curve = new(column.Title, "error", Points.Of(column.Name));

@@ -8,21 +8,21 @@ namespace Gossip.Experiments.Running;
 internal static class Endings
 {
     /// <summary>The sentence; <paramref name="advice"/> in brackets is for one that diverged, and <paramref name="saved"/> for one that was interrupted.</summary>
-    public static string Of(Outcome run, StopSettings stop, string advice, string saved = "the state is saved")
+    public static string Of(Outcome run, Summary summary, StopSettings stop, string advice, string saved = "the state is saved")
     {
         Row last = run.Last;
         string with = With(last), at = $"at time {NumberFormat.Number(last.Time)}";
         string text = run.Reason switch
         {
             StopReason.Error => $"reached error {NumberFormat.Number(last["relative_squared_distance"])} {at}",
-            StopReason.Goal when stop.Reached(last) is { } goal => $"reached {(goal.IsCount ? $"{Display.Count(last.Count(goal.Name))} {goal.Title}" : $"{goal.Title} {NumberFormat.Number(last[goal.Name])}")} {at}",
+            StopReason.Goal when stop.Reached(last) is { } goal => $"reached {(goal.IsCount ? $"{Display.Count(last.Count(goal.Name))} {goal.Title}" : $"{Summaries.TitleOf(goal, summary)} {NumberFormat.Number(last[goal.Name])}")} {at}",
             StopReason.Budget => $"spent its privacy budget {at}, with {with}",
             StopReason.EventsExhausted => $"replayed all recorded events, to {with}",
             StopReason.Interrupted => $"interrupted {at} with {with}; {(run.Cluster is null ? saved : "its processes have ended")}",
             StopReason.StoppedByOperator => $"stopped on request {at} with {with}",
             StopReason.LostQuorum => $"{run.Why} {at} with {with}",
             StopReason.Diverged => $"diverged: {Size(run)} {at}{advice}",
-            _ => $"stopped {at} with {with}{stop.Missed(last)}",
+            _ => $"stopped {at} with {with}{stop.Missed(last, goal => Summaries.TitleOf(goal, summary))}",
         };
         return run.Missing.Length == 0 ? text : $"{text} ({run.Missing})";
     }

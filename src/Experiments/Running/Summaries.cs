@@ -86,7 +86,7 @@ internal static class Summaries
             new("seed", $"{summary.Seed}"),
             new("digest", summary.Digest),
         ],
-        Figures = setup.Description.Figures(run, summary).With(setup.Measures),
+        Figures = setup.Description.Figures(run, summary).With(setup.Measures).Retitled("accuracy", TitleOf(Column.Of("accuracy"), summary)),
         Confusion = summary.ConfusionMatrix is { } counts ? new(setup.Classes ?? [.. counts.Select((_, c) => $"{c}")], counts, summary.TestLoss is null ? "the nodes' rows" : "the test set") : null,
         Command = setup.Study is not null ? "" : $"gossip {(setup.Experiment.Runtime.Kind == RuntimeSettings.Cluster ? "cluster" : "run")} {RunFolder.Experiment} --out again{(setup.Experiment.Problem.Stream?.Input == StreamSettings.StandardInput ? " < lines.jsonl" : "")}",
         Dispatch = summary.Dispatch,
@@ -109,7 +109,7 @@ internal static class Summaries
         if (summary.TestAccuracy is { } testAccuracy) yield return new("test accuracy", Display.Number(testAccuracy), "on rows held out from training");
         if (summary.Accuracy is { } accuracy)
             yield return PooledAccuracy(summary) is { } pooled
-                ? new("accuracy", Display.Number(pooled), $"on all nodes' rows together; {Display.Number(accuracy)} if averaged with the weights of the objectives")
+                ? new("accuracy", Display.Number(pooled), $"on all nodes' rows together; the mean node accuracy, with the weights of the objectives, is {Display.Number(accuracy)}")
                 : new("accuracy", Display.Number(accuracy), "on the nodes' own rows, averaged with the weights of the objectives");
         if (summary.R2 is { } r2) yield return new("R²", Display.Number(r2), "on the nodes' own rows: 1 is perfect, 0 equals predicting the mean");
         if (summary.OneProcess is { } alone) yield return new("one process", alone.Beside(summary), "with all rows, in as many gradients");
@@ -124,6 +124,13 @@ internal static class Summaries
     /// <summary>The share of all nodes' rows that are classified rightly, as the confusion matrix has it; null where that is of a test set.</summary>
     public static double? PooledAccuracy(Summary summary) => summary is { Accuracy: not null, TestLoss: null, ConfusionMatrix: { } counts }
         ? (double)counts.Select((row, c) => row[c]).Sum() / counts.Sum(row => row.Sum()) : null;
+
+    /// <summary>
+    /// What a report calls a column. There, "accuracy" is the <see cref="PooledAccuracy"/>. The column of that name is a mean over the nodes, and
+    /// says so where the two differ.
+    /// </summary>
+    public static string TitleOf(Column column, Summary summary) =>
+        column.Name == "accuracy" && PooledAccuracy(summary) - summary.Accuracy is > 1e-9 or < -1e-9 ? "mean node accuracy" : column.Title;
 
     /// <summary>A model's test accuracy, test loss, accuracy and loss, the most telling first; null where one was not measured.</summary>
     public static double?[] Scores(Summary run) => [run.TestAccuracy, run.TestLoss, run.Accuracy, run.Loss];

@@ -7,7 +7,6 @@ problem:
   standardise: true
 graph: exponential:8
 method: { name: dadao, constants: tuned }
-start: gradient
 stop: { error: 0.001, time: 2000 }   # only a job obeys it
 runtime: { kind: cluster }
 cluster: { min-time-scale: 0.005 }

@@ -33,7 +33,9 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
     {
         Row last = run.Last;
         string at = $"at time {NumberFormat.Number(last.Time)}";
-        string[] measures = SiteWords.Named(last, "loss", "accuracy", "test_accuracy", "epsilon");
+        Row shown = Summaries.PooledAccuracy(summary) is { } pooled ? last.With("accuracy", pooled) : last;
+        string missed = Experiment.Stop.Missed(last, goal => Summaries.TitleOf(goal, summary));
+        string[] measures = SiteWords.Named(shown, "loss", "accuracy", "test_accuracy", "epsilon");
         string with = measures.Length == 0 ? "" : $" with {string.Join(", ", measures)}";
         string ending = run.Reason switch
         {
@@ -43,7 +45,7 @@ internal sealed class SiteDescription(SiteModel model) : RunDescription
             StopReason.Budget => $"spent its privacy budget {at}{with}",
             StopReason.StoppedByOperator => $"stopped on request {at}{with}",
             StopReason.Diverged => $"diverged {at}{with}; {CureOfDivergence}",
-            _ => $"stopped {at}{with}{Experiment.Stop.Missed(last)}{MissedError(run, last[StopRule.ErrorBound])}",
+            _ => $"stopped {at}{with}{missed}{MissedError(run, last[StopRule.ErrorBound])}",
         };
         return run.Missing.Length == 0 ? ending : $"{ending}; {run.Missing}";
     }

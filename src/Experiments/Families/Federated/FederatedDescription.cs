@@ -19,7 +19,7 @@ internal sealed class FederatedDescription(FederatedSetup setup) : RunDescriptio
         if (setup.Experiment.Profile.Local is { Rate: null })
             cure = Divergence.OfGivenL(setup.Experiment, setup.Problem) ?? cure;
         string advice = BatchBound.Advice(setup.Problem, local.Optimizer.IsNormalised ? double.NaN : local.Rate, cure);
-        return Endings.Of(run, setup.Experiment.Stop, advice + ofWeights);
+        return Endings.Of(run, summary, setup.Experiment.Stop, advice + ofWeights);
     }
 
     public override string Subtitle(Summary summary)

@@ -17,7 +17,7 @@ internal sealed class GraphDescription(GossipSetup setup) : RunDescription
     public override string Ending(Outcome run, Summary summary)
     {
         string advice = BatchBound.Advice(setup.Problem, Method.StepSize ?? double.NaN, CureOfDivergence(Experiment, setup.Problem));
-        return Endings.Of(run, Experiment.Stop, advice) + Caveat(run.Last);
+        return Endings.Of(run, summary, Experiment.Stop, advice) + Caveat(run.Last);
     }
 
     public override string Subtitle(Summary summary)

@@ -14,12 +14,15 @@ internal static class SlowdownAnalysis
     /// <summary>How often the predicted rate must have taken a factor e off the error before it can be seen.</summary>
     private const double Seen = 3;
 
+    /// <summary>How many times the median effective resistance an edge must have to be called a bottleneck.</summary>
+    private const double StandsOut = 1.5;
+
     /// <summary>A sentence each; none where the run kept its pace, or nothing was predicted or measured.</summary>
     public static IEnumerable<string> Of(GossipSetup setup, Outcome run, double? measured, IReadOnlyList<double> errors)
     {
         if (setup.Forecast is not { Rates: { Converges: true, Rate: var expected } } || measured is not { } rate || rate >= Slow * expected) yield break;
         if (setup.Options.Is(Traits.Biased) || run.Cluster is { NodesAlive: var alive } && alive < setup.Schedule.Nodes) yield break;
-        string[] found = [.. OfMachines(setup), .. run.Laggards];
+        string[] found = [.. OfMachines(setup), .. OfRestarts(run.Cluster), .. run.Laggards];
         if (found.Length == 0 && expected * run.Points[^1].Time < Seen)
         {
             yield return TooShort(setup.Experiment.Problem, expected);
@@ -27,7 +30,7 @@ internal static class SlowdownAnalysis
         }
         yield return $"slower than predicted: the error fell at a rate of {NumberFormat.Number(rate)} instead of {NumberFormat.Number(expected)}";
         foreach (string one in found) yield return one;
-        if (found.Length == 0 && setup.Rounds is null && !setup.Schedule.IsBounded) yield return Bottleneck(setup.Schedule.Shown, errors);
+        if (found.Length == 0 && setup.Rounds is null && !setup.Schedule.IsBounded && Bottleneck(setup.Schedule.Shown, errors) is { } edge) yield return edge;
     }
 
     private static string TooShort(ProblemSettings problem, double expected) =>
@@ -49,11 +52,15 @@ internal static class SlowdownAnalysis
             yield return $"slowed down by absences: nodes are away {Share(away)} of the time, so {Share((1 - away) * (1 - away))} of the exchanges happen";
     }
 
-    /// <summary>Where nothing that was planned went wrong: the edge that most has to pass through, and the node that is furthest behind.</summary>
-    private static string Bottleneck(RatedGraph rated, IReadOnlyList<double> errors)
+    private static IEnumerable<string> OfRestarts(ClusterFacts? cluster) =>
+        cluster is { Restarts: > 0 } ? ["slowed down by restarts: the method begins anew whenever a process leaves or returns"] : [];
+
+    /// <summary>Names the edge that most has to pass through, and the node that is furthest behind; null where no edge stands out.</summary>
+    internal static string? Bottleneck(RatedGraph rated, IReadOnlyList<double> errors)
     {
         double[] loads = [.. EffectiveResistances.Of(rated)];
-        int edge = Enumerable.Range(0, loads.Length).Where(e => rated.Rates[e] > 0).MaxBy(e => loads[e]);
+        int[] used = [.. Enumerable.Range(0, loads.Length).Where(e => rated.Rates[e] > 0).OrderByDescending(e => loads[e])];
+        if (used is not [var edge, ..] || loads[edge] < StandsOut * loads[used[used.Length / 2]]) return null;
         int node = Enumerable.Range(0, errors.Count).MaxBy(i => errors[i]);
         return $"the bottleneck of the graph is edge {rated.Graph.NameOf(rated.Graph.Edges[edge].I)}-{rated.Graph.NameOf(rated.Graph.Edges[edge].J)}, with the largest effective resistance; node {rated.Graph.NameOf(node)} is furthest from the optimum";
     }

@@ -21,7 +21,7 @@ internal sealed class PeerDescription(PeerSetup setup) : RunDescription
         };
 
     public override string Ending(Outcome run, Summary summary) =>
-        Endings.Of(run, setup.Experiment.Stop, " (a smaller method.step-size may help)", "resuming repeats its steps");
+        Endings.Of(run, summary, setup.Experiment.Stop, " (a smaller method.step-size may help)", "resuming repeats its steps");
 
     public override string Subtitle(Summary summary) =>
         $"a network on {summary.Nodes} nodes, {setup.Rated.Graph.Name}, by {summary.Method}";
