@@ -1,9 +1,9 @@
-"""Measures this build beside an earlier one, in turns: python benchmarks/actors_and_clients.py EARLIER_GOSSIP [clients] [actors]
+"""Measures the pace of clients and the cost of actors: python benchmarks/actors_and_clients.py [clients] [actors]
 
 clients: four processes run async-fedavg with default keys. Three clients need 50 ms for a round, and one needs 250 ms. The figure is the
 updates a second, over the 64 that these times allow. A client sleeps instead of computing, so two cores can stand for four machines.
 actors: DADAO runs on a hypercube of 16,384 nodes, each with an actor. The figure is the process's CPU time for an event, between the
-times 3 and 13. Both builds must give the same digest.
+times 3 and 13. All runs must give the same digest.
 It needs numpy, and Linux for the CPU times.
 """
 
@@ -108,34 +108,31 @@ def microseconds_of_event(gossip: Path, folder: Path, threads: int) -> tuple[flo
     return 1e6 * (last_seconds - first_seconds) / (last_events - first_events), summary_of(process, folder)["digest"]
 
 
-def compare_clients(builds: list[Path], folder: Path, runs: int) -> None:
-    turns = [[share_of_allowed_updates(build, folder) for build in builds] for _ in range(runs)]
-    earlier, now = map(statistics.median, zip(*turns, strict=True))
-    print(f"updates a second, over what the round times allow: earlier {earlier:.2f}, now {now:.2f}", flush=True)
+def report_clients(gossip: Path, folder: Path, runs: int) -> None:
+    share = statistics.median(share_of_allowed_updates(gossip, folder) for _ in range(runs))
+    print(f"share of the possible updates that the server gets: {share:.2f}", flush=True)
 
 
-def compare_actors(builds: list[Path], folder: Path, runs: int, threads: int) -> None:
-    turns = [[microseconds_of_event(build, folder, threads) for build in builds] for _ in range(runs)]
-    if len({digest for turn in turns for _, digest in turn}) > 1:
+def report_actors(gossip: Path, folder: Path, runs: int, threads: int) -> None:
+    costs, digests = zip(*(microseconds_of_event(gossip, folder, threads) for _ in range(runs)), strict=True)
+    if len(set(digests)) > 1:
         sys.exit("the digests differ")
-    earlier, now = (statistics.median(cost for cost, _ in column) for column in zip(*turns, strict=True))
-    print(f"CPU µs of an event, {threads} threads: earlier {earlier:.2f}, now {now:.2f}, ratio {now / earlier:.2f}", flush=True)
+    print(f"CPU µs of an event, {threads} threads: {statistics.median(costs):.2f}", flush=True)
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("earlier", type=Path, help="the program of an earlier build")
     parser.add_argument("parts", nargs="*", default=["clients", "actors"], help="clients, actors or both")
-    parser.add_argument("--gossip", type=Path, default=ROOT / "src/Cli/bin/Release/net10.0/gossip", help="the program of this build")
+    parser.add_argument("--gossip", type=Path, default=ROOT / "src/Cli/bin/Release/net10.0/gossip", help="the program")
     parser.add_argument("--runs", type=int, default=3, help="the figures are medians of so many runs")
     parser.add_argument("--threads", type=int, nargs="+", default=[1, 2], help="the threads that run the actors")
     arguments = parser.parse_args()
-    builds = [arguments.earlier.resolve(), arguments.gossip.resolve()]
+    gossip = arguments.gossip.resolve()
     with tempfile.TemporaryDirectory() as folder:
         if "clients" in arguments.parts:
-            compare_clients(builds, Path(folder), arguments.runs)
+            report_clients(gossip, Path(folder), arguments.runs)
         for threads in arguments.threads if "actors" in arguments.parts else []:
-            compare_actors(builds, Path(folder), arguments.runs, threads)
+            report_actors(gossip, Path(folder), arguments.runs, threads)
 
 
 if __name__ == "__main__":

@@ -56,6 +56,8 @@ RACES = {
     "equal": Race("complete:4", 0.02),
     "paper": Race("complete:4", 0.02, constants="paper"),
     "straggler": Race("complete:4", 0.02, first_is_slow),
+    "certified": Race("complete:4", 0.02, constants="certified"),
+    "certified-straggler": Race("complete:4", 0.02, first_is_slow, constants="certified"),
     "ring": Race("ring:8", 0.02, first_is_slow),
     "cheap-ring": Race("ring:4", 0),
     "random": Race("ring:16", 0.05, slow_at_random),
