@@ -38,7 +38,7 @@ grep -E '(\.(yaml|py|tsv)|(examples|templates)/.*\.cs)$' <<<"$links" | while rea
   printf '# %s\n\n```%s\n%s\n```\n' "$name" "${name##*.}" "$(cat "$file")" >"$work/$file.md"
 done
 grep -E '\.(svg|png|json)$' <<<"$links" | while read -r file; do mkdir -p "$work/$(dirname "$file")" && cp "$file" "$work/$file"; done
-{ echo; awk '/^- uid:/ { print "- [" $3 "](../../api/" $3 ".yml)" }' "$work/api/toc.yml"; } >>"$work/docs/architecture.md"
+{ echo; awk '/^- uid:/ { print "- [" $3 "](../api/" $3 ".yml)" }' "$work/api/toc.yml"; } >>"$work/docs/architecture.md"
 
 # The tables of docs/README.md are the navigation.
 awk -F '|' '

@@ -5,7 +5,8 @@ namespace Gossip.Deploy.Tests;
 /// <summary>The commands of deploy/README.md and deploy/operate.md.</summary>
 internal static partial class Readme
 {
-    public static string Text { get; } = File.ReadAllText(Repository.PathOf("deploy/README.md")) + File.ReadAllText(Repository.PathOf("deploy/operate.md"));
+    public static string Text { get; } =
+        File.ReadAllText(Repository.PathOf("deploy/README.md")) + File.ReadAllText(Repository.PathOf("deploy/operate.md"));
 
     /// <summary>The shell commands under each heading that has some.</summary>
     public static IReadOnlyDictionary<string, string> Commands { get; } =
