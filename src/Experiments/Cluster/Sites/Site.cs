@@ -30,6 +30,7 @@ internal sealed class Site : ISite, IDisposable
     private readonly long _began;
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly HashSet<string> _said = [];
+    private readonly Lock _storing = new();
     private volatile Seat? _seat;
     private volatile SiteWork? _work;
     private bool _isLeaving;
@@ -168,8 +169,9 @@ internal sealed class Site : ISite, IDisposable
 
     public void Store(StudyState state)
     {
-        if (_seat is { KeepsState: true })
-            History?.Store(state, Digest);
+        lock (_storing)
+            if (_seat is { KeepsState: true })
+                History?.Store(state, Digest);
     }
 
     public void Stand(Quorum quorum, double patience, bool ends)
@@ -219,7 +221,9 @@ internal sealed class Site : ISite, IDisposable
     {
         if (_seat is { } seat)
         {
-            _seat = seat with { KeepsState = false };
+            // No write may outlast the run, whose folder the next one may take at once.
+            lock (_storing)
+                _seat = seat with { KeepsState = false };
             seat.Lane.Dispose();
         }
         _work?.Run.Dispose();
