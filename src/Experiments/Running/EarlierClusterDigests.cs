@@ -32,7 +32,7 @@ internal static class EarlierClusterDigests
         string rates = isOptimal ? "" : string.Concat(graph.Rates.Select(rate => rate.ToString("E8", CultureInfo.InvariantCulture)));
         byte[] rest = [.. Bytes($"{facts}optimal={isOptimal}\n"), .. MemoryMarshal.AsBytes(graph.Graph.Edges.AsSpan()), .. Bytes(rates)];
         string agreed = isOfLearners || experiment is { StepSchedule: null, Privacy: null } ? Agreed : $"{Agreed} stop.time";
-        return Digests(experiment, agreed, dimension, graph.Graph.Nodes, rest);
+        return WithEitherStart(experiment).SelectMany(each => Digests(each, agreed, dimension, graph.Graph.Nodes, rest));
     }
 
     /// <summary>The digests of a federation whose clients have a local step size.</summary>
@@ -47,10 +47,9 @@ internal static class EarlierClusterDigests
     public static IEnumerable<string> OfStudy(Experiment experiment, Graph? graph)
     {
         string edges = string.Join(' ', graph?.Edges.Select(edge => $"{edge.I}-{edge.J}") ?? []);
-        Setting[] settings = [.. experiment.HashedSettings().Where(setting => !IsIn(setting, BesideStudy))];
-        return Support
-            .AsynchronousDefaults.Earlier(settings)
-            .Prepend(settings)
+        return WithEitherStart(experiment)
+            .Select(each => each.HashedSettings().Where(setting => !IsIn(setting, BesideStudy)).ToArray())
+            .SelectMany(settings => Support.AsynchronousDefaults.Earlier(settings).Prepend(settings))
             .Select(listed => Hash($"gossip study 1\n{edges}\n{string.Join('\n', Lines(listed))}"));
     }
 
@@ -60,6 +59,14 @@ internal static class EarlierClusterDigests
 
     /// <summary>The hash of a table's bytes, with the keys that say how it is read.</summary>
     public static string OfTable(Experiment experiment, string hash) => Hash(string.Join('\n', Lines(experiment, Reading).Prepend(hash)));
+
+    /// <summary>The chart's example had <c>start: gradient</c>, and its runs go on without that key.</summary>
+    private static IEnumerable<Experiment> WithEitherStart(Experiment experiment)
+    {
+        yield return experiment;
+        if (experiment.Method.Name == "dadao" && !experiment.Source.IsGiven("start"))
+            yield return experiment.With("start", "gradient");
+    }
 
     private static IEnumerable<byte[]> Digests(Experiment experiment, string agreed, int dimension, int nodes, byte[] rest)
     {

@@ -21,6 +21,13 @@ public sealed class A_new_key
         (StudyDigest.Earlier(experiment).First(), EarlierClusterDigests.OfEnd(experiment)).ShouldBe((ofSetup, ofEnd));
     }
 
+    [Fact]
+    public void Is_not_needed_to_continue_the_earlier_example_of_the_chart()
+    {
+        string file = Repository.PathOf("deploy/helm/gossip/files/experiment.yaml");
+        StudyDigest.Earlier(Experiment.Read(file)).ShouldContain(StudyDigest.Earlier(Experiment.Read(file, ["start=gradient"])).First());
+    }
+
     /// <summary>The key <c>tolerance</c> plays a new one. Without it, the section is the one word that it was before.</summary>
     [Theory]
     [InlineData("newton", "method=newton")]
