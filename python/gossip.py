@@ -25,7 +25,7 @@ Where the loss is expensive and the model cheap, surrogates need `outputs(x, dra
 
 The same file runs experiments: `run`, `sweep`, `plan` and `forecast`. With `join`, a PyTorch training loop trains with its peers.
 """
-import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
+import collections, contextlib, csv, functools, hashlib, inspect, io, json, math, mmap, os, queue, re, shutil, signal, struct, subprocess, sys, tempfile, threading, time, traceback
 from typing import TYPE_CHECKING, Any, Dict, List, Optional, Tuple, Union
 import numpy as np
 
@@ -1218,6 +1218,11 @@ def _numbers(facts: dict) -> Dict[str, float]:
     return {str(key): float(value) for key, value in merged.items() if isinstance(value, (int, float, np.number)) and math.isfinite(value)}
 
 
+def _quantities(facts: dict) -> Dict[str, str]:
+    """The attributes of an edge that are numbers with a unit, such as "10 ms"."""
+    return {str(key): value for key, value in facts.items() if isinstance(value, str) and re.fullmatch(r"[\d.]+ ?[A-Za-zµ/]+", value)}
+
+
 def _ordered_nodes(graph: Any) -> List[Any]:
     """The nodes of a networkx graph as Gossip numbers them: ascending if all are whole numbers from 0 on, else in the graph's order."""
     nodes = list(graph.nodes)
@@ -1229,7 +1234,7 @@ def _node_link(graph: Any) -> str:
     """Keeps a networkx graph as JSON, with the order and the names of its nodes, and the numbers at its nodes and edges."""
     ids = {node: number for number, node in enumerate(graph.nodes)}
     nodes = [{**_numbers(facts), "id": ids[node], "name": str(node)} for node, facts in graph.nodes(data=True)]
-    links = [{**_numbers(facts), "source": ids[i], "target": ids[j]} for i, j, facts in graph.edges(data=True)]
+    links = [{**_numbers(facts), **_quantities(facts), "source": ids[i], "target": ids[j]} for i, j, facts in graph.edges(data=True)]
     return _keep("json", json.dumps({"nodes": nodes, "links": links}).encode(), getattr(graph, "name", ""))
 
 
