@@ -958,7 +958,7 @@ def design(places, **options):
 
 def _rated(command, graph, file, options):
     said = _call(command, file, *(f"--{name.replace('_', '-')}={value}" for name, value in options.items()), "--json")
-    names = _ordered_nodes(graph) if _is_network(graph) else said.get("names") or range(said.nodes)
+    names = list(graph.nodes) if _is_network(graph) else said.get("names") or range(said.nodes)
     said["rates"] = {(names[edge["i"]], names[edge["j"]]): edge["rate"] for edge in said.edges}
     said.update({key: [(names[i], names[j]) for i, j in said[key]] for key in ("added", "removed") if key in said})
     return said
@@ -1102,7 +1102,7 @@ def _plain(value, key=""):
     if isinstance(value, tuple) and any(isinstance(part, np.ndarray) for part in value):
         value = np.column_stack(value)
     if _is_network(value):
-        has_facts = any(_numbers(facts) for _, facts in value.nodes(data=True)) or any(_numbers(facts) for *_, facts in value.edges(data=True))
+        has_facts = any(_numbers(facts) for _, facts in value.nodes(data=True)) or any(_numbers(facts) or _quantities(facts) for *_, facts in value.edges(data=True))
         if has_facts or list(value.nodes) != list(range(len(value.nodes))):
             return _node_link(value)
         numbers = {node: number for number, node in enumerate(value.nodes)}
@@ -1221,13 +1221,6 @@ def _numbers(facts: dict) -> Dict[str, float]:
 def _quantities(facts: dict) -> Dict[str, str]:
     """The attributes of an edge that are numbers with a unit, such as "10 ms"."""
     return {str(key): value for key, value in facts.items() if isinstance(value, str) and re.fullmatch(r"[\d.]+ ?[A-Za-zµ/]+", value)}
-
-
-def _ordered_nodes(graph: Any) -> List[Any]:
-    """The nodes of a networkx graph as Gossip numbers them: ascending if all are whole numbers from 0 on, else in the graph's order."""
-    nodes = list(graph.nodes)
-    numbers = {str(node) for node in nodes if str(node).isascii() and str(node).isdigit() and int(str(node)) < 2**63}
-    return sorted(nodes, key=lambda node: int(str(node))) if len(numbers) == len(nodes) else nodes
 
 
 def _node_link(graph: Any) -> str:

@@ -79,7 +79,7 @@ public sealed class Gossip_and_Python : IDisposable
 
             plan = gossip.plan(graph)
             assert plan.names == ["north", "south"] and np.isclose(plan.value, 3 * 0.5 ** 0.5), plan    # one edge needs the rate √½
-            assert set(gossip.plan(networkx.Graph([(2, 0), (0, 1)])).rates) == {(0, 1), (0, 2)}
+            assert set(gossip.plan(networkx.Graph([(2, 0), (0, 1)])).rates) == {(2, 0), (0, 1)}    # the graph's own order
             timed = [gossip.plan(networkx.Graph([(0, 1, {"rtt": rtt})]), objective="time").value for rtt in (30, "0.03 s")]
             assert np.isclose(*timed), timed
             places = pandas.DataFrame({"latitude": [0, 0, 0], "longitude": [179, -179, 170]}, index=["west", "east", "far"])

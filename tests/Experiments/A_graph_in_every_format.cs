@@ -98,6 +98,24 @@ public sealed class A_graph_in_every_format : IDisposable
         notes.Contains("are not used").ShouldBe(!areUsed);
     }
 
+    /// <summary>A triangle takes a plan both by names and by position.</summary>
+    [Fact]
+    public void Takes_a_plan_by_position_in_an_earlier_edition_and_says_so()
+    {
+        _bench.Write(
+            "net.gml",
+            Shuffled
+                .Replace("edge [ source 0", "edge [ source 0 target 2 cost 9 ] edge [ cost 1 source 0")
+                .Replace("target 2 ]", "target 2 cost 1 ]")
+        );
+        double planned = _bench.Run("graph=net.gml", "reading=4", "edge-rates=optimal").Error;
+        File.Copy(_bench["out/plan.json"], _bench["named.json"]);
+        _bench.Run("graph=complete:3", "reading=4", "edge-rates=named.json").Error.ShouldBe(planned);
+        _bench.Run("graph=complete:3", "edge-rates=named.json").Error.ShouldNotBe(planned);
+        _bench.Run("graph=net.gml", "edge-rates=optimal");
+        Notes("graph=net.gml", "reading=4", "edge-rates=out/plan.json").ShouldContain("not by their labels");
+    }
+
     private static void CheckLinks(GraphFile file, string kept, string[] lines, string path)
     {
         string[][] links = [.. lines.Select(line => line.Split('\t'))];

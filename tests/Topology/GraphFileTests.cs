@@ -45,7 +45,7 @@ public class GraphFileTests
     [InlineData("0 1|1 1", "0-1", "links from a node to itself are ignored (1)")]
     [InlineData("3 7|7 12", "3-7 7-12", "the nodes are numbered 3 to 12; data are assigned to them in ascending order")]
     [InlineData("12 7|3 7", "3-7 7-12", "the nodes are numbered 3 to 12; data are assigned to them in ascending order")]
-    [InlineData("Paris Rome 3|Rome Oslo 4", "Paris-Rome Rome-Oslo", "the numbers at the links are ignored; set 'weight' to rate, cost, latency, bandwidth or length to use them")]
+    [InlineData("Paris Rome 3|Rome Oslo 4", "Paris-Rome Rome-Oslo", "the numbers at the links are ignored; set 'weight' to time (round trips), latency (one way), bandwidth, length, rate or cost to use them")]
     [InlineData("0 1 3|1 2 4", "0-1 1-2", "the third column is read as rates; set 'weight' to confirm or change that")]
     [InlineData("# Directed graph|a b|b a|b c", "a-b b-c", "the directions of the links are ignored", "parallel links count as one edge (1 fewer); 'parallel: sum' adds their rates")]
     [InlineData("u v|v w", "u-v v-w")]

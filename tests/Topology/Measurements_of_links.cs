@@ -98,6 +98,10 @@ public class Measurements_of_links
     public void Another_value_is_refused_by_its_cell(string text, string message) =>
         Should.Throw<InputException>(() => Read(text, LinkWeight.Latency)).Message.ShouldStartWith(message);
 
+    [Fact]
+    public void A_link_that_nobody_has_measured_is_not_as_fast_as_light() =>
+        Read("source,target,latency,length|a,b,50,10|b,c,,10|c,d,70,10", null).Latencies!.Value.ShouldBe([50, 70, 70]);
+
     [Theory]
     [InlineData("source,target,rtt|a,b,5|b,c,|c,d,7", 7)]
     [InlineData("source,target,rtt,latency|a,b,5,1|b,c,NA,3|c,d,7,1", 6)]

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Rounds;
 using Gossip.Topology;
@@ -14,6 +15,8 @@ internal static class RateUse
     /// <summary>The files, with a note on unused rates in the place of the reader's note that it has read them.</summary>
     public static GraphFile[] Noted(Experiment experiment, GraphFile[] files)
     {
+        if (files is [var only] && RateFile.Doubt(experiment.Locate(experiment.Rates.Kind), only.Graph) is { } doubt)
+            files = [only with { Notes = [.. only.Notes, doubt] }];
         string? reason =
             !HasRates(experiment) ? $"{experiment.Method.Name} takes no rates{Cure(experiment)}"
             : experiment.Rates.Kind != RateSettings.Auto ? "edge-rates replaces them"

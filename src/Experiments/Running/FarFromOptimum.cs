@@ -30,7 +30,8 @@ internal static class FarFromOptimum
             return null;
         double error = Math.Max(Far, stop.Error ?? 0);
         double needed = setup.TimeToError(error);
-        return needed > time
+        // The note rounds that time to three digits, and must go where the user takes it.
+        return needed > 1.01 * time
             ? $"the run will probably end far from the optimum: an error of {NumberFormat.Number(error)} takes about time {NumberFormat.Number(needed)}; {Remedy(setup)}"
             : null;
     }

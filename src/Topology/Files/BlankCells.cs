@@ -14,16 +14,13 @@ internal sealed class BlankCells(GraphDraft draft, int[] links, Action<string> n
     {
         // These are copies, so a guess in one column never stands in for another.
         (double[]? times, double[]? latencies) = (Of(LinkWeight.Time), Of(LinkWeight.Latency));
-        double[]? lengths = Of(LinkWeight.Length);
         Fill(LinkWeight.Time, link => latencies?[link] > 0 ? 2 * latencies[link] : null);
-        Fill(LinkWeight.Latency, link => times?[link] > 0 ? times[link] / 2
-            : lengths?[link] >= 0 ? double.NaN
-            : ByPlaces(link));
+        Fill(LinkWeight.Latency, link => times?[link] > 0 ? times[link] / 2 : null);
         Fill(LinkWeight.Length, ByPlaces);
         Fill(LinkWeight.Bandwidth, _ => null);
     }
 
-    /// <summary>An estimate of null takes the worst number. One of NaN keeps the blank, since the link's distance gives its time.</summary>
+    /// <summary>An estimate of null takes the worst number. One of NaN keeps the blank, since the link's places give its length.</summary>
     private void Fill(LinkWeight kind, Func<int, double?> estimate)
     {
         if (Of(kind) is not { } numbers)

@@ -35,6 +35,7 @@ public sealed class LinkNumbers(GraphText file)
     internal InputException Wrong(LinkWeight weight, (int Link, int Line, string Text) cell, Func<int, string> nameOf, string besides = "")
     {
         (string found, string expected) = ($"'{cell.Text}'", $"a {Word(weight)}, finite and not negative{besides}");
+        if (weight == LinkWeight.Rate && CellUnits.HasUnit(cell.Text)) expected += "; for measurements, set 'weight' to time (round trips), latency (one way), bandwidth or length";
         return cell.Line > 0 ? file.Wrong(cell.Line, found, expected) : InputException.At($"{file.Name}, link {nameOf(cell.Link)}", found, expected);
     }
 
@@ -59,7 +60,7 @@ public sealed class LinkNumbers(GraphText file)
         if (wanted is { } kind and not LinkWeight.Ignore && !_columns.ContainsKey(kind)) throw InputException.At(file.Name, $"links without a {Word(kind)}", "a number for each link");
         if (wanted is not null || isNamed) return null;
         return usual != LinkWeight.Ignore ? ReadAs(usual)
-            : _columns.Count == 1 ? "the numbers at the links are ignored; set 'weight' to rate, cost, latency, bandwidth or length to use them" : null;
+            : _columns.Count == 1 ? "the numbers at the links are ignored; set 'weight' to time (round trips), latency (one way), bandwidth, length, rate or cost to use them" : null;
     }
 
     /// <summary>The note on numbers without a name that are taken to be of one kind.</summary>
