@@ -11,28 +11,17 @@ public sealed record ExchangeTimes(double? Gradient = null, double Exchange = 1,
     /// <summary>There and back at 200 km/ms, on a way that is 30 % longer than the great circle.</summary>
     public const double PerKilometre = 0.013;
 
+    /// <summary>The bytes of a message; null where they are not known.</summary>
+    internal long? Bytes { get; init; }
+
     /// <summary>ℓ by edge number.</summary>
     public ImmutableArray<double> Of(GraphFile file) => Read(file).Times;
 
     /// <summary>
-    /// The same with what they come from, in words: what the file was read as, or else the first that all links have of times, latencies, lengths, places and bandwidths.
+    /// The same with what they come from, in words: what the file was read as, or else the first that a link has of latency, time, length and places.
+    /// Bandwidths beside these add the time of a thousand numbers.
     /// </summary>
-    public (ImmutableArray<double> Times, string Source) Read(GraphFile file)
-    {
-        if (All(LinkWeight.Time, file.Times) is { } given) return ([.. given.Select(time => Gradient is { } gradient ? time * ((file.Gradient ?? 1) / gradient) : time)], "the times of the links");
-        if (All(LinkWeight.Latency, file.Latencies) is { } latencies) return ([.. latencies.Select(latency => With(2 * latency))], "the latencies of the links");
-        if (All(LinkWeight.Length, file.Lengths) is { } lengths) return ([.. lengths.Select(length => With((Distance ?? PerKilometre) * length))], "the lengths of the links");
-        if (file.Weight != LinkWeight.Bandwidth && PlacesOf(file.Graph) is { IsEmpty: false } places)
-        {
-            int missing = file.Graph.Places.Count(place => !place.IsKnown);
-            return ([.. file.Graph.Edges.Select(edge => Between(places[edge.I], places[edge.J]))], $"the distances of the places{(missing > 0 ? $" ({missing} unknown, taken to lie between their neighbours)" : "")}");
-        }
-        if (file is { Costs: { } slowness, Prices: null, Times: null }) return ([.. slowness.Select(times => times * With(0))], "the bandwidths of the links");
-        return ([.. file.Graph.Edges.Select(_ => With(0))], "");
-
-        ImmutableArray<double>? All(LinkWeight kind, ImmutableArray<double>? values) =>
-            (file.Weight == kind || file.Weight is not (LinkWeight.Latency or LinkWeight.Length or LinkWeight.Bandwidth)) && values?.Any(double.IsNaN) == false ? values : null;
-    }
+    public (ImmutableArray<double> Times, string Source) Read(GraphFile file) => new LinkTimes(file, Bytes).OfExchanges(this);
 
     /// <summary>ℓ where the way takes so many milliseconds.</summary>
     public double With(double way) => (Exchange + way) / (Gradient ?? 1);

@@ -28,9 +28,6 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
             );
     }
 
-    /// <summary>Kilometres that light in a fibre comes in a millisecond: two thirds of its speed in a vacuum.</summary>
-    private const double Fibre = 299.792458 * 2 / 3;
-
     /// <summary>What exchanges take, in milliseconds unless there is a <see cref="Gradient"/>: the times or costs that are given for the links. See <see cref="ExchangeTimes"/>.</summary>
     public ImmutableArray<double>? Times { get; init; }
 
@@ -48,6 +45,12 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
 
     /// <summary>How long links are, in kilometres; likewise.</summary>
     internal ImmutableArray<double>? Lengths { get; init; }
+
+    /// <summary>What the links carry: bits per second with <see cref="HasBandwidthUnit"/>, and else only proportions.</summary>
+    internal ImmutableArray<double>? Bandwidths { get; init; }
+
+    /// <summary>Whether the file states the unit of its bandwidths.</summary>
+    internal bool HasBandwidthUnit { get; init; }
 
     /// <summary>Rounds with given weights, whose union the graph is; null for a plain graph.</summary>
     public MixingRounds? Rounds { get; init; }
@@ -77,14 +80,17 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     }
 
     /// <summary>
-    /// What a message takes on each edge, in milliseconds: what the file says, or else what light takes in a fibre as long as the link, or as the way between
+    /// What a short message takes on each edge, in milliseconds: its latency, half its round trip, or else what light takes in a fibre as long as the link, or as the way between
     /// the places of its nodes. Null where one is not known.
     /// </summary>
-    public ImmutableArray<double>? Milliseconds()
+    public ImmutableArray<double>? Milliseconds() => new LinkTimes(this, bytes: 0).OfMessages();
+
+    /// <summary>Another graph, whose edges have the numbers of some of this file's edges.</summary>
+    internal GraphFile On(Graph graph, int[] edges)
     {
-        double[] times = [.. Graph.Edges.Select((edge, e) => Latencies is { } given && !double.IsNaN(given[e]) ? given[e] : (Lengths is { } lengths && !double.IsNaN(lengths[e]) ? lengths[e]
-            : Graph.Places.IsEmpty ? double.NaN : Graph.Places[edge.I].Kilometres(Graph.Places[edge.J])) / Fibre)];
-        return times.Any(double.IsNaN) ? null : [.. times];
+        return this with { Graph = graph, Rates = Of(Rates), Costs = Of(Costs), Times = Of(Times), Prices = Of(Prices), Latencies = Of(Latencies), Lengths = Of(Lengths), Bandwidths = Of(Bandwidths), Rounds = null, HasMeanRates = false };
+
+        ImmutableArray<double>? Of(ImmutableArray<double>? values) => values is { } all ? [.. edges.Select(e => all[e])] : null;
     }
 
     /// <summary>The same graph as the union of some rounds, with their mean rates.</summary>
@@ -130,8 +136,6 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
             Names = [.. kept.Select(Graph.NameOf)],
             Places = Graph.Places.IsEmpty ? [] : [.. kept.Select(node => Graph.Places[node])],
         };
-        return new(part, Of(Rates), Of(Costs)) { Gradient = Gradient, Weight = Weight, Times = Of(Times), Prices = Of(Prices), Latencies = Of(Latencies), Lengths = Of(Lengths), Notes = [.. Notes, $"{Graph.Name}: the largest of {parts.Length} parts is used, with {kept.Length} of {Graph.Nodes} nodes"] };
-
-        ImmutableArray<double>? Of(ImmutableArray<double>? values) => values is { } all ? [.. edges.Select(e => all[e])] : null;
+        return On(part, edges) with { Notes = [.. Notes, $"{Graph.Name}: the largest of {parts.Length} parts is used, with {kept.Length} of {Graph.Nodes} nodes"] };
     }
 }

@@ -43,6 +43,8 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Latencies = draft.Numbers.Of(LinkWeight.Latency, draft.Links.Count) is { } latencies ? links.OfCheapest(latencies, prices) : null,
             Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.OfCheapest(lengths, prices) : null,
             Times = (times ?? Every(LinkWeight.Cost)) is { } given ? links.OfCheapest(given, prices) : null,
+            Bandwidths = Complete(LinkWeight.Bandwidth) is { } speeds ? isSum ? links.Sum(link => speeds[link]) : prices is null ? links.Most(speeds) : links.OfCheapest(speeds, prices) : null,
+            HasBandwidthUnit = draft.HasBandwidthUnit,
             Prices = prices is null ? null : links.Least(prices),
             Weight = reading.Weight,
             Gradient = draft.Gradient,
