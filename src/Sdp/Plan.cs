@@ -6,7 +6,7 @@ namespace Gossip.Sdp;
 /// <summary>
 /// An answer with its proof: rates for a program, their value, a bound that no rates can pass, and the dual point that
 /// proves it. An edge whose rate is zero never fires. Edges that are <see cref="Dropped"/> are outside of what the bound
-/// speaks about: they are those whose best rate is zero, and leaving them out gave a better value.
+/// speaks about: their best rate vanishes, or a run is predicted to be faster without them.
 /// </summary>
 public sealed record Plan
 {

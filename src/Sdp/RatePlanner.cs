@@ -13,32 +13,52 @@ public static class RatePlanner
 {
     /// <summary>Solves the program. The plan says which gap was reached, whether or not that is what was asked for.</summary>
     /// <exception cref="InputException">the graph is not connected, or caps and budgets are too tight: with what would do</exception>
-    public static Plan Solve(RateProgram program, SolverOptions? options = null)
+    public static Plan Solve(RateProgram program, SolverOptions? options = null) => SolveOn(program, Usable(program), options ?? new());
+
+    /// <summary>The best rates on some edges, which connect the graph; the others count as dropped.</summary>
+    internal static Plan SolveOn(RateProgram program, int[] edges, SolverOptions options)
     {
         long start = Stopwatch.GetTimestamp();
-        options ??= new();
         if (!(options.Gap > 0)) throw InputException.At("gap", $"{options.Gap}", "a number > 0");
-        int[] edges = Usable(program);
         RateProgram on = edges.Length == program.Graph.Edges.Length ? program : program.Only(edges);
 
         bool large = LargeGraph.Is(on, options);
         (CandidateSolution best, Termination end, int iterations) = large ? AttemptLarge(on, options) : Attempt(on, options);
         double before = best.Value;
-        while (options.Drop && !large && !options.Stop.IsCancellationRequested && WorthDropping(best) is { Length: > 0 } kept)
+        while (options.Drop && !options.Stop.IsCancellationRequested && IdleEdges.InUse(best) is var kept && kept.Length < edges.Length)
         {
-            (CandidateSolution next, Termination nextEnd, int more) = Attempt(best.Program.Only(kept), options);
+            // a value below the bound shows that the bound rests on edges that never fire
+            bool mustDrop = large ? program.HoldsKappa && best.Value < best.Bound : IdleEdges.HasVanishingRates(best);
+            if (!mustDrop && (large || !IdleEdges.HoldBack(best))) break;
+            if (TryAgain(best.Program.Only(kept), large, options) is not var (next, nextEnd, more)) break;
             iterations += more;
-            if (next.Value > best.Value * (1 - 1e-9)) break;
+            if (nextEnd == Termination.Stopped) end = nextEnd;
+            if ((!mustDrop || nextEnd == Termination.Stopped) && next.Value > best.Value * (1 - 1e-9)) break;
             edges = [.. kept.Select(e => edges[e])];
             (best, end) = (next, nextEnd);
         }
-        return Assemble(program, best, before, edges, end, iterations, Stopwatch.GetElapsedTime(start).TotalSeconds);
+        return Assemble(program, best, program.HoldsKappa ? Math.Max(before, best.Value) : before, edges, end, iterations, Stopwatch.GetElapsedTime(start).TotalSeconds);
+    }
+
+    /// <summary>The solution on fewer edges; null where tight limits need the others, or a stop comes before the first rates.</summary>
+    private static (CandidateSolution Draft, Termination End, int Iterations)? TryAgain(RateProgram program, bool large, SolverOptions options)
+    {
+        try
+        {
+            return !program.Graph.IsConnected() ? null : large ? AttemptLarge(program, options) : Attempt(program, options);
+        }
+        catch (Exception cause) when (cause is InputException || cause is OperationCanceledException && options.Stop.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 
     private static (CandidateSolution Draft, Termination End, int Iterations) AttemptLarge(RateProgram program, SolverOptions options)
     {
         (CandidateSolution? draft, double growth, Termination end, int iterations) = LargeGraph.Solve(program, options);
-        return draft is null ? throw TooTight(program, growth) : (draft, end, iterations);
+        if (draft is null) throw TooTight(program, growth);
+        if (options.Drop && end != Termination.Stopped) draft = IdleEdges.SetToZero(draft);
+        return (draft, end == Termination.Converged && draft.Gap > options.Gap ? Termination.OutOfIterations : end, iterations);
     }
 
     private static (CandidateSolution Draft, Termination End, int Iterations) Attempt(RateProgram program, SolverOptions options)
@@ -105,29 +125,13 @@ public static class RatePlanner
         return edges;
     }
 
-    /// <summary>
-    /// The edges that fire, if there are others and some of those hold the solution back: an edge of rate zero whose
-    /// resistance is as large as the largest that fires. Otherwise nothing.
-    /// </summary>
-    private static int[] WorthDropping(CandidateSolution draft)
-    {
-        if (draft.Program.Objective != RateObjective.Communications) return [];
-        double least = 1e-6 * draft.Rated.Rates.Average();
-        int[] silent = [.. Enumerable.Range(0, draft.Rated.Rates.Length).Where(e => draft.Rated.Rates[e] < least)];
-        if (silent.Length == 0) return [];
-        double[] resistances = EffectiveResistances.Of(draft.Rated);
-        if (!silent.Any(e => resistances[e] > 2 * draft.Program.Kappa * draft.Spectrum.Lambda2 * (1 - 1e-6))) return [];
-        int[] kept = [.. Enumerable.Range(0, draft.Rated.Rates.Length).Except(silent)];
-        return draft.Program.Only(kept).Graph.IsConnected() ? kept : [];
-    }
-
     private static Plan Assemble(RateProgram program, CandidateSolution draft, double before, int[] edges, Termination end, int iterations, double seconds)
     {
         int m = program.Graph.Edges.Length;
         (double[] rates, bool[] dropped) = (new double[m], [.. Enumerable.Repeat(true, m)]);
         for (int k = 0; k < edges.Length; k++) (rates[edges[k]], dropped[edges[k]]) = (draft.Rated.Rates[k], false);
         RatedGraph rated = new(program.Graph, [.. rates]), uniform = RatedGraph.Uniform(program.Graph, m / program.Costs.Sum());
-        SpectralSummary even = (edges.Length == m ? draft.Even?.Times(uniform.Rates[0]) : null) ?? SpectralSummary.Of(program.Graph, new(program.Graph), uniform.Rates.AsSpan());
+        SpectralSummary even = (edges.Length == m ? draft.Even?.Times(uniform.Rates[0]) : null) ?? IdleEdges.FiguresOf(program, [.. uniform.Rates], draft.IsCautious);
         double uniformT = Math.Sqrt(even.Chi2 / even.Lambda2);
         return new Plan
         {

@@ -12,4 +12,7 @@ public enum Termination
 
     /// <summary>Somebody asked for the best rates so far; the plan's gap is what was reached.</summary>
     Stopped,
+
+    /// <summary>These rates are predicted to take fewer seconds than those with the least load; the plan's gap is the load that this costs.</summary>
+    Fastest,
 }

@@ -47,6 +47,7 @@ public class PropertyTests
             plan.Gap.ShouldBeLessThan(1e-5);
             plan.Value.ShouldBeGreaterThan(3 * RatePlanner.Solve(new(program.Graph, program.Objective, program.Kappa, program.Costs), new()).Value);
         }
+        plan.Rated.Rates.ShouldAllBe(rate => rate == 0 || rate > 1e-6 * plan.Lambda2);
         plan.Termination.ShouldBe(plan.Gap <= 1e-9 ? Termination.Converged : Termination.Stalled);
 
         double[] load = new double[program.Graph.Nodes];

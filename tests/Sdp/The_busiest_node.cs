@@ -14,7 +14,8 @@ public class The_busiest_node
     public void Has_the_least_load_that_budgets_allow(string graph, double equal, double least)
     {
         Plan plan = Check.Solve(graph, RateObjective.Time).ShouldBeCertified();
-        plan.Value.ShouldBeNear(least, 1e-6);
+        plan.ValueBeforeDropping.ShouldBeNear(least, 1e-6);
+        plan.Value.ShouldBeLessThanOrEqualTo(plan.ValueBeforeDropping);
         plan.UniformValue.ShouldBeNear(equal, 1e-6);
         (plan.Chi1 * plan.Chi2).ShouldBeNear(0.5, 1e-9);
     }
@@ -35,6 +36,19 @@ public class The_busiest_node
         Certificate.Check(plan).Complaints.ShouldBeEmpty();
         3.361088.ShouldBeInRange(plan.Bound, plan.Value * (1 + 1e-6));
         plan.Gap.ShouldBeLessThan(0.005);
+    }
+
+    [Theory]
+    [InlineData(2500), InlineData(0)]
+    public void Has_less_load_without_the_links_that_it_hardly_uses(int mostDenseEdges)
+    {
+        Graph graph = Check.Graph("complete:12");
+        RateProgram program = new(graph, RateObjective.Time, costs: [.. graph.Edges.Select(edge => edge.J - edge.I is 1 or 11 ? 1.0 : 1000)]);
+        Plan plan = RatePlanner.Solve(program, new() { MostDenseEdges = mostDenseEdges });
+        Certificate.Check(plan).Complaints.ShouldBeEmpty();
+        plan.Rated.Rates.ShouldAllBe(rate => rate == 0 || rate > 1e-5);
+        // the ring of the cheap links has λ₂ = 2 − √3 and resistances of 11/12
+        plan.Value.ShouldBeNear(2 * Math.Sqrt(11.0 / 12 / (2 - Math.Sqrt(3))), 1e-6);
     }
 
     [Fact]

@@ -14,6 +14,9 @@ public sealed record DesignOptions(long Steps, ulong Seed = 1)
     /// <summary>Whether the usual graphs and the bound for any links are computed too.</summary>
     public bool Compares { get; init; } = true;
 
+    /// <summary>Chooses among the networks for time by their predicted seconds; null chooses by their load.</summary>
+    internal PlanTiming? Timing { get; init; }
+
     /// <summary>About how many steps one core takes in so many seconds. It counts operations, and reads no clock.</summary>
     public static long StepsIn(double seconds, DesignProblem problem)
     {

@@ -31,7 +31,8 @@ public static class LinkDesigner
             : Search(problem, sketches, options with { Steps = all.Sets > 0 ? (long)Math.Min(options.Steps / 4, 20 * all.Sets) : options.Steps });
 
         options.Told?.Invoke("planning the rates");
-        Plan plan = found.Select(Planned).MinBy(one => problem.Burden(one.Value))!;
+        List<Plan> finalists = [.. found.Select(Planned)];
+        Plan plan = finalists.MinBy(one => problem.Burden(one.Value))!;
         long tried = 0;
         if (all.Sets > 0)
         {
@@ -52,10 +53,19 @@ public static class LinkDesigner
         }
         if (options.Stop.IsCancellationRequested) return design with { Rivals = [], All = null };
         // a short search may lose to one of them
+        PlanTiming? timing = problem.Objective == RateObjective.Time ? options.Timing : null;
         foreach (Rival rival in design.Rivals)
-            if (problem.Burden(rival.Value) < problem.Burden(design.Plan.Value) * (1 - 1e-4) && sketches.Of(rival.Rated.Graph.Edges) is var allowed && allowed.Links.Order().SequenceEqual(rival.Rated.Graph.Edges))
-                design = design with { Plan = Planned(allowed) };
-        return design;
+        {
+            bool isBetter = problem.Burden(rival.Value) < problem.Burden(design.Plan.Value) * (1 - 1e-4);
+            bool isFaster = timing?.UnitOf(rival.Rated, [.. rival.Rated.Graph.Edges.Select(problem.Candidates.Time)]) < timing?.Of(plan);
+            if (!(isBetter || isFaster) || sketches.Of(rival.Rated.Graph.Edges) is var allowed && !allowed.Links.Order().SequenceEqual(rival.Rated.Graph.Edges)) continue;
+            finalists.Add(Planned(allowed));
+            if (isBetter) design = design with { Plan = finalists[^1] };
+        }
+        if (timing is null) return design;
+        options.Told?.Invoke("predicting the seconds");
+        Plan fastest = Fastest(problem, design.Plan, finalists, timing, options.Stop);
+        return fastest.Rated == design.Plan.Rated ? design : design with { Plan = fastest, Tried = 0 };
 
         Plan Planned(Draft draft)
         {
@@ -71,6 +81,24 @@ public static class LinkDesigner
         }
     }
 
+    /// <summary>The network with the least load, or a clearly faster one, at its fastest rates and without the new links that these leave out.</summary>
+    private static Plan Fastest(DesignProblem problem, Plan leastLoad, List<Plan> others, PlanTiming timing, CancellationToken stop)
+    {
+        Plan other = others.MinBy(timing.Of)!;
+        Plan chosen = PlanTiming.ClearGain * timing.Of(other) < timing.Of(leastLoad) ? other : leastLoad;
+        SolverOptions options = new(problem.Nodes <= 100 ? 1e-9 : 0.005, Drop: false);
+        Plan plan = FastestRates.Choose(chosen, timing, options with { Stop = stop });
+        Edge[] used = UsedLinks(problem, plan);
+        if (used.Length == plan.Rated.Rates.Length) return plan;
+        RateProgram program = problem.Candidates.Program(used, problem.Objective, "designed");
+        RatedGraph rated = new(program.Graph, [.. used.Select(link => plan.Rated.Rates[plan.Program.Graph.IndexOf(link.I, link.J)])]);
+        Plan fewer = RatePlanner.Solve(program, options) with { Design = plan.Design };
+        return FastestRates.WithProof(fewer, timing.OfEqualRates(fewer) < timing.UnitOf(rated, program.Costs) ? FastestRates.EqualRates(fewer) : rated, options);
+    }
+
+    private static Edge[] UsedLinks(DesignProblem problem, Plan plan) =>
+        [.. plan.Program.Graph.Edges.Where((link, e) => !IdleEdges.IsIdle(plan.Rated.Rates[e], plan.Lambda2) || problem.Kept.Contains(link))];
+
     /// <summary>The best rates of some links, without the new ones that would never fire.</summary>
     private static Plan Rated(DesignProblem problem, IEnumerable<Edge> links, DesignOptions options)
     {
@@ -82,7 +110,10 @@ public static class LinkDesigner
                 Stop = options.Stop,
                 Progress = step => options.Told?.Invoke(string.Create(CultureInfo.InvariantCulture, $"planning the rates: {step.Value:G4}, bound {step.Bound:G4}")),
             });
-        Edge[] used = [.. program.Graph.Edges.Where((link, e) => plan.Rated.Rates[e] > 0 || problem.Kept.Contains(link))];
+        Edge[] used = UsedLinks(problem, plan);
+        // a link that has to stay need not fire
+        if (used.Length == plan.Rated.Rates.Length && !options.Stop.IsCancellationRequested && plan.Rated.Rates.Any(rate => rate > 0 && IdleEdges.IsIdle(rate, plan.Lambda2)))
+            return RatePlanner.Solve(program, new(Math.Max(1e-9, plan.Gap)) { Stop = options.Stop });
         return used.Length < plan.Rated.Rates.Length && !options.Stop.IsCancellationRequested ? Rated(problem, used, options) : plan;
     }
 
