@@ -1,4 +1,6 @@
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Timing;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
@@ -107,22 +109,26 @@ public class A_cluster_knows_its_links
     }
 
     [Theory]
-    [InlineData("ring:6")]
-    [InlineData("barbell:6")]
-    public void The_predicted_unit_is_the_one_that_the_nodes_take(string graph)
+    [InlineData("ring:6", "dadao", 2e-5, 1)]
+    [InlineData("barbell:6", "dadao", 2e-5, 1)]
+    [InlineData("complete:6", "dadao certified", 0.1, 1)]
+    [InlineData("ring:6", "dadao tuned", 0.5, 1)]
+    [InlineData("ring:6", "dadao tuned", 0.2, 5)]
+    [InlineData("ring:6", "ad-psgd", 0.02, 1)]
+    [InlineData("complete:6", "ad-psgd", 0.2, 2)]
+    public void The_predicted_seconds_are_those_that_the_nodes_take(string graph, string method, double gradient, double slowness)
     {
-        RatedGraph rated = UniformRates.Smallest(GraphSpec.Parse(graph, 1));
-        using SimulatedCluster run = new(rated, _rows.PlayersOf("dadao"), 6, 1)
+        (RatedGraph rated, Players players) = (UniformRates.Smallest(GraphSpec.Parse(graph, 1)), _rows.PlayersOf(method));
+        double[] gradients = [slowness * gradient, .. Enumerable.Repeat(gradient, 5)];
+        using SimulatedCluster run = new(rated, players, 6, 1)
         {
             Cables = (one, _) => new(Delay: 0.02 * (1 + one)) { Jitter = 0 },
+            GradientSeconds = node => gradients[node],
         };
         run.Run(200);
-        double predicted = Engines.Timing.OrderedTiming.UnitOf(
-            rated,
-            [.. rated.Graph.Edges.Select(edge => 0.02 * (1 + edge.I))],
-            computing: 0
-        );
-        (predicted * run.Time / run.Now).ShouldBe(1, 0.1);
+        ClusterPace pace = new(gradients, players.Method(1, 0.5).Delays) { AwaitsGradients = players.IsAccelerated };
+        OrderedTiming timing = new(rated, rated.Graph.Edges.Select(edge => 0.02 * (1 + edge.I)), pace);
+        (timing.SecondsAt(run.Time) / run.Now).ShouldBe(1, 0.1);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using Gossip.Core;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Pacing;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -15,10 +16,6 @@ namespace Gossip.Nodes.Live;
 /// <param name="compute">Takes its gradients. Each is answered by a <see cref="WorkDone"/>.</param>
 internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Work> compute) : NodeBehaviour(around.Arrivals)
 {
-    /// <summary>Under a limit of speed, a node that has waited may catch up by so many units, and by the seconds that an alarm may be late.</summary>
-    private const double CatchUpUnits = 2;
-    private const double CatchUpSeconds = 2e-3;
-
     private readonly MethodClock _clock = around.Pacer.Clock;
     private readonly LiveGradients _gradients = new(node, around, compute);
     private readonly LinkProbes _probes = new(node);
@@ -156,7 +153,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
     {
         double unit = Math.Max(IsAtRest ? GraphPacer.AtRest : _gradients.SpeedLimit, around.Pacer.SpeedLimit);
         double goal = Math.Clamp(_clock.Limit, node.Time, next);
-        double allowedAt = Math.Max(_allowedAt, _now - CatchUpUnits * unit - CatchUpSeconds) + (goal - node.Time) * unit;
+        double allowedAt = ClusterPace.AllowedAt(_allowedAt, _now, goal - node.Time, unit);
         _allowedAt = Math.Min(allowedAt, _now);
         if (allowedAt > _now)
         {

@@ -1,4 +1,5 @@
 using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Engines.Timing;
 using Gossip.Topology;
 using static System.FormattableString;
@@ -130,7 +131,7 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
     private sealed class Situation
     {
         private readonly ViewPlanner _planner;
-        private readonly GraphPacer _pacer;
+        private readonly ClusterPace _pace;
         private readonly MembershipView _epoch;
         private readonly RateOrder _order;
         private readonly CostTable _table;
@@ -139,24 +140,22 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
 
         public Situation(ViewPlanner planner, GraphPacer pacer, MembershipView epoch, RateOrder order, CostTable table)
         {
-            (_planner, _pacer, _epoch, _order) = (planner, pacer, epoch, order);
+            (_planner, _epoch, _order) = (planner, epoch, order);
+            _pace = pacer.PaceOf(Enumerable.Range(0, Graph.Nodes).Select(node => pacer.Paces.All.Gradients.GetValueOrDefault(node)));
             _bottleneck = ViewPlanner.Bottleneck(Graph, planner.LevelsOf(Graph, table));
             _table = table with { Levels = string.Concat(table.Levels.Select(WithoutJitter)) };
             _levels = planner.LevelsOf(Graph, _table);
-            Least = pacer.UnitWithoutLinks;
+            Least = new OrderedTiming(epoch.Rated, _levels.Select(_ => 0.0), _pace).Unit();
         }
 
-        /// <summary>The unit that no plan can beat, in seconds.</summary>
+        /// <summary>The seconds of a unit if links took no time.</summary>
         public double Least { get; }
 
         private Graph Graph => _epoch.Rated.Graph;
 
         /// <summary>The predicted seconds of a unit.</summary>
-        public double UnitOf(Candidate plan)
-        {
-            double inOrder = OrderedTiming.UnitOf(plan.Rated, [.. _levels.Select(level => CostTable.Seconds(level) / 2)], Least);
-            return Math.Max(inOrder, _epoch.Members.Max(node => NeedOf(node, plan)));
-        }
+        public double UnitOf(Candidate plan) =>
+            new OrderedTiming(plan.Rated, _levels.Select(level => CostTable.Seconds(level) / 2), _pace).Unit();
 
         /// <summary>The fastest of some plans. Of equally fast ones, it is the first that was tried.</summary>
         public Candidate Best()
@@ -189,14 +188,6 @@ internal sealed class PlanChooser(ViewPlanner planner, GraphPacer pacer)
             CostTable table = _table with { Limit = limit, IsWeighted = isWeighted };
             RatedGraph rated = _planner.Rate(Graph, _epoch.Members, table, _order).Rated;
             return new(table, rated, _planner.Admitted(Graph, table).Length);
-        }
-
-        private double NeedOf(int node, Candidate plan)
-        {
-            TimedLink[] links = [.. Graph.NeighboursOf(node).ToArray().Select(LinkTo)];
-            return _pacer.NeedOf(new(_pacer.Paces.All.Gradients.GetValueOrDefault(node)) { Links = links });
-
-            TimedLink LinkTo(Neighbour other) => new(other.Node, plan.Rated.Rates[other.Edge], CostTable.Seconds(_levels[other.Edge]));
         }
     }
 }

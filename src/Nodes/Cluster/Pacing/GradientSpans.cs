@@ -1,4 +1,5 @@
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Pacing;
@@ -15,7 +16,7 @@ namespace Gossip.Nodes.Cluster.Pacing;
 internal sealed class GradientSpans(DelayTolerance delays, double expected)
 {
     /// <summary>A gradient of at most so many seconds is cheaper than a message, and has the span 0.</summary>
-    public const double Cheap = 2e-4;
+    public const double Cheap = ClusterPace.ShortestMessage;
 
     /// <summary>Fewer dear gradients in a row may be cheap ones that lost their processor.</summary>
     private const int DearRun = 4;

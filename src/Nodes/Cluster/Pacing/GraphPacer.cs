@@ -97,14 +97,19 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
         FollowGradients();
     }
 
-    /// <summary>The seconds of a unit that a node's links ask for. An exchange takes one way, which is half a round trip.</summary>
-    public double NeedOf(NodeFigures node) =>
-        Overlap ? node.Load / 2 : Math.Max(node.Gradient + node.Load, UnitRule.TypicalGradients * node.Gradient);
+    /// <summary>The rules of this cluster, for gradients of so many seconds.</summary>
+    public ClusterPace PaceOf(IEnumerable<double> gradients) =>
+        new([.. gradients], Delays)
+        {
+            AwaitsGradients = AwaitsGradients,
+            Overlap = Overlap,
+            LeastUnit = options.LeastUnit,
+        };
 
     protected override void Adapt()
     {
         Dictionary<int, NodeFigures> members = _figures.Where(node => node.Value.Gradient > 0).ToDictionary();
-        _need = members.Values.Select(NeedOf).DefaultIfEmpty().Max();
+        _need = members.Values.Select(node => ClusterPace.NeedOf(node.Gradient, node.Load, Overlap)).DefaultIfEmpty().Max();
         // A need that changes no span is not worth a message.
         bool counts = _need > UnitWithoutLinks && Paces.All.Gradients.Values.Any(seconds => seconds > GradientSpans.Cheap);
         Pace own = new(counts ? _need : 0, members.ToImmutableSortedDictionary(node => node.Key, node => node.Value.Gradient))
@@ -123,14 +128,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
         _stragglers.NameWaits(members, Clock.Unit, Math.Max(isAtRest ? AtRest : options.Unit, UnitWithoutLinks), Now);
     }
 
-    /// <summary>The median node takes the typical span. If the slowest would pass the longest span, all spans shrink together.</summary>
-    private void FollowGradients()
-    {
-        double[] all = [.. Paces.All.Gradients.Values.DefaultIfEmpty(GradientSpans.Cheap).Order()];
-        double unit = Math.Max(UnitRule.Typical(all) / Delays.TypicalGradient, all[^1] / Delays.LongestGradient);
-        double ofMany = all[(2 * all.Length - 1) / 3] / Delays.LongestOfMany;
-        UnitWithoutLinks = Math.Max(options.LeastUnit, Math.Max(unit, ofMany));
-    }
+    private void FollowGradients() => UnitWithoutLinks = PaceOf(Paces.All.Gradients.Values).UnitWithoutLinks();
 
     private double ObserveUnit()
     {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Gossip.Nodes.Clocks;
 using Gossip.Nodes.Engines.Machines;
@@ -11,13 +12,13 @@ namespace Gossip.Nodes.Engines.Clocks;
 /// </summary>
 /// <param name="ticks">Ticks of gradient clocks, and exchanges.</param>
 /// <param name="durations">The units of time that a gradient takes, by node.</param>
-internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> durations) : IEventSource
+internal sealed class TimedGradients(IEventSource ticks, double[] durations) : IEventSource
 {
     private const int Batch = 256;
 
-    private readonly PriorityQueue<int, (double Time, int Node)> _ends = new();
-    private readonly bool[] _isBusy = new bool[durations.Count];
-    private readonly int[] _waiting = new int[durations.Count];
+    private readonly PriorityQueue<int, End> _ends = new();
+    private readonly bool[] _isBusy = new bool[durations.Length];
+    private readonly int[] _waiting = new int[durations.Length];
     private readonly List<Event> _events = [];
     private int _taken;
 
@@ -32,6 +33,7 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
     }
 
     /// <summary>Lists the next events before a time; none if there are no more.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveOptimization)]
     private void Fill(double until)
     {
         _events.Clear();
@@ -49,11 +51,12 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
         }
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Take(Event tick)
     {
         EndUpTo(tick.Time);
         // node i's gradient clock is clock i, and the clocks of edges follow
-        if (tick.Clock >= durations.Count)
+        if (tick.Clock >= durations.Length)
             _events.Add(tick);
         else if (_isBusy[tick.Clock])
             _waiting[tick.Clock] = Math.Min(UnitRule.MostWaitingTicks, _waiting[tick.Clock] + 1);
@@ -65,13 +68,14 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
     {
         _isBusy[node] = true;
         _events.Add(new(time, node));
-        _ends.Enqueue(node, (time + durations[node], node));
+        _ends.Enqueue(node, new(time + durations[node], node));
     }
 
     /// <summary>Ends the gradients that are due at a time or earlier, and starts those whose tick has waited.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void EndUpTo(double time)
     {
-        while (_ends.TryPeek(out int node, out (double Time, int Node) end) && end.Time <= time)
+        while (_ends.TryPeek(out int node, out End end) && end.Time <= time)
         {
             _ends.Dequeue();
             _events.Add(new(end.Time, node));
@@ -81,5 +85,14 @@ internal sealed class TimedGradients(IEventSource ticks, IReadOnlyList<double> d
             _waiting[node]--;
             Start(node, end.Time);
         }
+    }
+
+    /// <summary>The end of a gradient. It compares faster than a tuple, which must allow for NaN.</summary>
+    private readonly record struct End(double Time, int Node) : IComparable<End>
+    {
+        public int CompareTo(End other) =>
+            Time < other.Time ? -1
+            : Time > other.Time ? 1
+            : Node - other.Node;
     }
 }

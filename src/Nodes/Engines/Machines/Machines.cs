@@ -70,6 +70,9 @@ public sealed record Machines
     /// <summary>The share of time that a node is there, where clocks tick faster to make up for the rest; else 1.</summary>
     internal double Presence => AwayShare > Bears?.AwayShare ? 1 - AwayShare : 1;
 
+    /// <summary>The units that each node's gradients would last on a cluster with ordered events; null where <see cref="UnitRule"/> says it.</summary>
+    internal double[]? Spans { get; init; }
+
     /// <summary>Whether plain steps are weighted by the <see cref="SpeedRule"/>.</summary>
     internal bool WeighsSteps { get; init; }
 
@@ -92,6 +95,7 @@ public sealed record Machines
     /// <summary>The units of time that a gradient takes on each node, with <see cref="TimesGradients"/>.</summary>
     internal double[] Durations(TimeVaryingGraph schedule)
     {
+        if (Spans is not null) return Spans;
         double unit = OverlappingUnit(schedule);
         return [.. Speeds.Select(speed => 1 / speed / unit)];
     }

@@ -40,6 +40,9 @@ internal sealed class PeerSimulation
     /// <summary>The time that a link needs for a byte. Messages in one direction queue.</summary>
     public double TimeOfByte { get; init; }
 
+    /// <summary>The further time of a byte on each edge; empty for none.</summary>
+    public IReadOnlyList<double> TimesOfByte { get; init; } = [];
+
     /// <summary>How many steps of the same moment are computed at once. The results do not depend on it.</summary>
     public int Threads { get; init; } = 1;
 
@@ -84,7 +87,8 @@ internal sealed class PeerSimulation
         int edge = _graph.IndexOf(from, to);
         if (edge < 0 || Time == 0)
             return Time;
-        double sent = _busyUntil[(from, to)] = Math.Max(Time, _busyUntil.GetValueOrDefault((from, to))) + bytes * TimeOfByte;
+        double sent = _busyUntil[(from, to)] =
+            Math.Max(Time, _busyUntil.GetValueOrDefault((from, to))) + bytes * (TimeOfByte + TimesOfByte.ElementAtOrDefault(edge));
         return sent + Latencies.ElementAtOrDefault(edge);
     }
 

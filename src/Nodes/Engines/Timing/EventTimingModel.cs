@@ -1,11 +1,10 @@
 using Gossip.Nodes.Engines.Machines;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Simulated;
 
 /// <summary>
 /// Methods without rounds wait for nobody: their time goes on as the wall's does, with every node's gradients at its own pace, unless
-/// links are slow. A unit then lasts ten messages over the slowest edge in use, as it does on a real cluster (<see cref="TimeScaleController"/>).
+/// links are slow. A unit then lasts ten messages over the slowest edge in use. This is a rule of thumb, and not the pace of a cluster.
 /// Where nodes exchange less than once in a unit, the time between their exchanges lasts that long.
 /// With <see cref="Machines.TimesGradients"/>, a unit is also as long as <see cref="UnitRule"/> says.
 /// Without <see cref="Machines.Overlap"/>, a unit lasts a gradient and the exchanges of the busiest node, 1 + B.
