@@ -506,19 +506,22 @@ nodes:                      # simulated nodes; all keys but speed, overlap and a
     factor: null            # inner-product: the part; default 0.1 | little-is-enough: the number of standard deviations; default 1.5 | sign: the
                             #   multiple; default 5 | slow: how many times as long; default 10
   overlap: null             # true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B
-                            #   gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time
-  timed-gradients: null     # true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule
+                            #   gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time and no links.timing
+  timed-gradients: null     # true: gradients take time, a busy node drops ticks, and a unit of time lasts 1.25 typical gradients or more
                             #   (docs/how-to/compare-methods.md); default false
   speed-correction: null    # true: the data of slow nodes count as much as those of fast ones, for learners, a2cid2 and plain ad-psgd
                             #   (docs/how-to/cluster.md). Default: true in real time, false in virtual time
 
-links:                      # simulated links, in virtual time only. Times are in gradients on a node of speed 1
+links:                      # simulated links; a real cluster accepts them only with timing: cluster. Times are in gradients on a node of speed 1
   latency: null             # the latency of every edge, in gradients on a node of speed 1; default 0
-  latencies: null           # or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a
-                            #   fibre between the places of its nodes
-  gradient-ms: null         # the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to latencies: graph and
-                            #   bandwidth; by itself, to the graph's exchange times with nodes.overlap: false
+  latencies: null           # or a file of lines `i j time`, one for each edge | a table or graph file with the measured links of these nodes, such as
+                            #   source,target,rtt_ms | graph: the measurements in the graph's file, or else those of light in a fibre between the
+                            #   places of its nodes
+  gradient-ms: null         # the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to timing, measured latencies
+                            #   and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false
   bandwidth: null           # the bandwidth of every link, in Mbit/s; default: unlimited
+  timing: null              # (gradient-ms) cluster: nodes wait for messages and gradients as on a real cluster, and the run reports simulated_seconds
+                            #   (docs/how-to/forecast.md); default: a rule of thumb: cluster
 
 replay-events:              # replay the events of a file instead of random ones
   file: null                # an events.csv of an earlier run

@@ -27,15 +27,16 @@ public sealed class A_network_is_designed : IDisposable
     }
 
     [Fact]
-    public void And_real_runs_are_as_much_faster_as_its_load_says()
+    public void And_runs_take_the_units_that_it_predicts()
     {
         _shell.Write("places.csv", "x,y\n0,0\n0,1\n1,0\n1,1\n2,0\n2,1\n3,0\n3,1\n4,0\n4,1\n");
         JsonNode design = Design("places.csv", "--links", "15", "--steps", "2000", "--experiment", "compare.yaml");
-        _shell.Inside("sweep", "compare.yaml", "--set", "seeds=1").Code.ShouldBe(0);
+        _shell.Inside("sweep", "compare.yaml", "--set", "seeds=1", "--set", "stop={ time: 500 }").Code.ShouldBe(0);
         string[][] rows = [.. File.ReadLines(_shell["runs/compare/results.csv"]).Select(line => line.Split(','))];
-        double Time(string network) => double.Parse(rows.Single(row => row.Contains(network))[Array.IndexOf(rows[0], "simulated_time")]);
+        double Time(string network) => double.Parse(rows.Single(row => row.Contains(network))[Array.IndexOf(rows[0], "simulated_seconds")]);
+        (Time("designed") / 500 / Number(design, "unit_seconds")).ShouldBe(1, 0.1);
         foreach (JsonNode? other in design["beside"]!.AsArray())
-            (Time((string)other!["name"]!) / Time("designed") * (1 + Number(design, "value")) / (1 + Number(other, "value"))).ShouldBe(1, 0.1);
+            (Time((string)other!["name"]!) / Time("designed") * Number(design, "unit_seconds") / Number(other, "unit_seconds")).ShouldBe(1, 0.1);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
 using Gossip.Sdp;
@@ -28,7 +29,7 @@ internal static class ClusterDesign
     public static int Run(ParseResult parsed, Func<DesignQuestion, LinkDesign?> answer)
     {
         if (!OutsideOptions.HasSeeds(parsed)) throw InputException.At("GRAPH", "nothing", "a number of nodes, a generator or a file; or --seeds of a running cluster");
-        Refuse(parsed, [DesignQuestion.Among, DesignLimits.Keep, DesignLimits.Price, DesignLimits.Objective, .. TimeOptions.All, .. Options.Reading], "--seeds as well", "one of them: a cluster is designed for its measured times and its busiest node");
+        Refuse(parsed, [DesignQuestion.Among, DesignLimits.Keep, DesignLimits.Price, DesignLimits.Objective, .. TimeOptions.All, .. Options.Reading], "--seeds as well", "one of them: a cluster is designed for its measured times");
         return OutsideOptions.Visit(parsed, null, async (visit, stop) =>
         {
             MeasuredLinks measured = await visit.MeasureLinks(stop).ConfigureAwait(false);
@@ -37,11 +38,16 @@ internal static class ClusterDesign
 
             // the experiment may need, or want, other rates than χ₁χ₂ = ½
             RatedGraph links = design.Plan.AtKappa.Scale(Math.Sqrt(Product(design.Plan.AtKappa) / Product(measured.InForce)));
-            (double before, double after) = (measured.Busiest.Load, Load.Busiest(links, measured.TimesOf(links.Graph)));
-            string change = $"the busiest node's load of {NumberFormat.Number(before)} to {NumberFormat.Number(after)}";
-            if (after > (1 - LeastGain) * before) return Said($"the cluster keeps its links: the design would only change {change}");
-            if (parsed.GetValue(DryRun)) return Said($"the cluster keeps its links (--dry-run): the design would lower {change}");
-            return await visit.SwitchLinks(links, stop).ConfigureAwait(false) ? Said($"the cluster has switched to these links, which lower {change}")
+            PlanTiming timing = PlanTimings.OfEqualNodes(today.Nodes, 1e3 * measured.GradientSeconds);
+            (double before, double after) = (timing.UnitOf(measured.InForce, measured.TimesOf(today)), timing.UnitOf(links, measured.TimesOf(links.Graph)));
+            string change = $"the predicted unit of time from {TimeOptions.Text(before)} to {TimeOptions.Text(after)}";
+            // nodes that do not exchange while they compute gain from a lower load alone
+            double load = Load.Busiest(links, measured.TimesOf(links.Graph));
+            bool isLighter = load <= (1 - LeastGain) * measured.Busiest.Load;
+            change += $", and the busiest node's load from {NumberFormat.Number(measured.Busiest.Load)} to {NumberFormat.Number(load)}";
+            if (after > (isLighter ? 1 + LeastGain : 1 - LeastGain) * before) return Said($"the cluster keeps its links: the design would only change {change}");
+            if (parsed.GetValue(DryRun)) return Said($"the cluster keeps its links (--dry-run): the design would change {change}");
+            return await visit.SwitchLinks(links, stop).ConfigureAwait(false) ? Said($"the cluster has switched to these links, which change {change}")
                 : Said("error: not all processes confirmed the new links; 'gossip status' shows the links in force", ExitCode.Failed);
         });
     }

@@ -56,7 +56,7 @@ internal static class DesignCommand
 
         using Signals signals = new();
         using ProgressView view = new();
-        DesignOptions options = new(steps ?? DesignOptions.StepsIn(effort ?? 30, problem), Options.SeedOf(parsed)) { Stop = signals.Token };
+        DesignOptions options = new(steps ?? DesignOptions.StepsIn(effort ?? 30, problem), Options.SeedOf(parsed)) { Stop = signals.Token, Timing = question.Timing };
         LinkDesign design = view.Show("design", "choosing links", told => LinkDesigner.Solve(problem, options with { Told = told }));
         DesignCurve? smaller = curve is null ? null : view.Show("design", "the curve", told => DesignCurve.Of(problem, design, options with { Told = told }));
         bool isStopped = signals.Token.IsCancellationRequested;
@@ -66,7 +66,7 @@ internal static class DesignCommand
         proof?.Write(PlanFile.ToJson(design.Plan) + "\n");
         drawn?.Write(DesignFiles.Picture(design));
         curve?.Write(smaller!.Svg());
-        sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates));
+        sweep?.Write(path => DesignSweep.Write(path, design, problem.Candidates, question.Gradient ?? 1));
         DesignFacts facts = DesignFacts.Of(problem, design, options, smaller);
         Console.Out.WriteLine(parsed.GetValue(Options.Json) ? facts.ToJson() : DesignText.Of(question, design, facts, named));
         return isStopped ? null : design;

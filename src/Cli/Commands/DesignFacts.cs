@@ -13,7 +13,7 @@ internal sealed record DesignFacts
 
     public sealed record Link(int I, int J, double Rate, double Time);
 
-    public sealed record Other(string Name, int Links, double Value);
+    public sealed record Other(string Name, int Links, double Value, double? UnitSeconds);
 
     public required string Objective { get; init; }
     public required int Nodes { get; init; }
@@ -46,6 +46,9 @@ internal sealed record DesignFacts
     public required int[][]? Removed { get; init; }
     public required Link[] Edges { get; init; }
 
+    /// <summary>The predicted seconds of a unit of time on a cluster.</summary>
+    public required double? UnitSeconds { get; init; }
+
     public static DesignFacts Of(DesignProblem problem, LinkDesign design, DesignOptions options, DesignCurve? curve)
     {
         (Plan plan, Graph graph) = (design.Plan, design.Plan.Program.Graph);
@@ -60,10 +63,11 @@ internal sealed record DesignFacts
             Price = problem.Candidates.HasPrices ? problem.PriceOf(graph.Edges) : null,
             Value = plan.Value,
             BusiestNode = Load.Busiest(plan.AtKappa, plan.Program.Costs),
+            UnitSeconds = options.Timing?.Of(plan),
             Gap = plan.Gap,
             Bound = plan.Design!.Bound,
             AllLinks = design.All?.Value,
-            Beside = [.. design.Rivals.Select(rival => new Other(rival.Name, rival.Rated.Rates.Length, rival.Value))],
+            Beside = [.. design.Rivals.Select(rival => new Other(rival.Name, rival.Rated.Rates.Length, rival.Value, options.Timing?.UnitOf(rival.Rated, [.. rival.Rated.Graph.Edges.Select(problem.Candidates.Time)])))],
             Steps = options.Steps,
             Seed = options.Seed,
             SetsTried = design.Tried > 0 ? design.Tried : null,

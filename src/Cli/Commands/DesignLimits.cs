@@ -23,7 +23,7 @@ internal static class DesignLimits
 
     public static readonly Option<string?> Objective = new("--objective")
     {
-        Description = "time (default): the least load of the busiest node. The others are those of optimize-rates, with the times as costs.",
+        Description = "time (default): a low load of the busiest node, and the fewest predicted seconds. The others are those of optimize-rates, with the times as costs.",
         HelpName = "time|communications|connectivity|resistance",
     };
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Sdp;
 using Gossip.Topology;
 
@@ -22,6 +23,9 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
     /// <summary>The milliseconds of a gradient, where they were given or measured.</summary>
     public double? Gradient { get; init; }
 
+    /// <summary>Predicts the seconds of networks.</summary>
+    public PlanTiming Timing => PlanTimings.OfEqualNodes(Problem.Nodes, Gradient);
+
     /// <summary>From a number of nodes, a generator or a file, and the options.</summary>
     public static DesignQuestion Of(ParseResult parsed, string spec)
     {
@@ -38,24 +42,26 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         List<string> notes = [.. file.Notes.Union(built?.Notes ?? [])];
 
         (ImmutableArray<double> times, string source) = model.Read(file);
+        // measurements of all pairs leave nothing to estimate
+        bool isMeasured = graph.Edges.Length == (long)graph.Nodes * (graph.Nodes - 1) / 2 && new LinkTimes(file, model.Bytes).IsMeasured;
         bool isRemoving = parsed.GetValue(DesignLimits.Remove) is not null;
         bool hasChoice = parsed.GetValue(DesignLimits.Add) is not null ? built is not null && graph.Edges.Except(kept).Any()
             : parsed.GetValue(DesignLimits.Price) is not null && file.Prices is not null || (Options.Whole(parsed, DesignLimits.Links) ?? 2 * graph.Nodes) < graph.Edges.Length;
-        if (among == "links" || among is null && !graph.Edges.IsEmpty && (isRemoving || hasChoice || !hasPlaces && (file.Times ?? file.Prices) is not null))
+        if (among == "links" || among is null && !graph.Edges.IsEmpty && (isRemoving || hasChoice || isMeasured || !hasPlaces && (file.Times ?? file.Prices) is not null))
         {
             if (graph.Edges.IsEmpty) throw InputException.At(Among.Name, "links, but GRAPH has none", "pairs");
             TimeOptions.RefuseIdle(parsed, source, other => other.Of(file).SequenceEqual(times));
-            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, notes) { Gradient = model.Gradient ?? file.Gradient };
+            return new(DesignLimits.Of(parsed, Listed(), isRemoving ? graph.Edges : kept, kept), source, [.. notes.Union(TimeOptions.NotesOf(parsed, file))]) { Gradient = model.Gradient ?? file.Gradient };
         }
 
         if (graph.Places.Any(place => place is { IsKnown: true, IsOnEarth: false }) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
-        if (source != "" && !graph.Edges.IsEmpty && !source.Contains("places", StringComparison.Ordinal)) notes.Add($"{graph.Name}: {source} are not used, since other pairs have no such numbers{(parsed.GetValue(DesignLimits.Add) is null ? "; '--candidates links' uses them" : "")}");
+        if (source != "" && !graph.Edges.IsEmpty && (!source.Contains("places", StringComparison.Ordinal) || file.Bandwidths is not null)) notes.Add($"{graph.Name}: {(source.Contains("places", StringComparison.Ordinal) ? "the bandwidths of the links" : source)} are not used, since other pairs have no such numbers{(parsed.GetValue(DesignLimits.Add) is null ? "; '--candidates links' uses them" : "")}");
         if (built?.Times is not null) notes.Add($"{built.Graph.Name}: its times are not used: all pairs get theirs by one rule");
         if (parsed.GetValue(DesignLimits.Price) is not null && hasPlaces && graph.Places.Count(place => !place.IsKnown) is > 0 and var unknown)
             throw InputException.At(DesignLimits.Price.Name, $"{unknown} nodes without a place", "a place for every node: a link's price is its length");
         if (hasPlaces && Enumerable.Range(0, graph.Nodes).FirstOrDefault(node => !graph.Places[node].IsKnown && graph.Degree(node) == 0, -1) is >= 0 and var lost)
             throw InputException.At(graph.Name, $"node {graph.NameOf(lost)} without a place and without links", "a place for it, or --part largest");
-        if (!hasPlaces) TimeOptions.RefuseIdle(parsed, "", other => other.Exchange == model.Exchange);
+        TimeOptions.RefuseIdle(parsed, "", other => other.Exchange == model.Exchange && (!hasPlaces || other.Distance == model.Distance));
         return new(DesignLimits.Of(parsed, new(graph, model), graph.Edges.IsEmpty ? kept : graph.Edges, kept), hasPlaces ? model.Read(new(new(graph.Nodes, []) { Places = graph.Places }, null, null)).Source : "", notes) { Gradient = model.Gradient };
 
         int Node(int other) => graph.Find(built.Graph.NameOf(other)) is >= 0 and var found ? found

@@ -22,7 +22,7 @@ internal static class DesignText
             .Line("designed", $"{facts.Links} links of {Display.Count(facts.Candidates)}{(problem.Candidates.Model is null ? "" : " pairs")}, at most {facts.MaxDegree} at a node{Price(problem, facts)}")
             .Line("times", TimeOptions.Words(design.Plan.Program.Costs.Min(), design.Plan.Program.Costs.Max(), question.Source));
         if (!problem.Own.IsEmpty) table.Line("added", Named(graph, graph.Edges.Except(problem.Own))).Line("removed", Named(graph, problem.Own.Except(graph.Edges)));
-        string rates = facts.Gap < 1e-4 ? "at the best rates" : $"within {Percent(facts.Gap)} of the best rates";
+        string rates = design.Plan.Termination == Termination.Fastest ? "at rates that were chosen by their seconds" : facts.Gap < 1e-4 ? "at the best rates" : $"within {Percent(facts.Gap)} of the best rates";
         table.Line(DesignFiles.NameOf(problem.Objective), problem.Objective switch
         {
             RateObjective.Time => $"spends {Number(facts.Value)} times as long on exchanges as on gradients, {rates}",
@@ -33,6 +33,8 @@ internal static class DesignText
         if (Math.Max(facts.Value / facts.Bound, facts.Bound / facts.Value) > Loose) table.Line("", "the bound is loose: it does not know the limits on links");
         foreach ((int k, DesignFacts.Other other) in facts.Beside.Index())
             table.Line(k == 0 ? "beside it" : "", $"{other.Name} {Number(other.Value)} with {other.Links} links: the design has {Percent(Math.Abs(facts.Value / other.Value - 1))} {(facts.Value > other.Value * (1 + 1e-4) ? "more" : "less")}");
+        if (facts.UnitSeconds is { } unit)
+            table.Line("unit of time", string.Join("; ", facts.Beside.Select(other => $"{other.Name} {TimeOptions.Text(other.UnitSeconds!.Value)}").Prepend($"{TimeOptions.Text(unit)} on a cluster")));
         table.Line("search", design.Tried > 0 ? $"exact: the best of all {Display.Count(design.Tried)} networks with {(design.Fewest < problem.Links ? $"{design.Fewest} to " : "")}{problem.Links} links"
             : problem.Nodes > LinkDesigner.MostSearched ? $"none: drawn with --seed {facts.Seed}"
             : $"--steps {facts.Steps} --seed {facts.Seed}; more steps may find better links");

@@ -73,10 +73,17 @@ internal sealed record ForecastFacts
 
     public required IReadOnlyList<string> Notes { get; init; }
 
+    /// <summary>With links.timing, the seconds that a cluster needs to the error, and the seconds of its unit of time.</summary>
+    public required double? Seconds { get; init; }
+    public required double? UnitSeconds { get; init; }
+
     public static ForecastFacts Of(GossipSetup setup, Action<string> told, CancellationToken stop)
     {
         Forecast forecast = Forecasts.Of(setup);
         BusiestNode? busiest = setup.Busiest;
+        (double Time, double Seconds)? cluster = Forecasts.OnCluster(setup, forecast, stop);
+        double units = Math.Max(1, cluster?.Time ?? 1000);
+        bool isTimed = setup.Experiment.Links.PredictsSeconds;
         return new()
         {
             Name = setup.Experiment.Name,
@@ -102,6 +109,8 @@ internal sealed record ForecastFacts
             PlannedThreshold = Known(Forecasts.PlannedThreshold(setup)),
             UniformOverOptimal = Known(Forecasts.PlanRatio(setup, told, stop)),
             Notes = [.. setup.Warnings, .. forecast.Notes],
+            Seconds = cluster?.Seconds,
+            UnitSeconds = !isTimed ? null : (cluster?.Seconds ?? setup.Wall().At(units) * setup.Experiment.Links.GradientSeconds) / units,
         };
     }
 
@@ -118,7 +127,11 @@ internal sealed record ForecastFacts
         if (Time is { } time)
             table.Line($"to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}", $"{NumberFormat.Number(time)} units of time, {Display.Count((long)Gradients!)} gradients, {Display.Count((long)Communications!)} exchanges");
         if (BusiestNode is { } load) table.Line("busiest node", new BusiestNode(BusiestNodeId!.Value, load).Words(BusiestName));
-        if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
+        if (UnitSeconds is { } each)
+            table.Line("on a cluster", Seconds is { } seconds
+                ? $"{Display.Number(seconds)} s to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}: {Display.Number(Math.Round(seconds / each))} units of {TimeOptions.Text(each)}, by playing the run's events"
+                : $"a unit of time takes {TimeOptions.Text(each)}; the seconds of the run need a stop.error that it reaches");
+        else if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
         if (Threshold is { } threshold)
             table.Line("diverges", threshold == 0 ? "not even at 1% of the edges' rates" : $"if edges fire at less than {threshold:P0} of their rates".Replace(" %", "%", StringComparison.Ordinal));
         if (PlannedThreshold is > 0 and var planned)

@@ -50,7 +50,7 @@ internal static class GraphCommand
             told("drawing");
             return (made, own, known, drawn is null ? "" : GraphDrawing.Svg(own), map is null ? "" : GraphDrawing.Map(own));
         });
-        Options.Tell(file.Notes);
+        Options.Tell(TimeOptions.NotesOf(parsed, file));
         drawn?.Write(svg);
         map?.Write(places);
         graphMl?.Write(GraphExport.GraphMl(rated, file.Costs));

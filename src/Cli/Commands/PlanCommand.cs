@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.CommandLine;
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Sdp;
@@ -16,7 +17,7 @@ internal static class PlanCommand
 
     private static readonly Option<string> Objective = new("--objective")
     {
-        Description = "communications: smallest total rate with chi1*chi2 at most kappa; time: smallest load of the busiest node, likewise; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate; fastest-mixing, fastest-averaging: the best weights for rounds, not negative or of any sign.",
+        Description = "communications: smallest total rate with chi1*chi2 at most kappa; time: smallest load of the busiest node, likewise, or rates that are predicted to be faster; connectivity: largest lambda2 at unit total rate; resistance: smallest total resistance at unit total rate; fastest-mixing, fastest-averaging: the best weights for rounds, not negative or of any sign.",
         HelpName = string.Join('|', Objectives),
         DefaultValueFactory = _ => Objectives[0],
     };
@@ -74,14 +75,16 @@ internal static class PlanCommand
         bool isTimed = objective == RateObjective.Time && parsed.GetValue(Costs) is null;
         if (!isTimed && TimeOptions.All.FirstOrDefault(option => parsed.GetValue(option) is not null) is { } idle) throw InputException.At(idle.Name, $"'{parsed.GetValue(idle)}'", "--objective time, and no --costs");
         string? times = null;
+        PlanTiming? timing = null;
         (RateProgram program, IReadOnlyList<string> notes) = ProgressView.Watch("plan", "building the graph", (_, _) =>
         {
             GraphFile file = Options.Resolve(parsed);
             ImmutableArray<double> costs = parsed.GetValue(Costs) is { } path ? ValueFile.ReadCosts(path, file.Graph) : file.Costs ?? default;
             if (isTimed) (costs, times) = TimeOptions.Of(parsed, file);
+            if (objective == RateObjective.Time) timing = PlanTimings.OfEqualNodes(file.Graph.Nodes, isTimed ? TimeOptions.Of(parsed).Gradient ?? file.Gradient : null);
             return (new RateProgram(file.Graph, objective, kappa, costs,
                 parsed.GetValue(Caps) is { } caps ? ValueFile.ReadCaps(caps, file.Graph) : default,
-                parsed.GetValue(Budgets) is { } budgets ? ValueFile.ReadBudgets(budgets, file.Graph) : default), file.Notes);
+                parsed.GetValue(Budgets) is { } budgets ? ValueFile.ReadBudgets(budgets, file.Graph) : default), isTimed ? TimeOptions.NotesOf(parsed, file) : [.. file.Notes, .. UnusedTimes(file)]);
         });
         Options.Tell(notes);
 
@@ -93,12 +96,17 @@ internal static class PlanCommand
             Stop = signals.Token,
             LargeGap = Math.Min(parsed.GetResult(Gap) is { Implicit: false } ? gap : 1, new SolverOptions().LargeGap),
         }));
+        if (timing is not null) plan = view.Show("plan", "choosing rates by their seconds", _ => FastestRates.Choose(plan, timing, new(gap) { Stop = signals.Token }));
         int code = Conclude(view, plan.Termination, plan.Gap, gap, "rates");
         written?.Write(PlanFile.ToJson(plan) + "\n");
         drawn?.Write(PlanPicture.Svg(plan));
-        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? PlanFacts.Of(plan).ToJson() : PlanText.Of(plan, times, parsed.GetValue(Out), parsed.GetValue(Svg)));
+        Console.Out.WriteLine(parsed.GetValue(Options.Json) ? PlanFacts.Of(plan, timing).ToJson() : PlanText.Of(plan, timing, times, parsed.GetValue(Out), parsed.GetValue(Svg)));
         return code;
     }
+
+    /// <summary>Names the measured delays of a file, which only the objective time uses.</summary>
+    private static IEnumerable<string> UnusedTimes(GraphFile file) => new LinkTimes(file with { Bandwidths = null }, bytes: 0) is { IsMeasured: true } delays
+        ? [$"{file.Graph.Name}: these rates do not use its {string.Join(" and ", delays.MeasuredColumns())}; --objective time without --costs does"] : [];
 
     /// <summary>Weights for rounds, which know neither rates nor their limits.</summary>
     private static int Mix(ParseResult parsed, MixingObjective objective)
@@ -130,7 +138,7 @@ internal static class PlanCommand
     private static int Conclude(ProgressView view, Termination end, double reached, double gap, string what)
     {
         bool isStopped = end == Termination.Stopped;
-        if (isStopped || reached > gap) view.Note(string.Create(CultureInfo.InvariantCulture, $"{(isStopped ? $"interrupted: these are the best {what} so far; " : "")}the gap reached is {reached:G3}, not {gap}"));
+        if (isStopped || reached > gap && end != Termination.Fastest) view.Note(string.Create(CultureInfo.InvariantCulture, $"{(isStopped ? $"interrupted: these are the best {what} so far; " : "")}the gap reached is {reached:G3}, not {gap}"));
         return isStopped ? ExitCode.Interrupted : ExitCode.Done;
     }
 

@@ -34,7 +34,13 @@ internal sealed record PlanFacts
     public required int Iterations { get; init; }
     public required double Seconds { get; init; }
 
-    public static PlanFacts Of(Plan plan) => new()
+    /// <summary>For the objective time: the predicted seconds of a unit of time, at these rates and at equal ones.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? UnitSeconds { get; init; }
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? UnitSecondsUniform { get; init; }
+
+    public static PlanFacts Of(Plan plan, PlanTiming? timing) => new()
     {
         Objective = plan.Program.Objective.ToString().ToLowerInvariant(),
         Nodes = plan.Program.Graph.Nodes,
@@ -52,6 +58,8 @@ internal sealed record PlanFacts
         Gain = plan.Gain,
         Iterations = plan.Iterations,
         Seconds = plan.Seconds,
+        UnitSeconds = timing?.Of(plan),
+        UnitSecondsUniform = timing?.OfEqualRates(plan),
     };
 
     public string ToJson() => JsonSerializer.Serialize(this, Json);

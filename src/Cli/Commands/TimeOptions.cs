@@ -18,10 +18,18 @@ internal static class TimeOptions
 
     private static readonly Option<string?> Distance = new("--distance") { Description = "What a kilometre adds, or a unit of x and y; default 0.013ms a kilometre.", HelpName = "TIME" };
 
-    public static readonly Option<string?>[] All = [Gradient, Exchange, Distance];
+    private static readonly Option<string?> Parameters = new("--parameters") { Description = "The size of the model, for links with bandwidths. A message has 8 bytes for each parameter; default 1000.", HelpName = "N" };
+
+    public static readonly Option<string?>[] All = [Gradient, Exchange, Distance, Parameters];
 
     /// <summary>What they say.</summary>
-    public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance));
+    public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance)) { Bytes = (long)sizeof(double) * Options.Whole(parsed, Parameters) };
+
+    /// <summary>The notes of a file, and those on how its links become times.</summary>
+    public static IReadOnlyList<string> NotesOf(ParseResult parsed, GraphFile file) => [.. file.Notes, .. new LinkTimes(file, Of(parsed).Bytes).Notes()];
+
+    /// <summary>Some seconds for people.</summary>
+    public static string Text(double seconds) => seconds < 1 ? $"{Display.Number(1e3 * seconds)} ms" : $"{Display.Number(seconds)} s";
 
     /// <summary>The times of a file's links, with a few words on them. Refuses options that do not change them.</summary>
     public static (ImmutableArray<double> Times, string Words) Of(ParseResult parsed, GraphFile file)
@@ -35,6 +43,8 @@ internal static class TimeOptions
     public static void RefuseIdle(ParseResult parsed, string source, Func<ExchangeTimes, bool> changesNothing)
     {
         ExchangeTimes model = Of(parsed);
+        if (model.Bytes is not null && changesNothing(model with { Bytes = 2 * model.Bytes }))
+            throw InputException.At(Parameters.Name, $"'{parsed.GetValue(Parameters)}'", $"no {Parameters.Name}, or links with a column such as bandwidth_mbps");
         foreach ((Option<string?> option, ExchangeTimes other) in ((Option<string?>, ExchangeTimes)[])[(Exchange, model with { Exchange = 2 * model.Exchange }), (Distance, model with { Distance = 2 * model.Distance })])
             if (parsed.GetValue(option) is { } given && changesNothing(other))
                 throw InputException.At(option.Name, $"'{given}'", $"no {option.Name}: {(source == "" ? "the graph has no places or lengths" : $"{source} are used")}");

@@ -1,8 +1,10 @@
 using System.Collections.Immutable;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Settings;
+using Gossip.Methods;
 using Gossip.Methods.Federated;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Nodes.Simulated;
 using Gossip.Topology;
 
@@ -42,6 +44,15 @@ internal static class SimulatedMachines
             return [.. times];
         }
     }
+
+    /// <summary>The pace that a real cluster would have with the experiment's nodes and a method.</summary>
+    public static ClusterPace PaceOf(Experiment experiment, Graph graph, LinearMethod method) =>
+        new([.. Speeds(experiment, graph).Select(speed => method.TakesGradients ? experiment.Links.GradientSeconds / speed : 0)], method.Delays)
+        {
+            AwaitsGradients = experiment.Profile.Is(Traits.UsesBothChi),
+            Overlap = experiment.Overlaps,
+            LeastUnit = experiment.Cluster.MinTimeScale == ClusterSettings.UsualMinTimeScale ? 0 : experiment.Cluster.MinTimeScale,
+        };
 
     /// <summary>The machines of learners that play so many rounds; null where they are alike, and nothing is corrected.</summary>
     public static Machines? OfLearners(Experiment experiment, Graph graph, long? rounds) => experiment is { Nodes.Speed: null, CorrectsSpeed: false } ? null

@@ -116,7 +116,7 @@ public sealed record Experiment
     public NodeSettings Nodes { get; init; } = new();
 
     /// <summary>What their messages take.</summary>
-    [Key("simulated links, in virtual time only. Times are in gradients on a node of speed 1", Not = typeof(LearnerOptions))]
+    [Key("simulated links; a real cluster accepts them only with timing: cluster. Times are in gradients on a node of speed 1", Not = typeof(LearnerOptions))]
     public LinkSettings Links { get; init; } = new();
 
     /// <summary>Recorded events to be replayed instead of random ones.</summary>
@@ -181,16 +181,16 @@ public sealed record Experiment
     internal Distrust? Distrust => Nodes.Attack is null && Exchange.Radius is null ? null : new(Nodes.Attack, Exchange.Radius ?? double.PositiveInfinity);
 
     /// <summary>Whether anything is said of machines that only virtual time has.</summary>
-    internal bool HasSimulatedMachines => Nodes.IsSimulated || Links != new LinkSettings();
+    internal bool HasSimulatedMachines => Nodes.IsSimulated || (Links != new LinkSettings() && !Links.PredictsSeconds);
 
     /// <summary>Whether the method counts a node by its gradients, and the run corrects that for unequal speeds.</summary>
-    internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? Runtime.IsReal) && Profile.CountsGradients;
+    internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? (Runtime.IsReal || Links.PredictsSeconds)) && Profile.CountsGradients;
 
     /// <summary>Whether the run is a service, which predicts and learns on request until it is stopped.</summary>
     internal bool Serves => Problem.Stream is { IsServed: true };
 
     /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
-    public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Rates.Plan?.Objective != Sdp.RateObjective.Time);
+    public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Links.PredictsSeconds || Rates.Plan?.Objective != Sdp.RateObjective.Time);
 
     /// <summary>Reads an experiment file. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="path">The file.</param>

@@ -3,15 +3,28 @@ using Gossip.Methods;
 
 namespace Gossip.Experiments.Settings;
 
-/// <summary>The section <c>links</c>, for virtual time only.</summary>
+/// <summary>The section <c>links</c>: the network that a simulation imagines, and that rates are planned for.</summary>
 public sealed record LinkSettings(
     [Key("the latency of every edge, in gradients on a node of speed 1; default 0", Least = 0)] double? Latency = null,
-    [Key("or a file of lines `i j time`, one for each edge | graph: the latencies in the graph's file, or else those of light in a fibre between the places of its nodes", Without = "latency", For = typeof(GossipOptions))] string? Latencies = null,
-    [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to latencies: graph and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false", Above = 0)] double? GradientMs = null,
+    [Key("or a file of lines `i j time`, one for each edge | a table or graph file with the measured links of these nodes, such as source,target,rtt_ms | graph: the measurements in the graph's file, or else those of light in a fibre between the places of its nodes", Without = "latency", For = typeof(GossipOptions))] string? Latencies = null,
+    [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to timing, measured latencies and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false", Above = 0)] double? GradientMs = null,
     [Key("the bandwidth of every link, in Mbit/s; default: unlimited", Least = 1e-6)] double? Bandwidth = null)
 {
     /// <summary>The latencies of the graph's file.</summary>
     public const string OfGraph = "graph";
+
+    /// <summary>The timing of a real cluster.</summary>
+    public const string OfCluster = "cluster";
+
+    /// <summary><see cref="OfCluster"/>, or null for a rule of thumb.</summary>
+    [Key("cluster: nodes wait for messages and gradients as on a real cluster, and the run reports simulated_seconds (docs/how-to/forecast.md); default: a rule of thumb", Words = OfCluster, Beside = "gradient-ms", For = typeof(GossipOptions))]
+    public string? Timing { get; init; }
+
+    /// <summary>Whether a simulation predicts the seconds of a cluster, which accepts the same file.</summary>
+    internal bool PredictsSeconds => Timing == OfCluster;
+
+    /// <summary>The seconds of a gradient on a node of speed 1.</summary>
+    internal double GradientSeconds => (GradientMs ?? 1) / 1e3;
 
     /// <summary>Whether it says how long messages take.</summary>
     internal bool HasDelays => Latency is not null || Latencies is not null || Bandwidth is not null;

@@ -17,11 +17,11 @@ public sealed record NodeSettings(
     public Attack? Attack { get; init; }
 
     /// <summary>Whether a node exchanges while it computes; null leaves it to the objective of the rates.</summary>
-    [Key("true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time", For = typeof(GossipOptions))]
+    [Key("true: a node exchanges while it computes | false: it has time for one thing after another, so a unit of time lasts 1 + B gradients (docs/how-to/forecast.md). Default: true, except with edge-rates.objective: time and no links.timing", For = typeof(GossipOptions))]
     public bool? Overlap { get; init; }
 
     /// <summary>Whether gradients take time in virtual time, as they do on a real cluster; null for not.</summary>
-    [Key("true: gradients take time, a busy node drops ticks, and the unit of time follows a real cluster's rule (docs/how-to/compare-methods.md); default false", For = typeof(GossipOptions))]
+    [Key("true: gradients take time, a busy node drops ticks, and a unit of time lasts 1.25 typical gradients or more (docs/how-to/compare-methods.md); default false", For = typeof(GossipOptions))]
     public bool? TimedGradients { get; init; }
 
     /// <summary>Whether slow nodes keep the weight of their data; null for true in real time, and false in virtual time.</summary>

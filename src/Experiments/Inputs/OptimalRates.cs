@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using Gossip.Core;
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Settings;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Sdp;
 using Gossip.Topology;
 
@@ -16,6 +18,9 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options, 
     private readonly PlanSettings _settings = experiment.Rates.Plan!;
     private readonly List<Plan> _plans = [];
     private readonly List<string> _notes = [];
+
+    /// <summary>The cluster whose predicted seconds choose a plan for time; null where its load does.</summary>
+    public ClusterPace? Pace { get; init; }
 
     /// <summary>The plans, in the order of the graphs they are for.</summary>
     public IReadOnlyList<Plan> Plans => _plans;
@@ -41,7 +46,7 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options, 
             Plan plan = Find(program, RunFolder.PlanOf(_plans.Count, different.Length));
             found.Add(PlanCache.KeyOf(program, _settings.Gap), plan);
             _plans.Add(plan);
-            if (plan.Gap > _settings.Gap) _notes.Add($"the rates of {program.Graph.Name} are within {NumberFormat.Number(plan.Gap)} of the proven bound, not within {NumberFormat.Number(_settings.Gap)}");
+            if (plan.Gap > _settings.Gap && plan.Termination != Termination.Fastest) _notes.Add($"the rates of {program.Graph.Name} are within {NumberFormat.Number(plan.Gap)} of the proven bound, not within {NumberFormat.Number(_settings.Gap)}");
         }
         Plan[] plans = [.. programs.Select(p => found[PlanCache.KeyOf(p, _settings.Gap)])];
         double[] factors = [.. plans.Select(p => p.Program.HoldsKappa ? 1 : Math.Sqrt(p.Chi1 * p.Chi2 / kappa))];
@@ -71,6 +76,17 @@ internal sealed class OptimalRates(Experiment experiment, SetupOptions options, 
             if (PlanCache.Checked(own, program, _settings.Gap) is { } kept) return kept;
             _notes.Add($"{name} in the run's folder is not a valid plan for its graph; the rates were recomputed");
         }
+        Plan plan = CachedOrSolved(program);
+        if (Pace is null || _settings is not { Objective: RateObjective.Time, MeasuresCosts: false }) return plan;
+        options.Told?.Invoke("choosing rates by their seconds");
+        // a file of costs has milliseconds
+        plan = FastestRates.Choose(plan, PlanTimings.Of(Pace, _settings.Costs is null ? experiment.Links.GradientSeconds : 1e-3), new(_settings.Gap) { Stop = options.Stop });
+        options.Stop.ThrowIfCancellationRequested();
+        return plan;
+    }
+
+    private Plan CachedOrSolved(RateProgram program)
+    {
         string? cached = PlanCache.PathFor(program, _settings.Gap);
         if (cached is not null && File.Exists(cached) && PlanCache.Checked(cached, program, _settings.Gap) is { } known) return known;
         options.Told?.Invoke($"planning the rates of {program.Graph.Edges.Length} edges");

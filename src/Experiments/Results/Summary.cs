@@ -289,6 +289,10 @@ public sealed record Summary
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClusterFacts? Cluster { get; init; }
 
+    /// <summary>With <c>links.timing: cluster</c>, the seconds that a real cluster would have taken; else absent.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? SimulatedSeconds { get; init; }
+
     /// <summary>What else was measured, as of the end, by the names of columns.</summary>
     [JsonExtensionData]
     public Dictionary<string, JsonElement>? Measures { get; init; }

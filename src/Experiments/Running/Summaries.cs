@@ -31,6 +31,7 @@ internal static class Summaries
             StopReason = run.Reason,
             Outcome = "",
             Time = last.Time,
+            SimulatedSeconds = Summary.Known(last["simulated_seconds"]),
             SimulatedTime = Summary.Known(last["simulated_time"]),
             Gradients = last.Count("gradients", "rounds", "round"),
             Communications = last.Count("exchanges", "updates"),
@@ -147,7 +148,7 @@ internal static class Summaries
     }
 
     /// <summary>What optimal rates gain.</summary>
-    public static ReportEntry OfPlan(Plan plan) => new("rates", $"optimal within {Display.Number(plan.Gap)}",
+    public static ReportEntry OfPlan(Plan plan) => new("rates", plan.Termination == Termination.Fastest ? "chosen by their predicted seconds" : $"optimal within {Display.Number(plan.Gap)}",
         $"T = {Display.Number(plan.T)}, uniform {Display.Number(plan.UniformT)}: a factor of {Display.Number(plan.UniformT / plan.T)} in exchanges");
 
     /// <summary>A sentence for a run that came to its end with twice the error or the loss that it began with; else null.</summary>

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support.Contracts;
@@ -53,7 +54,8 @@ internal static class CommonRules
             {
                 Example = Example.Graph("links.gradient-ms=5"),
                 Check = (e, _) =>
-                    e.Links is { GradientMs: not null, Bandwidth: null, Latencies: not LinkSettings.OfGraph }
+                    e.Links is { GradientMs: not null, Bandwidth: null, Latencies: not LinkSettings.OfGraph, Timing: null }
+                    && !MeasuredNetwork.IsNamedBy(e)
                     && (e.Links.HasDelays || e.Overlaps)
                         ? new(
                             "links.gradient-ms",

@@ -9,6 +9,7 @@ namespace Gossip.Experiments.Support;
 /// <summary>What methods on a graph refuse, by their <see cref="Traits"/>.</summary>
 internal static class GraphRules
 {
+    private const string ClusterTiming = "links={ timing: cluster, gradient-ms: 20 }";
     private const string AtSites = "dadao, a2cid2, ad-psgd, newton and lbfgs do, also at sites";
 
     public static Rule[] All => [.. Rule.At(Moment.Keys, OfKeys()), .. Rule.At(Moment.Start, OfRuns())];
@@ -126,6 +127,22 @@ internal static class GraphRules
                         ? new("nodes.timed-gradients", "false with record.events or replay-events: a recorded gradient has no duration")
                         : null,
             },
+            new Rule<GossipOptions>("cluster-timing-of-peers", Reason.NotBuilt)
+            {
+                Example = Example.Network("method=peers", ClusterTiming),
+                Check = (e, _) =>
+                    e is { Links.PredictsSeconds: true, Profile.IsOfPeers: true }
+                        ? new("links.timing", "no timing: peers always wait for their simulated messages")
+                        : null,
+            },
+            new Rule<EventOptions>("cluster-timing-of-other-events", Reason.NotBuilt)
+            {
+                Example = Example.Graph(ClusterTiming, "nodes.downtime.fraction=0.1"),
+                Check = (e, _) =>
+                    e.Links.PredictsSeconds && KeyOfOtherEvents(e) is { } key
+                        ? new("links.timing", $"no timing, or no {key}: the prediction is for a cluster's own events on one graph")
+                        : null,
+            },
             new Rule<RoundOptions>("downtime-without-gradients", Reason.NoEffect)
             {
                 Example = Example.Graph("method=chebyshev-gossip", "nodes.downtime.fraction=0.1"),
@@ -171,6 +188,16 @@ internal static class GraphRules
                         : null,
             },
         ];
+
+    private static string? KeyOfOtherEvents(Experiment e) =>
+        e switch
+        {
+            { Nodes.Downtime: not null } => "nodes.downtime",
+            { Nodes.TimedGradients: not null } => "nodes.timed-gradients",
+            { Record.Events: true } => "record.events",
+            { Clocks: not null } => "replay-events",
+            _ => e.Graph.KeyOfChange,
+        };
 
     private static string? KeyOfObjective(ProblemSettings problem) =>
         problem switch

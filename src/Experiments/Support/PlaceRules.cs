@@ -35,7 +35,7 @@ internal static class PlaceRules
                 Where = RunsOn.VirtualCluster,
                 Example = Example.Graph("links.latency=1"),
                 Check = (e, _) =>
-                    e.HasSimulatedMachines || e.Nodes.Speed is not null || e.CorrectsSpeed
+                    e.HasSimulatedMachines || e.Links.PredictsSeconds || e.Nodes.Speed is not null || e.CorrectsSpeed
                         ? new(KeyOfMachines(e), "none, or sequential or actors: processes have real times and links")
                         {
                             Found = "simulated machines",
@@ -85,5 +85,6 @@ internal static class PlaceRules
             },
         ];
 
-    private static string KeyOfMachines(Experiment e) => e.Source.Has("links") ? "links" : "nodes";
+    private static string KeyOfMachines(Experiment e) =>
+        e.Source.Has("links") && !(e.Links.PredictsSeconds && e.Nodes.IsSimulated) ? "links" : "nodes";
 }

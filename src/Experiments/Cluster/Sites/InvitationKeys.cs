@@ -68,7 +68,7 @@ internal static class InvitationKeys
         nodes: speed speed-correction gradient-times sigma downtime attack overlap timed-gradients
         nodes.downtime: fraction mean-duration
         nodes.attack: kind value nodes factor
-        links: latency gradient-ms bandwidth
+        links: latency gradient-ms bandwidth timing
         stop: error time rounds
         record: every at events state formats pictures optimum measures average-from predictions one-process curvature
         record.curvature: name damping absolute

@@ -15,6 +15,7 @@ public sealed record Column(string Name, string Title, MeasureKind Kind = Measur
     [
         new("time", "time"),
         new("simulated_time", "simulated time"),
+        new("simulated_seconds", "simulated seconds"),
         new("gradients", "gradients", MeasureKind.Count, true),
         new("exchanges", "exchanges", MeasureKind.Count, true),
         new("round", "rounds", MeasureKind.Count),

@@ -24,6 +24,9 @@ public static class Forecasts
     /// <summary>Edges up to which optimal rates are planned just to compare with them.</summary>
     private const int FewEdges = 1000;
 
+    /// <summary>The units, and the events times numbers, that are played for the seconds of a forecast.</summary>
+    private const double PlayedUnits = 5000, PlayedWork = 5e8;
+
     /// <summary>The prediction. Throws <see cref="InputException"/> where there can be none, with the reason.</summary>
     public static Forecast Of(GossipSetup setup)
     {
@@ -44,6 +47,31 @@ public static class Forecasts
         double ofDadao = setup is { Options: Dadao, Problem: { Mu: > 0, OfRows: not null } problem } ? Math.Sqrt(problem.Mu / problem.L) / 5 : double.NaN;
         if (setup.Options is Dadao { HasLongSteps: true } dadao) ofDadao *= dadao.IsTuned ? 3 : 2.5;
         return Math.Log(1 / error) / (setup.Forecast is { Converges: true } forecast ? forecast.Rates.Rate : ofDadao);
+    }
+
+    /// <summary>
+    /// The time and the seconds in which a cluster reaches the forecast's error; null without <c>links.timing</c> or where it does not.
+    /// The rate knows neither the fast start of a run nor the age of its gradients. So the run is played, and a long one is extended at its own last rate.
+    /// </summary>
+    internal static (double Time, double Seconds)? OnCluster(GossipSetup setup, Forecast forecast, CancellationToken stop)
+    {
+        if (!setup.Experiment.Links.PredictsSeconds || !setup.KnowsOptimum || forecast is not { Converges: true, Error: { } goal }) return null;
+        using GossipRun run = new(setup, setup.Runtime());
+        List<(double Time, double Error)> curve = [(0, run.Measure(stop)["relative_squared_distance"])];
+        while (curve[^1].Error > goal && run.Time < PlayedUnits && (double)run.Events * (setup.Dimension + 32) < PlayedWork)
+        {
+            stop.ThrowIfCancellationRequested();
+            run.Advance(Math.Floor(1.01 * run.Time) + 1);
+            curve.Add((run.Time, run.Measure(stop)["relative_squared_distance"]));
+        }
+        (double time, double error) = curve[^1];
+        if (!(error <= goal))
+        {
+            (double Time, double Error) half = curve.Last(point => point.Time <= time / 2);
+            if (!(error < half.Error) || double.IsNaN(forecast.Time) || Theories.IsStochastic(setup)) return null;
+            time += Math.Log(error / goal) / Math.Log(half.Error / error) * (time - half.Time);
+        }
+        return (time, run.Measure(stop)["simulated_seconds"] * time / Math.Max(1, run.Time));
     }
 
     /// <summary>The prediction where there can be one that costs little beside the run itself; else null.</summary>
@@ -146,8 +174,9 @@ public static class Forecasts
 
     private static IEnumerable<string> Notes(GossipSetup setup, Prediction rates, BatchBound? batches)
     {
-        if (setup.Machines.IsUneven) yield return "the prediction assumes nodes of speed 1 without downtime";
-        if (setup.Machines.TimesGradients) yield return "the prediction assumes gradients that take no time";
+        string subject = setup.Experiment.Links.PredictsSeconds ? "the predicted rate" : "the prediction";
+        if (setup.Machines.IsUneven) yield return $"{subject} assumes nodes of speed 1 without downtime";
+        if (setup.Machines.TimesGradients) yield return $"{subject} assumes gradients that take no time";
         if (batches?.IsBelow(setup.Options) == true)
             yield return $"method.step-size is above the largest stable one{(setup.Problem.Nodes > 1 ? " for a single node" : "")}, {batches}: the error may diverge";
         else if (Theories.IsStochastic(setup)) yield return "the prediction is for exact gradients; with stochastic gradients the error levels off above zero";

@@ -17,6 +17,7 @@ internal static class GossipReport
         new("consensus distance", Display.Number(summary.ConsensusDistance), "(1/n) Σ|xᵢ − x̄|²"),
         new("time", Display.Number(summary.Time), setup.Rounds is not null ? "rounds" : setup.Machines.TimesGradients ? "1 is one expected tick per node; a busy node drops ticks" : setup.Definition.Method.TakesGradients ? "1 is one expected gradient per node" : "the unit of the edges' rates"),
         .. (setup.Experiment.HasSimulatedMachines || setup.Experiment.Nodes.Speed is not null || !setup.Experiment.Overlaps) && summary.SimulatedTime is { } time ? [new("simulated time", Display.Number(time), "1 is a gradient on a node of speed 1")] : (ReportEntry[])[],
+        .. summary.SimulatedSeconds is { } seconds ? [new("simulated seconds", Display.Number(seconds), "on a cluster with these gradients and links")] : (ReportEntry[])[],
         new("gradients", Display.Count(summary.Gradients), setup.Options.Is(Traits.Dual) ? "each an exact solve of the node's dual problem" : setup.Rounds is { Method.IsLinear: false } ? "evaluations of the nodes' objectives: gradients or values" : ""),
         new("exchanges", Display.Count(summary.Communications), setup.Rounds is null ? "one vector each way" : "one per edge and gossip step"),
         new("bytes sent", Display.Count(summary.BytesSent)),

@@ -70,7 +70,8 @@ internal sealed class GossipRun(GossipSetup setup, IRuntime runtime) : Runnable
     }
 
     public override Row Measure(CancellationToken stop) => _recorder.Measure(State.Nodes, State.Estimate, Time, stop,
-        ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach));
+        ("gradients", runtime.Gradients), ("exchanges", runtime.Exchanges), ("simulated_time", _wall.At(Time)), ("bytes", (double)runtime.VectorsSent * _bytesEach),
+        ("simulated_seconds", _wall.At(Time) * setup.Experiment.Links.GradientSeconds));
 
     public override void Save(BinaryWriter to) => runtime.Save(to);
 

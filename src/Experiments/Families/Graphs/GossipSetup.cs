@@ -13,6 +13,8 @@ using Gossip.Methods.Predictions;
 using Gossip.Methods.Rounds;
 using Gossip.Nodes;
 using Gossip.Nodes.Clocks;
+using Gossip.Nodes.Engines.Machines;
+using Gossip.Nodes.Engines.Timing;
 using Gossip.Nodes.Rounds;
 using Gossip.Nodes.Simulated;
 using Gossip.Nodes.Virtual;
@@ -30,14 +32,17 @@ public sealed class GossipSetup : Setup
     private const string Measured = "time,gradients,exchanges,relative_squared_distance,mean_squared_distance,suboptimality,consensus_distance,bound,loss,accuracy,test_loss,test_accuracy,simulated_time,bytes";
 
     private readonly RunDefinition? _definition;
+    private readonly ClusterPace? _pace;
     private readonly Lazy<Forecast?> _forecast;
 
-    private GossipSetup(Experiment experiment, GraphParts parts, RunDefinition? definition, RoundRunDefinition? rounds) : base(experiment, Measured, parts.Problem.Measures)
+    private GossipSetup(Experiment experiment, GraphParts parts, RunDefinition? definition, RoundRunDefinition? rounds) : base(experiment, Measured + (experiment.Links.PredictsSeconds ? ",simulated_seconds" : ""), parts.Problem.Measures)
     {
         (Problem problem, TimeVaryingGraph schedule) = (parts.Problem, parts.Schedule);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
         (Problem, Schedule, Points, Chi1, Plans) = (problem, schedule, parts.Points, parts.Chi1, parts.Optimal?.Plans ?? []);
         Machines = SimulatedMachines.Of(experiment, parts.Graphs, schedule, problem.Dimension);
+        _pace = parts.Pace;
+        if (_pace is not null && definition!.Method.TakesGradients) Machines = Machines with { TimesGradients = true, Spans = TimingOf(_pace).Spans() };
         (_definition, Rounds) = (definition is not null && Machines.ChangesEvents ? definition with { Machines = Machines } : definition, rounds);
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
@@ -69,7 +74,8 @@ public sealed class GossipSetup : Setup
     public BusiestNode? Busiest => _definition is { Method.TakesGradients: true } ? BusiestNode.Of(Machines.Loads(Schedule)) : null;
 
     /// <summary>The time that it would take there, from the start on.</summary>
-    public TimingModel Wall() => Rounds is null ? new EventTimingModel(Definition, Machines) : new RoundTimingModel(Rounds, Machines);
+    public TimingModel Wall() => _pace is not null ? new ClusterTimingModel(TimingOf(_pace), Experiment.Links.GradientSeconds)
+        : Rounds is null ? new EventTimingModel(Definition, Machines) : new RoundTimingModel(Rounds, Machines);
 
     /// <summary>Recorded events, where they are replayed.</summary>
     internal RecordedClocks? Recorded => _definition?.Recorded;
@@ -257,6 +263,9 @@ public sealed class GossipSetup : Setup
             Dispatch = dispatch,
         };
     }
+
+    private OrderedTiming TimingOf(ClusterPace pace) =>
+        new(Schedule.Graphs[0], Machines.Latency.Select(latency => latency * Experiment.Links.GradientSeconds), pace, Experiment.Seed);
 
     /// <summary>A runtime at time 0 whose nodes live in the processes at the given lanes.</summary>
     private IClusterRuntime Connect(IReadOnlyList<PeerAddress> lanes, TransportOptions options, CancellationToken stop) => Rounds is { } rounds

@@ -3,6 +3,7 @@ using Gossip.Experiments.Constraints;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Methods.Linear;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Objectives;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Privacy;
@@ -35,7 +36,14 @@ internal sealed class GraphParts
             : Problem.Objectives.Zip(Own, new Protection(experiment, Account, options).OnGraph);
         Objectives = [.. smooth.Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
-        Optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension);
+        // The spans that a method bears do not depend on the rates.
+        if (experiment is { Links.PredictsSeconds: true, Method: EventOptions })
+            Pace = SimulatedMachines.PaceOf(
+                experiment,
+                graph,
+                GossipSetup.Method(experiment, Problem.Curvature, chi1: 1, () => RateValidator.Kappa)
+            );
+        Optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension) { Pace = Pace };
         Schedule = Networks.Rate(experiment, graphs, experiment.LargestChiProduct, Optimal);
     }
 
@@ -57,6 +65,9 @@ internal sealed class GraphParts
     public double[][]? Points { get; }
 
     public PrivacyAccount? Account { get; }
+
+    /// <summary>The pace of the cluster whose seconds are predicted; null where none are, or the method runs in rounds.</summary>
+    public ClusterPace? Pace { get; }
 
     public OptimalRates? Optimal { get; }
 
@@ -126,6 +137,7 @@ internal sealed class GraphParts
             .. ofMethod,
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],
+            .. Graphs.Distinct().SelectMany(graph => EdgeTimes.Notes(Experiment, graph, Problem.Dimension)).Distinct(),
             .. Networks.Notes(Schedule),
             .. Terms.Notes(Experiment),
             .. ofTheory,

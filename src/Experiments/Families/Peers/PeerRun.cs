@@ -24,6 +24,7 @@ internal sealed class PeerRun : Runnable
         {
             Latencies = setup.Latencies,
             TimeOfByte = (experiment.Links with { Latency = null }).Delay(1),
+            TimesOfByte = setup.TimesOfByte,
             Threads = experiment.Runtime.Kind == RuntimeSettings.Actors ? experiment.Runtime.Threads ?? Environment.ProcessorCount : 1,
         };
     }

@@ -39,6 +39,7 @@ internal sealed class PeerSetup : Setup
         (Own, Schedule, Plans) = (parts.Own, parts.Schedule, parts.Optimal?.Plans ?? []);
         Speeds = SimulatedMachines.Speeds(experiment, Rated.Graph);
         Latencies = [.. EdgeTimes.OfMessages(experiment, parts.Graphs[0], 0)];
+        TimesOfByte = [.. EdgeTimes.OfByte(experiment, parts.Graphs[0])];
         Warnings = [.. parts.Notes([], [], [])];
         Fingerprint = new(Running.Fingerprint.DataOf(parts.Problem, null), DigestOf(_start), Running.Fingerprint.Of(Schedule), "");
         _rows[0].Network.Shed(_rows.Select(rows => rows.Device));
@@ -56,6 +57,9 @@ internal sealed class PeerSetup : Setup
 
     /// <summary>The virtual time that an empty message spends on each edge.</summary>
     public IReadOnlyList<double> Latencies { get; }
+
+    /// <summary>The virtual time of a byte on each edge, where bandwidths were measured.</summary>
+    public IReadOnlyList<double> TimesOfByte { get; }
 
     public override IReadOnlyList<Plan> Plans { get; }
 

@@ -11,15 +11,18 @@ public static class DesignSweep
     private const int Features = 5, RowsEach = 20;
 
     /// <summary>Writes the sweep to <paramref name="path"/>, and what it needs to a folder named after it.</summary>
-    public static void Write(string path, LinkDesign design, Candidates candidates)
+    public static void Write(string path, LinkDesign design, Candidates candidates) => Write(path, design, candidates, gradient: 1);
+
+    /// <summary>The same for a gradient of so many milliseconds.</summary>
+    internal static void Write(string path, LinkDesign design, Candidates candidates, double gradient)
     {
         string folder = $"{Path.GetFileNameWithoutExtension(path)}-inputs", above = Path.GetDirectoryName(Path.GetFullPath(path))!;
         StringBuilder text = new($$"""
-            # Designed links beside other graphs, each at its best rates. Run it with `gossip sweep`, and compare the simulated times.
+            # Designed links beside other graphs, each at its best rates. Run it with `gossip sweep`, and compare the simulated seconds.
             experiment:
               problem: { loss: least-squares, l2: 0.1, data: {{Quoted("rows.csv")}} }    # random rows: put your own problem here
-              method: dadao
-              nodes: { overlap: false }    # a node computes or exchanges; the files have the times of exchanges
+              method: { name: dadao, constants: certified }
+              links: { timing: cluster, gradient-ms: {{gradient.ToString(CultureInfo.InvariantCulture)}} }    # the files have the times of exchanges
               stop: { error: 1.0e-6, time: 100000 }
             seeds: 3
             variants:
@@ -29,7 +32,7 @@ public static class DesignSweep
         foreach (Rival one in design.Rivals.Prepend(Rival.Of(design.Plan)))
         {
             string file = $"{one.Name.Replace(' ', '-')}.edges";
-            AtomicFile.Write(Path.Combine(above, folder, file), DesignFiles.Links(one.Rated, candidates, isNamed: false));
+            AtomicFile.Write(Path.Combine(above, folder, file), DesignFiles.Links(one.Rated, candidates, gradient, isNamed: false));
             text.Append(CultureInfo.InvariantCulture, $"    {one.Name}: {{ graph: {{ spec: {Quoted(file)}, weight: rate }} }}\n");
         }
         AtomicFile.Write(Path.Combine(above, folder, "rows.csv"), Rows(RowsEach * candidates.Nodes));

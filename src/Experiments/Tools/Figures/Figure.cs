@@ -68,6 +68,7 @@ public sealed record Figure(string Svg, IReadOnlyList<string> Notes)
     private static string XName(string x) => x switch
     {
         "simulated_time" => "simulated time",
+        "simulated_seconds" => "simulated seconds",
         "round" => "rounds",
         _ => x,
     };

@@ -11,7 +11,7 @@ public sealed record FigureSettings
     private const double Narrowest = 60, Widest = 400;
 
     /// <summary>What may stand along the x-axis.</summary>
-    public static IReadOnlyList<string> Abscissas { get; } = ["time", "gradients", "messages", "exchanges", "bytes", "simulated_time", "round"];
+    public static IReadOnlyList<string> Abscissas { get; } = ["time", "gradients", "messages", "exchanges", "bytes", "simulated_time", "simulated_seconds", "round"];
 
     /// <summary>One of <see cref="Abscissas"/>; or what a sweep gives numbers, for the last measurements against them.</summary>
     public string X { get; init; } = "time";

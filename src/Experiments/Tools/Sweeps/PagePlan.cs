@@ -32,11 +32,13 @@ internal sealed class PagePlan
         string[] dual = [.. Catalogue.Of<GossipOptions>().Where(entry => MethodProfile.Of((MethodOptions)entry.Make(_ => null)).Is(Traits.Dual)).Select(entry => entry.Name)];
         DualMethods = [.. runs.Select(r => r.Summary.Method).Distinct().Where(dual.Contains)];
         bool hasExchanges = runs.Any(r => r.Last.Communications > 0), hasOwnWall = runs.Any(r => !double.IsNaN(r.Last.SimulatedTime) && r.Last.SimulatedTime != r.Last.Time);
+        bool hasSeconds = runs.Length > 0 && runs.All(r => !double.IsNaN(r.Last.Seconds));
         Quantities = [.. Quantity.All.Where(q => q.Name switch
         {
             "exchanges" => hasExchanges,
             "bytes" => hasExchanges && runs.Any(r => r.Last.Bytes > 0),
-            "simulated_time" => hasOwnWall,
+            "simulated_time" => hasOwnWall && !hasSeconds,
+            "simulated_seconds" => hasSeconds,
             _ => true,
         })];
         // where messages differ in size within a picture, their number says little
@@ -45,7 +47,9 @@ internal sealed class PagePlan
         int[] varied = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)];
         ComparesNetworks = hasExchanges && varied.Length > 0 && varied.All(a => IsOfNetwork(axes[a]));
         SharesAxes = varied.Intersect(Others).All(a => IsOfNetwork(axes[a]));
-        Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")] : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : "gradients")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
+        Against = Measure.Name.EndsWith("regret", StringComparison.Ordinal) ? [Of("time")]
+            : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
+            : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : "gradients")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
             : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
         Ranking = Ranking.Of(groups, Effort, sweep.Confidence);
         IReadOnlyList<SweepGroup> bestFirst = Ranking?.Order ?? groups;

@@ -29,13 +29,16 @@ internal readonly record struct QuantileBand(double Time, double Gradients, doub
             }
             if (2 * running < runs.Count) break;
             CurvePoint[] now = [.. runs.Select((run, k) => run[at[k]])];
-            bands.Add(new(time, Median(now.Select(p => p.Gradients)), Median(now.Select(p => p.Communications)), Median(now.Select(p => p.SimulatedTime)), Median(now.Select(p => p.Bytes)), estimate(now.Select(p => p.Value)), running));
+            bands.Add(new(time, Median(now.Select(p => p.Gradients)), Median(now.Select(p => p.Communications)), Median(now.Select(p => p.SimulatedTime)), Median(now.Select(p => p.Bytes)), estimate(now.Select(p => p.Value)), running) { Seconds = Median(now.Select(p => p.Seconds)) });
         }
         return bands;
     }
 
+    /// <summary>The median of their predicted seconds.</summary>
+    public double Seconds { get; init; } = double.NaN;
+
     /// <summary>The moment alone.</summary>
-    public CurvePoint Point => new(Time, Gradients, Communications, SimulatedTime, Bytes, Value.Center);
+    public CurvePoint Point => new(Time, Gradients, Communications, SimulatedTime, Bytes, Value.Center) { Seconds = Seconds };
 
     private static double Median(IEnumerable<double> values) => Estimate.OfQuantiles(values, 0).Center;
 }

@@ -14,6 +14,7 @@ internal sealed record Quantity(string Name, string Title, Func<CurvePoint, doub
         new("time", "time", p => p.Time),
         new("simulated_time", "simulated time", p => p.SimulatedTime),
         new("bytes", "bytes", p => p.Bytes),
+        new("simulated_seconds", "simulated seconds", p => p.Seconds),
     ];
 
     /// <summary>What a run needed: NaN where nobody knows, infinite where it did not get there.</summary>

@@ -40,6 +40,9 @@ internal static class ResultColumns
         TableColumn<SweepRow>.Text("failure", r => r.Failure),
     ];
 
+    private static readonly IReadOnlyList<TableColumn<SweepRow>> s_seconds =
+        [Number("simulated_seconds_to_target", r => r.Reached?.Seconds), Number("simulated_seconds", r => r.Summary.SimulatedSeconds)];
+
     /// <summary>The names that nothing swept can have.</summary>
     public static IReadOnlyCollection<string> Names { get; } = [.. TableColumn<SweepRow>.Twice(s_own).Select(c => c.Name)];
 
@@ -49,8 +52,11 @@ internal static class ResultColumns
         // seeds that no signed number can be are texts
         TableColumn<SweepRow> seed = sweep.Seeds.All(s => s <= long.MaxValue) ? s_own[0] : TableColumn<SweepRow>.Text("seed", r => r.Cell.Seed.ToString(CultureInfo.InvariantCulture));
         IEnumerable<Column> asked = Column.Asked.Where(column => sweep.Experiments.Any(e => e is not null && e.Records(column.Key)));
-        return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name)))];
+        return [.. Swept<SweepRow>(sweep.Axes, r => r.Cell.Values), seed, .. s_own.Skip(1), .. asked.Select(column => Number(column.Name, r => r.Summary.MeasureOf(column.Name))), .. HasSeconds(sweep) ? s_seconds : []];
     }
+
+    /// <summary>Whether some runs predict the seconds of a cluster.</summary>
+    public static bool HasSeconds(Sweep sweep) => sweep.Experiments.Any(e => e is { Links.PredictsSeconds: true });
 
     /// <summary>A column for everything that is swept, of numbers where all its values are.</summary>
     public static IEnumerable<TableColumn<TRow>> Swept<TRow>(IReadOnlyList<Axis> axes, Func<TRow, IReadOnlyList<AxisValue>> values) => axes.Select((axis, k) => axis.Numbers is null

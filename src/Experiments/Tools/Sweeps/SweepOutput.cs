@@ -93,6 +93,7 @@ internal static class SweepOutput
         TableColumn<(SweepGroup Group, QuantileBand Band)>.Number("low", r => r.Band.Value.Low),
         TableColumn<(SweepGroup Group, QuantileBand Band)>.Number("high", r => r.Band.Value.High),
         TableColumn<(SweepGroup Group, QuantileBand Band)>.Count("running", r => r.Band.Running),
+        .. ResultColumns.HasSeconds(sweep) ? new[] { TableColumn<(SweepGroup Group, QuantileBand Band)>.Number("simulated_seconds", r => r.Band.Seconds) } : [],
     ];
 
     private static TableColumn<PairedDifference>[] PairColumns(Sweep sweep) =>
