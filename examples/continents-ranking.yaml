@@ -1,3 +1,4 @@
+# yaml-language-server: $schema=../docs/reference/schema.json
 # Graphs for the sites of continents.yaml, ranked by their seconds: gossip sweep examples/continents-ranking.yaml
 experiment: continents.yaml
 variants:
