@@ -111,7 +111,9 @@ class Relays:
 
     async def serve(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         host, port = writer.get_extra_info("sockname")
-        ends = {self.caller(writer.get_extra_info("peername")[1]), int(host.split(".")[3]) - 1}
+        # The search takes long enough to delay the bytes of other connections.
+        caller = await asyncio.to_thread(self.caller, writer.get_extra_info("peername")[1])
+        ends = {caller, int(host.split(".")[3]) - 1}
         with contextlib.closing(writer), contextlib.suppress(OSError, asyncio.CancelledError):
             far_reader, far_writer = await asyncio.open_connection("127.0.0.1", port)
             await asyncio.gather(self.carry(reader, far_writer, ends), self.carry(far_reader, writer, ends))
