@@ -10,6 +10,7 @@ With --earlier, the gossip of another release is measured too. It needs numpy, L
 import argparse
 import asyncio
 import contextlib
+import glob
 import json
 import os
 import socket
@@ -100,12 +101,13 @@ class Relays:
 
     def caller(self, port: int) -> int:
         """The number of the process that has dialled from a port."""
-        lines = [line.split() for name in ("tcp", "tcp6") for line in Path("/proc/net", name).read_text().splitlines()[1:]]
+        tables = "".join(Path("/proc/net", name).read_text() for name in ("tcp", "tcp6"))
+        lines = [line.split() for line in tables.splitlines() if f":{port:04X} " in line]
         sockets = {f"socket:[{cells[9]}]" for cells in lines if cells[1].endswith(f":{port:04X}")}
         for number, process in enumerate(self.ids):
-            for file in Path(f"/proc/{process}/fd").glob("*"):
+            for file in glob.glob(f"/proc/{process}/fd/*"):
                 with contextlib.suppress(OSError):
-                    if str(file.readlink()) in sockets:
+                    if os.readlink(file) in sockets:
                         return number
         return -1
 

@@ -85,9 +85,11 @@ class Parabola:
 
     def gradient(self, x: Vector, draw: int) -> Vector:
         began = time.monotonic()
-        # A process also probes its objective, mostly with draw 0. The run's first gradient is the last at the origin.
-        if draw > 0 or not x.any():
-            with self.log.open("a" if x.any() else "w") as log:
+        # A process also probes its objective, mostly with draw 0. The run begins after the last gradient at the origin.
+        if not x.any():
+            self.log.write_text("")
+        elif draw > 0:
+            with self.log.open("a") as log:
                 print(began, ((x - self.optimum) ** 2).sum() / (self.optimum**2).sum(), file=log)
         gradient: Vector = self.curvature * (x - self.centre)
         time.sleep(max(0, began + GRADIENT_MS / 1e3 - time.monotonic()))

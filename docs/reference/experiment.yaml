@@ -517,11 +517,11 @@ links:                      # simulated links; a real cluster accepts them only 
   latencies: null           # or a file of lines `i j time`, one for each edge | a table or graph file with the measured links of these nodes, such as
                             #   source,target,rtt_ms | graph: the measurements in the graph's file, or else those of light in a fibre between the
                             #   places of its nodes
-  gradient-ms: null         # the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to timing, measured latencies
-                            #   and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false
+  gradient-ms: null         # the duration of a gradient on a node of speed 1, in milliseconds; required with timing, else 1 by default. It applies to
+                            #   measured latencies and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false
   bandwidth: null           # the bandwidth of every link, in Mbit/s; default: unlimited
-  timing: null              # (gradient-ms) cluster: nodes wait for messages and gradients as on a real cluster, and the run reports simulated_seconds
-                            #   (docs/how-to/forecast.md); default: a rule of thumb: cluster
+  timing: null              # (gradient-ms) makes nodes wait for messages and gradients as real ones do, and reports simulated_seconds
+                            #   (docs/how-to/forecast.md). Its only value: cluster
 
 replay-events:              # replay the events of a file instead of random ones
   file: null                # an events.csv of an earlier run

@@ -37,6 +37,7 @@ public static class AlternatingGraphs
         return new(mean.Graph, mean.Rates, Of(file => file.Costs))
         {
             Times = Of(file => file.Times),
+            TimesAreCosts = !files.All(file => file.HasRoundTrips),
             HasMeanRates = !hasRates,
             Notes = [.. files.SelectMany(file => file.Notes).Distinct()],
         };

@@ -18,10 +18,12 @@ public sealed record ExchangeTimes(double? Gradient = null, double Exchange = 1,
     public ImmutableArray<double> Of(GraphFile file) => Read(file).Times;
 
     /// <summary>
-    /// The same with what they come from, in words: what the file was read as, or else the first that a link has of latency, time, length and places.
+    /// The same with what they come from, in words: what the file was read as, or else the first that a link has of time, latency, length and places.
     /// Bandwidths beside these add the time of a thousand numbers.
     /// </summary>
-    public (ImmutableArray<double> Times, string Source) Read(GraphFile file) => new LinkTimes(file, Bytes).OfExchanges(this);
+    public (ImmutableArray<double> Times, string Source) Read(GraphFile file) => RuleOf(file).OfExchanges();
+
+    internal LinkTimes RuleOf(GraphFile file) => new(file, Bytes) { Model = this };
 
     /// <summary>ℓ where the way takes so many milliseconds.</summary>
     public double With(double way) => (Exchange + way) / (Gradient ?? 1);

@@ -46,8 +46,20 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     /// <summary>How long links are, in kilometres; likewise.</summary>
     internal ImmutableArray<double>? Lengths { get; init; }
 
-    /// <summary>What the links carry: bits per second with <see cref="HasBandwidthUnit"/>, and else only proportions.</summary>
+    /// <summary>What the links carry: bits per second with <see cref="HasBandwidthUnit"/>, and else only proportions; NaN where the file does not say.</summary>
     internal ImmutableArray<double>? Bandwidths { get; init; }
+
+    /// <summary>Whether <see cref="Times"/> only repeats the costs.</summary>
+    internal bool TimesAreCosts { get; init; }
+
+    /// <summary>Costs are no round trips, unless the file gives them a unit, as a design does.</summary>
+    internal bool HasRoundTrips => Times is not null && (!TimesAreCosts || Gradient is not null);
+
+    /// <summary>Whether some link has a latency, a round trip or a bandwidth.</summary>
+    internal bool IsMeasured => LinkTimes.MeasuredColumns(this).Length > 0;
+
+    /// <summary>The measurements of these edges from another file; null for none.</summary>
+    internal GraphFile? Table { get; init; }
 
     /// <summary>Whether the file states the unit of its bandwidths.</summary>
     internal bool HasBandwidthUnit { get; init; }

@@ -16,43 +16,64 @@ internal sealed class LinkTimes(GraphFile file, long? bytes)
     /// <summary>The kilometres that light in a fibre comes in a millisecond: two thirds of its speed in a vacuum.</summary>
     private const double Fibre = 299.792458 * 2 / 3;
 
-    /// <summary>Whether some link has a latency, a round trip or a bandwidth.</summary>
-    public bool IsMeasured => MeasuredColumns().Any();
+    private static readonly LinkWeight[] s_latenciesFirst = [LinkWeight.Latency, LinkWeight.Time, LinkWeight.Length];
+    private static readonly LinkWeight[] s_roundTripsFirst = [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length];
 
-    /// <summary>Whether the file has costs in the place of round trips. Messages take them only for want of anything else.</summary>
-    public bool HasCostsAsTimes => file.Times is not null && !HasRoundTrips;
+    /// <summary>The file's measured columns in words.</summary>
+    public static string[] MeasuredColumns(GraphFile file)
+    {
+        (bool IsThere, string Name)[] columns =
+        [
+            (file.Latencies is not null, "latencies"),
+            (file.HasRoundTrips, "round trips"),
+            (file.Bandwidths is not null, "bandwidths"),
+        ];
+        return [.. columns.Where(column => column.IsThere).Select(column => column.Name)];
+    }
 
-    /// <summary>Whether the size of a message changes its time.</summary>
-    public bool CountsBytes => file is { Bandwidths: not null, HasBandwidthUnit: true } && !TimesIncludeBytes;
+    /// <summary>The allowances of whole exchanges; null where single messages are timed.</summary>
+    public ExchangeTimes? Model { get; init; }
 
-    /// <summary>A cluster writes all three columns. Its times are of whole exchanges, and so stand for a message of unknown size.</summary>
+    private bool CountsBytes => file is { Bandwidths: not null, HasBandwidthUnit: true } && !TimesIncludeBytes;
+
+    private bool HasAllColumns => file is { HasRoundTrips: true, Latencies: not null, Bandwidths: not null, HasBandwidthUnit: true };
+
+    /// <summary>A cluster with a large model writes all three columns. Its times are of whole exchanges, and so stand for a message of unknown size.</summary>
     private bool TimesIncludeBytes =>
-        HasRoundTrips
-        && file is { Latencies: not null, Bandwidths: not null }
-        && (file.Weight == LinkWeight.Time || (bytes is null && file.Weight != LinkWeight.Latency));
-
-    /// <summary>Costs are no round trips, unless the file gives them a unit, as a design does.</summary>
-    private bool HasRoundTrips => file.Times is { } times && (file.Gradient is not null || file.Costs?.SequenceEqual(times) != true);
+        HasAllColumns && bytes is null && file.Weight != LinkWeight.Latency && Edges.All(e => file.Times!.Value[e] >= 2 * TransferOf(e));
 
     private IEnumerable<int> Edges => Enumerable.Range(0, file.Graph.Edges.Length);
 
-    /// <summary>The columns in the order in which a link is looked up. The one that the user has named comes first.</summary>
-    private LinkWeight[] Order =>
+    /// <summary>The places that stand in for missing numbers; empty for none.</summary>
+    private Place[] Places =>
         field ??=
-            file.Weight == LinkWeight.Length ? [LinkWeight.Length]
-            : file.Weight is LinkWeight.Time or LinkWeight.Cost || TimesIncludeBytes
-                ? [LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length]
-            : [LinkWeight.Latency, LinkWeight.Time, LinkWeight.Length];
+            (Model is not null && file.Weight == LinkWeight.Bandwidth) || (Edges.Any() && Edges.All(e => SourceOf(e) is not null))
+                ? []
+                : [.. (Model ?? new()).PlacesOf(file.Graph)];
+
+    private bool HasDelays => Places.Length > 0 || Edges.All(e => SourceOf(e) is not null);
+
+    /// <summary>
+    /// The columns in the order in which a link is looked up. The one that the user has named comes first, and else the direct measurement:
+    /// the latency of a message, or the round trip of an exchange. Costs time a message only where no distance does.
+    /// </summary>
+    private LinkWeight[] Order =>
+        field ??= file.Weight switch
+        {
+            LinkWeight.Length => [LinkWeight.Length],
+            LinkWeight.Time => s_roundTripsFirst,
+            LinkWeight.Latency => s_latenciesFirst,
+            _ when Model is not null => HasAllColumns && !TimesIncludeBytes ? s_latenciesFirst : s_roundTripsFirst,
+            _ when file.HasRoundTrips || (file.Lengths is null && !file.Graph.Places.Any(place => place.IsOnEarth)) => s_latenciesFirst,
+            _ => [LinkWeight.Latency, LinkWeight.Length],
+        };
 
     /// <summary>The milliseconds of a message on each edge; null where one is not known.</summary>
     public ImmutableArray<double>? OfMessages()
     {
-        if (HasCostsAsTimes && new LinkTimes(file with { Times = null }, bytes).OfMessages() is { } withoutCosts)
-            return withoutCosts;
-        double[] ways = [.. Edges.Select(OneWay)];
-        if (CountsBytes && bytes > 0 && ways.All(double.IsNaN))
-            Array.Clear(ways);
-        return ways.Any(double.IsNaN) ? null : [.. ways.Zip(Transfers(), (way, transfer) => way + transfer)];
+        if (HasDelays)
+            return [.. Edges.Zip(Transfers(), (e, transfer) => OneWay(e) + transfer)];
+        return CountsBytes && bytes > 0 && Edges.All(e => SourceOf(e) is null) ? [.. Transfers()] : null;
 
         double OneWay(int e) =>
             SourceOf(e) switch
@@ -60,32 +81,24 @@ internal sealed class LinkTimes(GraphFile file, long? bytes)
                 (LinkWeight.Latency, var latency) => latency,
                 (LinkWeight.Time, var time) => time * (file.Gradient ?? 1) / 2,
                 (_, var length) => length / Fibre,
-                null when file.Graph is { Places.IsEmpty: false } graph => graph
-                    .Places[graph.Edges[e].I]
-                    .Kilometres(graph.Places[graph.Edges[e].J]) / Fibre,
-                null => double.NaN,
+                null => Places[file.Graph.Edges[e].I].Kilometres(Places[file.Graph.Edges[e].J]) / Fibre,
             };
     }
 
-    /// <summary>The gradients that two messages take on each edge, with a model's allowances for what was not measured, and their source in words.</summary>
-    public (ImmutableArray<double> Times, string Source) OfExchanges(ExchangeTimes model)
+    /// <summary>The gradients that two messages take on each edge, with the allowances of <see cref="Model"/>, and their source in words.</summary>
+    public (ImmutableArray<double> Times, string Source) OfExchanges()
     {
-        ImmutableArray<Place> places =
-            file.Weight == LinkWeight.Bandwidth || Edges.Any() && Edges.All(e => SourceOf(e) is not null) ? [] : model.PlacesOf(file.Graph);
-        double[] trips = [.. Edges.Select(RoundTrip)];
-        string source = NameOfSource(hasPlaces: !places.IsEmpty);
-        if (trips.Any(double.IsNaN))
-        {
-            // Without a unit or a size, bandwidths still say how the links compare.
-            if ((!CountsBytes || bytes is null) && file is { Costs: { } slowness, Prices: null, Times: null })
-                return ([.. slowness.Select(factor => factor * model.With(0))], "the bandwidths of the links");
-            Array.Fill(trips, model.With(0));
-            source = "";
-        }
-        if (CountsBytes)
-            source = source == "" ? "the bandwidths of the links" : $"{source} and the bandwidths";
+        const string Bandwidths = "the bandwidths of the links";
+        (ExchangeTimes model, bool hasDelays) = (Model!, HasDelays);
+        // Without a unit or a size, bandwidths still say how the links compare.
+        if (!hasDelays && (!CountsBytes || bytes is null) && file is { Costs: { } slowness, Prices: null, Times: null })
+            return ([.. slowness.Select(factor => factor * model.With(0))], Bandwidths);
+        string source =
+            !CountsBytes ? NameOfSource()
+            : hasDelays ? $"{NameOfSource()} and the bandwidths"
+            : Bandwidths;
         double gradient = model.Gradient ?? file.Gradient ?? 1;
-        return ([.. trips.Zip(Transfers(), (trip, transfer) => trip + 2 * transfer / gradient)], source);
+        return ([.. Edges.Zip(Transfers(), (e, transfer) => (hasDelays ? RoundTrip(e) : model.With(0)) + 2 * transfer / gradient)], source);
 
         double RoundTrip(int e) =>
             SourceOf(e) switch
@@ -93,37 +106,39 @@ internal sealed class LinkTimes(GraphFile file, long? bytes)
                 (LinkWeight.Latency, var latency) => model.With(2 * latency),
                 (LinkWeight.Time, var time) => time * ((file.Gradient ?? 1) / model.Gradient ?? 1),
                 (_, var length) => model.With((model.Distance ?? ExchangeTimes.PerKilometre) * length),
-                null => places.IsEmpty ? double.NaN : model.Between(places[file.Graph.Edges[e].I], places[file.Graph.Edges[e].J]),
+                null => model.Between(Places[file.Graph.Edges[e].I], Places[file.Graph.Edges[e].J]),
             };
     }
 
-    /// <summary>Names the measured columns that the rule leaves unused, and a size of messages that it assumes.</summary>
-    public IEnumerable<string> Notes()
-    {
-        string name = file.Graph.Name;
-        HashSet<LinkWeight?> used = [.. Edges.Select(e => SourceOf(e)?.Column)];
-        bool hasDelays = !used.Contains(null) || file.Graph.Places.Any(place => place.IsOnEarth);
-        if (TimesIncludeBytes)
-            yield return $"{name}: the latencies and bandwidths are not used, since the times include them";
-        else if (file.Latencies is not null && !used.Contains(LinkWeight.Latency))
-            yield return $"{name}: the latencies are not used, but {NameOfSource(hasPlaces: true)}";
-        if (file.Times is not null && !used.Contains(LinkWeight.Time))
-            yield return $"{name}: the {(HasRoundTrips ? "round trips" : "costs")} are not used as times, but {NameOfSource(hasPlaces: true)}";
-        if (file is { Bandwidths: not null, HasBandwidthUnit: false } && hasDelays)
-            yield return $"{name}: the bandwidths add no time, since they have no unit; give their column a name such as bandwidth_mbps";
-        if (CountsBytes && bytes is null && hasDelays)
-            yield return $"{name}: the bandwidths count for a model of {UsualParameters} parameters; --parameters gives the size of yours";
-    }
+    /// <summary>The milliseconds for which a message occupies each edge.</summary>
+    public IEnumerable<double> Transfers() => CountsBytes ? Edges.Select(TransferOf) : Edges.Select(_ => 0.0);
 
-    /// <summary>The file's measured columns in words.</summary>
-    public IEnumerable<string> MeasuredColumns()
+    /// <summary>Names the columns that the rule leaves unused, and the numbers that it assumes.</summary>
+    public IEnumerable<string> Notes() => Remarks().Select(remark => $"{file.Graph.Name}: {remark}");
+
+    private IEnumerable<string> Remarks()
     {
-        if (file.Latencies is not null)
-            yield return "latencies";
-        if (HasRoundTrips)
-            yield return "round trips";
-        if (file.Bandwidths is not null)
-            yield return "bandwidths";
+        if (CountsBytes && file.Bandwidths!.Value.Any(double.IsNaN))
+            yield return "the given bandwidths add time, and links without one count as unlimited";
+        if (CountsBytes && !HasDelays && Model is null)
+            yield return "only the bandwidths give times: no latencies or round trips are known, so these count as 0";
+        if (!HasDelays)
+            yield break;
+        HashSet<LinkWeight?> used = [.. Edges.Select(e => SourceOf(e)?.Column)];
+        if (TimesIncludeBytes)
+            yield return "its times count as whole exchanges; with --parameters, its latencies and bandwidths are used instead";
+        else if (file.Latencies is not null && !used.Contains(LinkWeight.Latency))
+            yield return $"the latencies are not used, but {NameOfSource()}";
+        if (file.Times is not null && !used.Contains(LinkWeight.Time))
+            yield return $"the {(file.HasRoundTrips ? "round trips" : "costs")} are not used as times, but {NameOfSource()}";
+        if (Model is null && !file.HasRoundTrips && used.Contains(LinkWeight.Time))
+            yield return "its costs are read as round trips in milliseconds";
+        if (Model is null && used.Contains(null) && file.Graph.Places.Count(place => !place.IsKnown) is > 0 and var unknown)
+            yield return $"nodes without a place ({unknown}) are taken to lie between their neighbours";
+        if (file is { Bandwidths: not null, HasBandwidthUnit: false })
+            yield return "the bandwidths add no time, since they have no unit; give their column a name such as bandwidth_mbps";
+        if (CountsBytes && bytes is null)
+            yield return $"the bandwidths count for a model of {UsualParameters} parameters; --parameters gives the size of yours";
     }
 
     /// <summary>The first column that has a number for an edge, with that number.</summary>
@@ -143,22 +158,19 @@ internal sealed class LinkTimes(GraphFile file, long? bytes)
         return null;
     }
 
-    /// <summary>The milliseconds for which a message occupies each edge.</summary>
-    public IEnumerable<double> Transfers()
-    {
-        double bits = 8.0 * (bytes ?? sizeof(double) * UsualParameters);
-        return CountsBytes ? file.Bandwidths!.Value.Select(bitsPerSecond => 1e3 * bits / bitsPerSecond) : Edges.Select(_ => 0.0);
-    }
+    private double TransferOf(int edge) =>
+        file.Bandwidths!.Value[edge] is > 0 and var bitsPerSecond ? 8e3 * (bytes ?? sizeof(double) * UsualParameters) / bitsPerSecond : 0;
 
-    private string NameOfSource(bool hasPlaces)
+    private string NameOfSource()
     {
         int unknown = file.Graph.Places.Count(place => !place.IsKnown);
         return Order.FirstOrDefault(column => Edges.Any(e => SourceOf(e)?.Column == column), LinkWeight.Ignore) switch
         {
+            _ when !HasDelays => "",
             LinkWeight.Latency => "the latencies of the links",
             LinkWeight.Time => "the times of the links",
             LinkWeight.Length => "the lengths of the links",
-            _ when !hasPlaces => "",
+            _ when Places.Length == 0 => "",
             _ => "the distances of the places" + (unknown > 0 ? $" ({unknown} unknown, taken to lie between their neighbours)" : ""),
         };
     }

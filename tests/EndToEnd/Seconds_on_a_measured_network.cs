@@ -38,10 +38,12 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     [Theory]
     [InlineData("latency_ms", "200", 200, null)]
     [InlineData("rtt_ms", "400", 200, null)]
-    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, null)]
+    [InlineData("latency_ms,bandwidth_mbps", "200,0.1", 264, "reading: 4 ignores")]
     [InlineData("rtt_ms,bandwidth_kbps", "400,100", 264, null)]
-    [InlineData("bandwidth_mbps", "0.1", 64, null)]
+    [InlineData("bandwidth_mbps", "0.1", 64, "count as 0")]
     [InlineData("time_ms,latency_ms,bandwidth_mbps", "999,200,0.1", 264, "the round trips are not used")]
+    [InlineData("cost_ms,bandwidth_mbps", "400,0.1", 264, "costs are read as round trips")]
+    [InlineData("rtt_ms,cost,length_km", "400,400,10", 200, "reading: 4 ignores")]
     [InlineData("latency_ms,capacity", "200,10", 200, "they have no unit")]
     public void A_message_takes_its_way_and_its_bytes(string columns, string cells, double milliseconds, string? note)
     {
@@ -54,6 +56,9 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     [Theory]
     [InlineData("ring:4", Table, 400)]
     [InlineData("path:4", Table, 60)]
+    [InlineData("path:4", "source,target,rtt_ms\n0,1,0\n1,2,80\n2,3,10\n", 80)]
+    [InlineData("path:4", "source,target,rtt_ms,bandwidth_mbps\n0,1,2,0.1\n1,2,80,\n2,3,10,\n", 130)]
+    [InlineData("path:4", "0 1 10ms\n1 2 70ms\n2 3 10ms\n", 70)]
     [InlineData("named.edges", Table, 50)]
     [InlineData("path:4", ",a,b,c,d\na,0,20,900,400\nb,20,0,60,50\nc,900,60,0,30\nd,400,50,30,0\n", 60)]
     [InlineData("named.edges", "source,target,time_ms\n0,1,10\n1,2,80\n2,3,10\n", 80)]
@@ -63,6 +68,22 @@ public sealed class Seconds_on_a_measured_network : IDisposable
         _shell.Write("table.csv", table);
         Run("method=extra", "stop={ time: 20 }", $"graph={graph}");
         Result("simulated_seconds").ShouldBe(20 * (20 + slowest / 2) / 1e3, 1e-9);
+    }
+
+    [Fact]
+    public void A_message_of_two_vectors_takes_the_bytes_of_both()
+    {
+        Run("method=gradient-tracking", "stop={ time: 20 }", "links.bandwidth=0.1");
+        Result("simulated_seconds").ShouldBe(20 * (0.02 + 0.2 + 2 * 0.064), 0.021);
+    }
+
+    [Fact]
+    public void A_saved_plan_finds_its_sites_in_a_table_of_another_order()
+    {
+        JsonNode plan = Json("optimize-rates", "table.csv", "--objective", "time", "--gradient", "20ms", "--out", "plan.json");
+        _shell.Write("table.csv", "source,target,rtt_ms\n" + string.Join('\n', Table.Split('\n')[1..^1].Reverse()));
+        Run("graph=complete:4", "edge-rates=plan.json").Error.ShouldContain("the nodes 0 c, 1 d, 2 b, 3 a");
+        Result("busiest_node").ShouldBe(Number(plan, "value"), 1e-9);
     }
 
     [Fact]
@@ -153,7 +174,7 @@ public sealed class Seconds_on_a_measured_network : IDisposable
     }
 
     [Theory]
-    [InlineData("no link 0 - 3…each edge of ring:4", "links.latencies=path.csv")]
+    [InlineData("no successful measurement of 0 - 3…each edge of ring:4", "links.latencies=path.csv")]
     [InlineData("no node e", "graph=other.edges")]
     [InlineData("gradient-ms", "links={ timing: cluster }")]
     [InlineData("no nodes.downtime", "nodes.downtime.fraction=0.1")]

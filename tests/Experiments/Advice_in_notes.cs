@@ -43,6 +43,8 @@ public sealed class Advice_in_notes : IDisposable
         ["named.edges"] = "a b 3\nb c 4",
         ["named.adjlist"] = "a c\nb c\nc",
         ["measured.csv"] = "source,target,rtt\na,b,3 ms\nb,c,\nc,d,4 ms",
+        ["thin.csv"] = "source,target,latency_ms,bandwidth_mbps\na,b,3,1",
+        ["caps.txt"] = "0 1 9",
         ["usual.dot"] = "graph { edge [latency=2]; a [label=1]; b [label=0]; a -- b }",
     };
 
@@ -176,6 +178,15 @@ public sealed class Advice_in_notes : IDisposable
     [InlineData("order of their lines", "reading", "graph=named.adjlist")]
     [InlineData("with their units", "reading", "graph=measured.csv")]
     [InlineData("it gets the largest", "reading", "graph=measured.csv")]
+    [InlineData("simulated time does not use", "links.latencies", "graph=measured.csv")]
+    [InlineData("count in the simulated time", "reading", "graph=thin.csv;links.latencies=graph")]
+    [InlineData(
+        "instead of caps",
+        "edge-rates.total",
+        Away + ";edge-rates={ kind: optimal, caps: caps.txt }",
+        null,
+        "edge-rates.caps=null"
+    )]
     [InlineData("parallel links count", "graph.parallel", "graph=parallel.edges;method=ad-psgd")]
     [InlineData("numbers at the links are ignored", "graph.weight", "graph=named.edges", @"'weight' to (\w+)")]
     [InlineData("third column is read", "graph.weight", "graph=fast.edges", @"read as (\w+)s;")]
@@ -184,6 +195,18 @@ public sealed class Advice_in_notes : IDisposable
     {
         string value = Advised(Notes(changes), words, key, pattern);
         Notes($"{changes};{key}={value};{besides}").ShouldNotContain(note => note.Contains(words));
+    }
+
+    /// <summary>The advised name takes the place of the star in the mended file.</summary>
+    [Theory]
+    [InlineData("has no header", "graph=path:2;links={ timing: cluster, gradient-ms: 5, latencies: net.csv }", "0,1,9", "*\n0,1,9")]
+    [InlineData("have no unit", "graph=net.csv;links.latencies=graph", "from,to,rtt,capacity\n0,1,9,5", "from,to,rtt,*\n0,1,9,5")]
+    [InlineData("takes no rates", "graph=net.csv;method=dgd", "0,1,0.5", "*\n0,0,0,0.5\n0,0,1,0.5\n0,1,0,0.5\n0,1,1,0.5")]
+    public void Mends_a_file(string words, string changes, string before, string after)
+    {
+        _bench.Write("net.csv", before);
+        _bench.Write("net.csv", after.Replace("*", Advised(Notes(changes), words, "", @"(?:such as|the header) (\S+)")));
+        Notes(changes).ShouldNotContain(note => note.Contains(words));
     }
 
     [Fact]

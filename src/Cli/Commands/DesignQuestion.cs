@@ -43,7 +43,7 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
 
         (ImmutableArray<double> times, string source) = model.Read(file);
         // measurements of all pairs leave nothing to estimate
-        bool isMeasured = graph.Edges.Length == (long)graph.Nodes * (graph.Nodes - 1) / 2 && new LinkTimes(file, model.Bytes).IsMeasured;
+        bool isMeasured = graph.Edges.Length == (long)graph.Nodes * (graph.Nodes - 1) / 2 && file.IsMeasured;
         bool isRemoving = parsed.GetValue(DesignLimits.Remove) is not null;
         bool hasChoice = parsed.GetValue(DesignLimits.Add) is not null ? built is not null && graph.Edges.Except(kept).Any()
             : parsed.GetValue(DesignLimits.Price) is not null && file.Prices is not null || (Options.Whole(parsed, DesignLimits.Links) ?? 2 * graph.Nodes) < graph.Edges.Length;
@@ -55,7 +55,8 @@ internal sealed record DesignQuestion(DesignProblem Problem, string Source, IRea
         }
 
         if (graph.Places.Any(place => place is { IsKnown: true, IsOnEarth: false }) && !hasPlaces) notes.Add($"{graph.Name}: x and y do not count as distances; --distance says what a unit of them adds");
-        if (source != "" && !graph.Edges.IsEmpty && (!source.Contains("places", StringComparison.Ordinal) || file.Bandwidths is not null)) notes.Add($"{graph.Name}: {(source.Contains("places", StringComparison.Ordinal) ? "the bandwidths of the links" : source)} are not used, since other pairs have no such numbers{(parsed.GetValue(DesignLimits.Add) is null ? "; '--candidates links' uses them" : "")}");
+        bool isOfLinks = (file.Times ?? file.Latencies ?? file.Lengths) is not null || !hasPlaces;
+        if (source != "" && !graph.Edges.IsEmpty && (isOfLinks || file.Bandwidths is not null)) notes.Add($"{graph.Name}: {(isOfLinks ? source : "the bandwidths of the links")} are not used, since other pairs have no such numbers{(parsed.GetValue(DesignLimits.Add) is null ? "; '--candidates links' uses them" : "")}");
         if (built?.Times is not null) notes.Add($"{built.Graph.Name}: its times are not used: all pairs get theirs by one rule");
         if (parsed.GetValue(DesignLimits.Price) is not null && hasPlaces && graph.Places.Count(place => !place.IsKnown) is > 0 and var unknown)
             throw InputException.At(DesignLimits.Price.Name, $"{unknown} nodes without a place", "a place for every node: a link's price is its length");

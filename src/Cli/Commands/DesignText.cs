@@ -34,7 +34,8 @@ internal static class DesignText
         foreach ((int k, DesignFacts.Other other) in facts.Beside.Index())
             table.Line(k == 0 ? "beside it" : "", $"{other.Name} {Number(other.Value)} with {other.Links} links: the design has {Percent(Math.Abs(facts.Value / other.Value - 1))} {(facts.Value > other.Value * (1 + 1e-4) ? "more" : "less")}");
         if (facts.UnitSeconds is { } unit)
-            table.Line("unit of time", string.Join("; ", facts.Beside.Select(other => $"{other.Name} {TimeOptions.Text(other.UnitSeconds!.Value)}").Prepend($"{TimeOptions.Text(unit)} on a cluster")));
+            table.Line("unit of time", string.Join("; ", facts.Beside.Select(other => $"{other.Name} {TimeOptions.Text(other.UnitSeconds!.Value)}").Prepend($"{TimeOptions.Text(unit)} on a cluster")))
+                .Line("", TimeOptions.Assumptions(question.Gradient is not null));
         table.Line("search", design.Tried > 0 ? $"exact: the best of all {Display.Count(design.Tried)} networks with {(design.Fewest < problem.Links ? $"{design.Fewest} to " : "")}{problem.Links} links"
             : problem.Nodes > LinkDesigner.MostSearched ? $"none: drawn with --seed {facts.Seed}"
             : $"--steps {facts.Steps} --seed {facts.Seed}; more steps may find better links");

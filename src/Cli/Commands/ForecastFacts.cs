@@ -129,7 +129,7 @@ internal sealed record ForecastFacts
         if (BusiestNode is { } load) table.Line("busiest node", new BusiestNode(BusiestNodeId!.Value, load).Words(BusiestName));
         if (UnitSeconds is { } each)
             table.Line("on a cluster", Seconds is { } seconds
-                ? $"{Display.Number(seconds)} s to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}: {Display.Number(Math.Round(seconds / each))} units of {TimeOptions.Text(each)}, by playing the run's events"
+                ? $"{Display.Number(seconds)} s to {Error!.Value.ToString("0.##e+0", CultureInfo.InvariantCulture)}: {Display.Number(Math.Round(seconds / each))} units of {TimeOptions.Text(each)}, with the events of this seed"
                 : $"a unit of time takes {TimeOptions.Text(each)}; the seconds of the run need a stop.error that it reaches");
         else if (TimeWithoutOverlap is { } serial) table.Line("duration", $"as long as {NumberFormat.Number(serial)} gradients, if nodes either compute or exchange");
         if (Threshold is { } threshold)

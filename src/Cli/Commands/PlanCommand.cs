@@ -105,8 +105,8 @@ internal static class PlanCommand
     }
 
     /// <summary>Names the measured delays of a file, which only the objective time uses.</summary>
-    private static IEnumerable<string> UnusedTimes(GraphFile file) => new LinkTimes(file with { Bandwidths = null }, bytes: 0) is { IsMeasured: true } delays
-        ? [$"{file.Graph.Name}: these rates do not use its {string.Join(" and ", delays.MeasuredColumns())}; --objective time without --costs does"] : [];
+    private static IEnumerable<string> UnusedTimes(GraphFile file) => LinkTimes.MeasuredColumns(file with { Bandwidths = null }) is [_, ..] delays
+        ? [$"{file.Graph.Name}: these rates do not use its {string.Join(" and ", delays)}; --objective time without --costs does"] : [];
 
     /// <summary>Weights for rounds, which know neither rates nor their limits.</summary>
     private static int Mix(ParseResult parsed, MixingObjective objective)

@@ -36,7 +36,8 @@ internal static class PlanText
             .Line("gain factor", $"{FactTable.Number(plan.Gain)} over equal rates, in {(timing is null ? objective : "load")}")
             .Line("solved", $"{plan.Iterations} iterations, {plan.Seconds.ToString("0.###", CultureInfo.InvariantCulture)} s");
         if (timing is not null)
-            table.Line("unit of time", $"{TimeOptions.Text(timing.Of(plan))} on a cluster, {TimeOptions.Text(timing.OfEqualRates(plan))} with equal rates{(timing.KnowsGradients || times is null ? "" : "; with --gradient, faster rates are searched for")}");
+            table.Line("unit of time", $"{TimeOptions.Text(timing.Of(plan))} on a cluster, {TimeOptions.Text(timing.OfEqualRates(plan))} with equal rates")
+                .Line("", times is null ? "for DADAO's certified constants, costs in ms and gradients of 1 ms" : TimeOptions.Assumptions(timing.KnowsGradients));
         if (plan.IsCautious) table.Line("precision", "value, bound, χ₁ and χ₂ have a small margin on the safe side");
         table.Line("plan", file ?? "not saved; --out FILE writes it with its proof");
         if (picture is not null) table.Line("picture", picture);

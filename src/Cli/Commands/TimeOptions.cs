@@ -26,7 +26,10 @@ internal static class TimeOptions
     public static ExchangeTimes Of(ParseResult parsed) => new(Milliseconds(parsed, Gradient), Milliseconds(parsed, Exchange) ?? 1, Milliseconds(parsed, Distance)) { Bytes = (long)sizeof(double) * Options.Whole(parsed, Parameters) };
 
     /// <summary>The notes of a file, and those on how its links become times.</summary>
-    public static IReadOnlyList<string> NotesOf(ParseResult parsed, GraphFile file) => [.. file.Notes, .. new LinkTimes(file, Of(parsed).Bytes).Notes()];
+    public static IReadOnlyList<string> NotesOf(ParseResult parsed, GraphFile file) => [.. file.Notes, .. Of(parsed).RuleOf(file).Notes()];
+
+    /// <summary>What a command's predicted unit of time assumes.</summary>
+    public static string Assumptions(bool knowsGradients) => $"for DADAO's certified constants{(knowsGradients ? "" : " and gradients of 1 ms; --gradient gives yours, and widens the search")}";
 
     /// <summary>Some seconds for people.</summary>
     public static string Text(double seconds) => seconds < 1 ? $"{Display.Number(1e3 * seconds)} ms" : $"{Display.Number(seconds)} s";

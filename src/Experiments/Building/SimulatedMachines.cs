@@ -22,6 +22,7 @@ internal static class SimulatedMachines
             Speeds = Speeds(experiment, schedule.Graphs[0].Graph),
             Law = experiment.Nodes.GradientTimes ?? new FixedTime(),
             Latency = OnUnion(EdgeTimes.OfMessages),
+            TimeOfVector = experiment.Profile.IsInRounds ? OnUnion(EdgeTimes.OfVector) : [],
             ExchangeTimes = OnUnion(EdgeTimes.OfExchanges),
             Overlap = experiment.Overlaps,
             // in rounds, gradients always take time

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Settings;
 public sealed record LinkSettings(
     [Key("the latency of every edge, in gradients on a node of speed 1; default 0", Least = 0)] double? Latency = null,
     [Key("or a file of lines `i j time`, one for each edge | a table or graph file with the measured links of these nodes, such as source,target,rtt_ms | graph: the measurements in the graph's file, or else those of light in a fibre between the places of its nodes", Without = "latency", For = typeof(GossipOptions))] string? Latencies = null,
-    [Key("the duration of a gradient on a node of speed 1, in milliseconds; default 1. It applies to timing, measured latencies and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false", Above = 0)] double? GradientMs = null,
+    [Key("the duration of a gradient on a node of speed 1, in milliseconds; required with timing, else 1 by default. It applies to measured latencies and bandwidth; by itself, to the graph's exchange times with nodes.overlap: false", Above = 0)] double? GradientMs = null,
     [Key("the bandwidth of every link, in Mbit/s; default: unlimited", Least = 1e-6)] double? Bandwidth = null)
 {
     /// <summary>The latencies of the graph's file.</summary>
@@ -17,7 +17,7 @@ public sealed record LinkSettings(
     public const string OfCluster = "cluster";
 
     /// <summary><see cref="OfCluster"/>, or null for a rule of thumb.</summary>
-    [Key("cluster: nodes wait for messages and gradients as on a real cluster, and the run reports simulated_seconds (docs/how-to/forecast.md); default: a rule of thumb", Words = OfCluster, Beside = "gradient-ms", For = typeof(GossipOptions))]
+    [Key("makes nodes wait for messages and gradients as real ones do, and reports simulated_seconds (docs/how-to/forecast.md). Its only value", Words = OfCluster, Beside = "gradient-ms", For = typeof(GossipOptions))]
     public string? Timing { get; init; }
 
     /// <summary>Whether a simulation predicts the seconds of a cluster, which accepts the same file.</summary>

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using Gossip.Core;
-using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Engines.Machines;
 using Gossip.Sdp;
@@ -12,7 +11,7 @@ namespace Gossip.Experiments.Running;
 internal static class EdgeTimes
 {
     /// <summary>Runs that were stored with an earlier <c>reading</c> ignored bandwidths, and their messages ignored round trips.</summary>
-    private const int EditionOfOneRule = 5;
+    public const int EditionOfOneRule = 5;
 
     /// <summary>
     /// An exchange: there and back over <c>links</c>; else the costs of rates that are planned for time; else what the graph's file says; else a millisecond.
@@ -23,10 +22,10 @@ internal static class EdgeTimes
         if (experiment.Links.PredictsSeconds) return [.. OfMessages(experiment, file, dimension).Select(latency => 2 * Math.Max(latency, ClusterPace.ShortestMessage / experiment.Links.GradientSeconds))];
         if (experiment.Links.HasDelays) return [.. OfMessages(experiment, file, dimension).Select(latency => 2 * latency)];
         if (KeepsEarlierRule(experiment))
-            file = file with { Bandwidths = null, Latencies = file.Times is null || file.Weight == LinkWeight.Latency ? Whole(file.Latencies) : null, Lengths = Whole(file.Lengths) };
+            file = file with { Bandwidths = null, Times = Whole(file.Times), Latencies = Whole(file.Latencies), Lengths = Whole(file.Lengths) };
         return experiment.Rates.Plan is { Objective: RateObjective.Time, MeasuresCosts: false, Costs: { } costs }
             ? [.. ValueFile.ReadCosts(experiment.Locate(costs), file.Graph).Select(time => time / gradient)]
-            : new ExchangeTimes(experiment.Links.GradientMs) { Bytes = dimension > 0 ? experiment.BytesOf(dimension) : null }.Of(file);
+            : ModelOf(experiment, dimension).Of(file);
 
         ImmutableArray<double>? Whole(ImmutableArray<double>? column) => file.Weight != LinkWeight.Bandwidth && column?.Any(double.IsNaN) == false ? column : null;
     }
@@ -39,7 +38,7 @@ internal static class EdgeTimes
         IEnumerable<double> own = Enumerable.Repeat(0.0, file.Graph.Edges.Length);
         if (MeasurementsOf(experiment, file) is { } measured)
             own = RuleOf(experiment, measured, dimension).OfMessages()?.Select(time => time / (links.GradientMs ?? measured.Gradient ?? 1))
-                ?? throw InputException.At(experiment.Place("links", "latencies"), $"'{links.Latencies ?? LinkSettings.OfGraph}', but the graph has none", "a graph file with a latency, a round trip or a length of each link, or with the latitude and longitude of each node");
+                ?? throw InputException.At(experiment.Place("links", links.Latencies is null ? "timing" : "latencies"), $"'{links.Latencies ?? links.Timing}', but links of {measured.Graph.Name} have no time", "a graph file with a latency, a round trip or a length of each link, or with the latitude and longitude of each node");
         else if (links.Latencies is { } path) own = ValueFile.ReadCosts(experiment.Locate(path), file.Graph);
         double common = links.HasDelays ? links.Delay(experiment.BytesOf(dimension)) : 0;
         return [.. own.Select(latency => latency + common)];
@@ -47,21 +46,33 @@ internal static class EdgeTimes
 
     /// <summary>One byte over the measured bandwidths, for messages of varying size; empty without measurements.</summary>
     public static IEnumerable<double> OfByte(Experiment experiment, GraphFile file) => experiment.Links.Bandwidth is null && MeasurementsOf(experiment, file) is { } measured
-        ? new LinkTimes(measured, bytes: 1).Transfers().Select(time => time / (experiment.Links.GradientMs ?? 1)) : [];
+        ? new LinkTimes(measured, bytes: 1).Transfers().Select(time => time / (experiment.Links.GradientMs ?? measured.Gradient ?? 1)) : [];
+
+    /// <summary>What each further vector adds to a message; empty for nothing.</summary>
+    public static ImmutableArray<double> OfVector(Experiment experiment, GraphFile file, int dimension)
+    {
+        if (KeepsEarlierRule(experiment)) return [];
+        long bytes = experiment.BytesOf(dimension);
+        double common = (experiment.Links with { Latency = null }).Delay(bytes);
+        return common > 0 ? [.. file.Graph.Edges.Select(_ => common)] : [.. OfByte(experiment, file).Select(time => bytes * time)];
+    }
 
     /// <summary>Names the measurements that the run's times leave unused.</summary>
     public static IEnumerable<string> Notes(Experiment experiment, GraphFile file, int dimension)
     {
         LinkSettings links = experiment.Links;
         if (KeepsEarlierRule(experiment) || experiment.Runtime.Kind == RuntimeSettings.Cluster) yield break;
-        GraphFile? used = MeasurementsOf(experiment, file) ?? (links.HasDelays || links.PredictsSeconds || experiment.Overlaps ? null : file);
-        foreach (string note in used is null ? [] : used.Notes.Except(file.Notes).Concat(RuleOf(experiment, used, dimension).Notes())) yield return note;
-        if (used is not null && (links.HasDelays || links.PredictsSeconds) && RuleOf(experiment, used, dimension).HasCostsAsTimes && RuleOf(experiment, used with { Times = null }, dimension).OfMessages() is null)
-            yield return $"{used.Graph.Name}: its costs are read as round trips in milliseconds";
+        GraphFile? used = MeasurementsOf(experiment, file);
+        bool timesExchanges = !(links.HasDelays || links.PredictsSeconds || experiment.Overlaps);
+        LinkTimes? rule = timesExchanges ? ModelOf(experiment, dimension).RuleOf(file) : used is null ? null : RuleOf(experiment, used, dimension);
+        foreach (string note in rule?.Notes() ?? []) yield return note;
         if (used?.Bandwidths is not null && links.Bandwidth is not null) yield return $"{used.Graph.Name}: the bandwidths are not used, since links.bandwidth replaces them";
-        if (used?.Graph.Name != file.Graph.Name && new LinkTimes(file, bytes: 0) is { IsMeasured: true } own)
-            yield return $"{file.Graph.Name}: the simulated time does not use its {string.Join(" and ", own.MeasuredColumns())}"
-                + (links.HasDelays || experiment.Graph.Specs.Count > 1 || RuleOf(experiment, file, dimension).OfMessages() is null ? "" : "; links.latencies: graph uses them");
+        else if (used is { Bandwidths: not null, HasBandwidthUnit: true } or { HasRoundTrips: true, Latencies: null } && links is { Latencies: LinkSettings.OfGraph, Timing: null } && !experiment.Source.IsGiven(ReadingRules.Key) && (file with { Times = null }).Milliseconds() is not null)
+            yield return $"{file.Graph.Name}: round trips and bandwidths count in the simulated time; reading: 4 ignores them";
+        if (!timesExchanges && used?.Graph.Name != file.Graph.Name && file.IsMeasured)
+            yield return $"{file.Graph.Name}: the simulated time does not use its {string.Join(" and ", LinkTimes.MeasuredColumns(file))}"
+                + (links.HasDelays || experiment.Graph.Specs.Count > 1 || RuleOf(experiment, file, dimension).OfMessages() is null ? ""
+                    : "; links.latencies: graph uses them, with a gradient's duration in links.gradient-ms, and links.timing predicts seconds (docs/how-to/forecast.md)");
         if (links is { PredictsSeconds: true, HasDelays: false } && used is null) yield return "no link has a measurement, so the seconds are those of one machine; links.latencies names a table of round trips";
         if (links is { PredictsSeconds: true, Latencies: { } bare } && used is null) yield return $"{bare} has no header, so its times are in gradients; a header such as source,target,rtt_ms makes them milliseconds";
     }
@@ -70,10 +81,12 @@ internal static class EdgeTimes
     private static GraphFile? MeasurementsOf(Experiment experiment, GraphFile file) => experiment.Links switch
     {
         { Latencies: LinkSettings.OfGraph } => KeepsEarlierRule(experiment) ? file with { Times = null, Bandwidths = null, Weight = null, Gradient = null } : file,
-        { Latencies: not null } when MeasuredNetwork.IsNamedBy(experiment) => MeasuredNetwork.On(experiment, file.Graph),
-        { PredictsSeconds: true, Latency: null, Latencies: null } when new LinkTimes(file, bytes: 0).IsMeasured || file.Milliseconds() is not null => file,
+        { Latencies: not null } => file.Table,
+        { PredictsSeconds: true, Latency: null, Latencies: null } when file.IsMeasured || file.Milliseconds() is not null => file,
         _ => null,
     };
+
+    private static ExchangeTimes ModelOf(Experiment experiment, int dimension) => new(experiment.Links.GradientMs) { Bytes = dimension > 0 ? experiment.BytesOf(dimension) : null };
 
     private static LinkTimes RuleOf(Experiment experiment, GraphFile measured, int dimension) =>
         new(experiment.Links.Bandwidth is null ? measured : measured with { Bandwidths = null }, experiment.BytesOf(dimension));

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Topology;
 
@@ -8,6 +9,8 @@ namespace Gossip.Experiments.Inputs;
 /// <summary>The measurements that <c>links.latencies</c> names. They may cover more pairs than the graph links, so one table serves many graphs.</summary>
 internal static class MeasuredNetwork
 {
+    private const int MostNamed = 16;
+
     /// <summary>Whether the key names a table, a matrix or a graph file, and not bare lines <c>i j time</c>, whose times are in gradients.</summary>
     public static bool IsNamedBy(Experiment experiment)
     {
@@ -16,24 +19,31 @@ internal static class MeasuredNetwork
         string path = experiment.Locate(experiment.Links.Latencies);
         if (Path.GetExtension(path).ToLowerInvariant() is ".xlsx" or ".npy")
             return true;
-        string? first = InputFile
-            .Lines(path, "the times of links")
-            .Select(line => line.Split('#')[0])
-            .FirstOrDefault(line => line.Any(char.IsLetterOrDigit));
-        return first is not null
-            && !IsBare(first.Split((char[])[' ', '\t', ','], StringSplitOptions.RemoveEmptyEntries))
-            && !IsBare(LineCells.Of(first));
+        string[] lines =
+        [
+            .. InputFile
+                .Lines(path, "the times of links")
+                .Select(line => line.Split('#')[0])
+                .Where(line => line.Any(char.IsLetterOrDigit))
+                .Take(4),
+        ];
+        string[][] rows = [.. lines.Select(line => line.Split((char[])[' ', '\t', ','], StringSplitOptions.RemoveEmptyEntries))];
+        // Bare lines never have the time 0, which ends a matrix of three sites.
+        bool isSmallMatrix =
+            rows is [_, _, [_, _, var last]] && double.TryParse(last, CultureInfo.InvariantCulture, out double corner) && corner == 0;
+        return isSmallMatrix || (lines.Length > 0 && !IsBare(rows[0]) && !IsBare(LineCells.Of(lines[0])));
 
         static bool IsBare(string[] cells) => cells is [not "", _, var time] && double.TryParse(time, CultureInfo.InvariantCulture, out _);
     }
 
-    /// <summary>The measurements of a graph's edges. Nodes are matched by name if both have names, and else in their order.</summary>
-    public static GraphFile On(Experiment experiment, Graph graph)
+    /// <summary>A graph with the measurements of its edges as its <see cref="GraphFile.Table"/>. Nodes without names take the table's, in their order.</summary>
+    public static GraphFile Attach(Experiment experiment, GraphFile file)
     {
         string path = experiment.Locate(experiment.Links.Latencies!);
-        GraphFile table = Read(path);
-        Graph measured = table.Graph;
-        bool isByName = !graph.Names.IsEmpty && !measured.Names.IsEmpty;
+        // Earlier editions had no such tables.
+        GraphFile table = Read(path, new() { Edition = Math.Max(experiment.Reading, EdgeTimes.EditionOfOneRule) });
+        (Graph graph, Graph measured) = (file.Graph, table.Graph);
+        bool isByName = !graph.Names.IsEmpty && (!measured.Names.IsEmpty || graph.Names.All(name => measured.Find(name) >= 0));
         if (!isByName && measured.Nodes != graph.Nodes)
             throw InputException.At(
                 path,
@@ -45,7 +55,20 @@ internal static class MeasuredNetwork
         {
             Places = measured.Places.IsEmpty ? [] : [.. nodes.Select(node => measured.Places[node])],
         };
-        return table.On(placed, [.. graph.Edges.Select(edge => EdgeOf(nodes[edge.I], nodes[edge.J]))]);
+        int[] edges = [.. graph.Edges.Select(edge => EdgeOf(nodes[edge.I], nodes[edge.J]))];
+        file = file with
+        {
+            Table = table.On(placed, edges),
+            Notes = [.. file.Notes.Where(note => !note.StartsWith($"{measured.Name}: ", StringComparison.Ordinal)), .. table.Notes],
+        };
+        if (!graph.Names.IsEmpty || measured.Names.IsEmpty)
+            return file;
+        string sites = string.Join(", ", measured.Names.Take(MostNamed).Select((name, node) => $"{node} {name}"));
+        return file with
+        {
+            Graph = new(graph.Nodes, graph.Edges, graph.Name) { Names = measured.Names, Places = graph.Places },
+            Notes = [.. file.Notes, $"{measured.Name}: its sites are the nodes {sites}{(graph.Nodes > MostNamed ? ", ..." : "")}"],
+        };
 
         int Find(string name) =>
             measured.Find(name) is >= 0 and var node
@@ -57,20 +80,38 @@ internal static class MeasuredNetwork
                 ? e
                 : throw InputException.At(
                     path,
-                    $"no link {measured.NameOf(i)} - {measured.NameOf(j)}",
-                    $"a measurement for each edge of {graph.Name}, or a graph without that edge"
+                    $"no successful measurement of {measured.NameOf(i)} - {measured.NameOf(j)}",
+                    $"one for each edge of {graph.Name}, or a graph without that edge"
                 );
     }
 
-    private static GraphFile Read(string path)
+    /// <summary>Reads the table by the names of its columns, or else as bare round trips.</summary>
+    private static GraphFile Read(string path, GraphReading reading)
     {
-        GraphFile table = GraphFile.Read(path, isPart: true);
-        if (new LinkTimes(table, bytes: 0).IsMeasured || table.Milliseconds() is not null)
-            return table;
-        table = GraphFile.Read(path, new(Weight: LinkWeight.Time), isPart: true);
-        return table with
+        InputException mistake;
+        try
         {
-            Notes = [.. table.Notes, $"{table.Graph.Name}: its numbers have no name, and are read as round trips in milliseconds"],
-        };
+            GraphFile named = GraphFile.Read(path, reading, isPart: true);
+            if (named.IsMeasured || named.Milliseconds() is not null)
+                return named;
+            string notes = string.Concat(named.Notes.Select(note => $" ({note})"));
+            mistake = InputException.At(path, $"no times of links{notes}", "a column rtt_ms or latency_ms with a number for each link");
+        }
+        catch (InputException unreadable)
+        {
+            mistake = unreadable;
+        }
+        try
+        {
+            GraphFile bare = GraphFile.Read(path, reading with { Weight = LinkWeight.Time }, isPart: true);
+            return bare with
+            {
+                Notes = [.. bare.Notes, $"{bare.Graph.Name}: its numbers have no name, and are read as round trips in milliseconds"],
+            };
+        }
+        catch (InputException)
+        {
+            throw mistake;
+        }
     }
 }

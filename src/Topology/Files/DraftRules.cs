@@ -30,7 +30,9 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         bool isSum = reading.Parallel == ParallelLinks.Sum;
         double[]? prices = Every(LinkWeight.Price);
         if (links.Parallel > 0 && prices is not null) Note($"of several offers for the same link, only the cheapest counts ({links.Parallel} fewer)");
+        else if (links.Parallel > 0 && !isSum && !Has(LinkWeight.Rate) && (Has(LinkWeight.Time) || Has(LinkWeight.Latency))) Note($"parallel links count as one edge ({links.Parallel} fewer), with the shortest of their times; of repeated measurements, list only the mean");
         else if (links.Parallel > 0 && !isSum) Note($"parallel links count as one edge ({links.Parallel} fewer); 'parallel: sum' adds their rates");
+        if (reading.UnifiesFormats) RaiseZeroTimes();
         double[]? rates = Every(LinkWeight.Rate), times = Complete(LinkWeight.Time);
         foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length])
             if (!measured.KeepsBlanks(weight) && draft.Numbers.Of(weight, draft.Links.Count) is { } some && Array.FindIndex(some, number => double.IsNaN(number) || number == 0 && weight == LinkWeight.Time) is >= 0 and var lacking)
@@ -43,7 +45,8 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Latencies = draft.Numbers.Of(LinkWeight.Latency, draft.Links.Count) is { } latencies ? links.OfCheapest(latencies, prices) : null,
             Lengths = draft.Numbers.Of(LinkWeight.Length, draft.Links.Count) is { } lengths ? links.OfCheapest(lengths, prices) : null,
             Times = (times ?? Every(LinkWeight.Cost)) is { } given ? links.OfCheapest(given, prices) : null,
-            Bandwidths = Complete(LinkWeight.Bandwidth) is { } speeds ? isSum ? links.Sum(link => speeds[link]) : prices is null ? links.Most(speeds) : links.OfCheapest(speeds, prices) : null,
+            TimesAreCosts = times is null,
+            Bandwidths = draft.Numbers.Of(LinkWeight.Bandwidth, draft.Links.Count) is { } speeds && speeds.Any(speed => speed > 0) ? isSum ? links.Sum(link => speeds[link]) : prices is null ? links.Most(speeds) : links.OfCheapest(speeds, prices) : null,
             HasBandwidthUnit = draft.HasBandwidthUnit,
             Prices = prices is null ? null : links.Least(prices),
             Weight = reading.Weight,
@@ -51,6 +54,18 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
             Notes = _notes,
         };
     }
+
+    /// <summary>Tools round the round trip within a rack to 0 ms. That must not cost the other links their measurements.</summary>
+    private void RaiseZeroTimes()
+    {
+        if (draft.Numbers.Of(LinkWeight.Time, draft.Links.Count) is not { } times || !times.Contains(0) || !times.All(time => time >= 0) || times.Max() == 0) return;
+        double least = Math.Min(0.1, times.Where(time => time > 0).Min());
+        for (int link = 0; link < times.Length; link++)
+            if (times[link] == 0) draft.Numbers.Add(link, LinkWeight.Time, least);
+        Note(FormattableString.Invariant($"a time of 0, as of the link {draft.NameOf(Array.IndexOf(times, 0))}, counts as {least} ms; -1 marks a link that is down"));
+    }
+
+    private bool Has(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count) is not null;
 
     /// <summary>Shows the text that a link has in the place of a number, such as one with an unknown unit.</summary>
     private string Unread(LinkWeight weight, int link) =>
@@ -79,8 +94,9 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         int[] position = [.. Enumerable.Range(0, draft.Ids.Count)];
         int[]? byIds = Ascending(draft.Ids);
         bool areNames = draft.Names.SequenceEqual(draft.Ids);
-        int[]? byNames = areNames ? byIds : ByOwn(draft.Names);
-        int[] order = byNames ?? ByOwn(position.Select(node => draft.Labels.GetValueOrDefault(node, ""))) ?? byIds ?? [.. position];
+        int[]? byLabels = ByOwn(position.Select(node => draft.Labels.GetValueOrDefault(node, "")));
+        int[]? byNames = areNames ? byIds : byIds is null || byLabels is not null ? ByOwn(draft.Names) : null;
+        int[] order = byNames ?? byLabels ?? byIds ?? [.. position];
         if (reading.Edition is null && !order.SequenceEqual(byIds ?? position))
             Note($"data are assigned to the nodes in ascending order of their labels{reading.Earlier("keeps the file's order")}");
         else if (byNames is [var first, .., var last] && NumberOf(draft.Names[last]) != order.Length - 1)

@@ -66,7 +66,7 @@ internal sealed partial class EdgeList : GraphFormat
     private static void NoteIgnored(GraphDraft to, string[] names)
     {
         string[] ignored = [.. names.Where((name, k) => name != "" && (to.ColumnOf(name) is not { } column || names.Skip(k + 1).Any(later => to.ColumnOf(later)?.Weight == column.Weight)))];
-        if (ignored.Length > 0) to.Notes.Add($"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time, latency, bandwidth and length counts, also with a unit as in latency_ms");
+        if (ignored.Length > 0) to.Notes.Add($"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time or rtt (round trip), latency (one way), bandwidth and length counts, also with a unit as in rtt_ms");
     }
 
     /// <summary>The number of nodes, where it stands alone in the first line.</summary>

@@ -16,7 +16,7 @@ internal sealed class MatrixText : GraphFormat
         to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
         to.Nodes(rows.Length, from: 0);
         if (names is not null)
-            for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", names[node]);
+            for (int node = 0; node < names.Length; node++) to.OfNode(node, "name", to.Labels[node] = names[node]);
         AdjacencyMatrix.Add(to, rows);
     }
 

@@ -32,7 +32,7 @@ internal sealed class FatTree : GraphGenerator
         if (given.Flag("switches")) return file;
         int h = Half(given);
         ImmutableArray<double> hops = [.. file.Graph.Edges.Select(e => e.I / h == e.J / h ? 2.0 : e.I / (h * h) == e.J / (h * h) ? 4 : 6)];
-        return file with { Costs = hops, Times = hops };
+        return file with { Costs = hops, Times = hops, TimesAreCosts = true };
     }
 
     private static int Half(GraphArguments given) =>

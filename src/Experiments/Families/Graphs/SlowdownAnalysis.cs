@@ -46,7 +46,8 @@ internal static class SlowdownAnalysis
             int[] slowest = [.. Enumerable.Range(0, speeds.Count).Where(i => speeds[i] == least)];
             yield return $"slowed down by node{(slowest.Length == 1 ? "" : "s")} {string.Join(", ", slowest.Take(8).Select(setup.Schedule.Graphs[0].Graph.NameOf))}: {Share(least)} of the speed of the fastest";
         }
-        if (setup.Machines.TimesGradients)
+        // a node that is busy for less than half of its time drops hardly any ticks
+        if (setup.Machines.TimesGradients && !(setup.Machines.Spans?.Max() < 0.5))
             yield return "slowed down by the time that gradients take: busy nodes drop ticks";
         if (setup.Machines.AwayShare is > 0 and var away)
             yield return $"slowed down by absences: nodes are away {Share(away)} of the time, so {Share((1 - away) * (1 - away))} of the exchanges happen";

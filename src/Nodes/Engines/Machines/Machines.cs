@@ -34,6 +34,9 @@ public sealed record Machines
     /// <summary>ℓ_e, the time of a message over each edge of the schedule's union, by number.</summary>
     public required ImmutableArray<double> Latency { get; init; }
 
+    /// <summary>What each further vector adds to a message over each edge; empty for nothing.</summary>
+    internal ImmutableArray<double> TimeOfVector { get; init; } = [];
+
     /// <summary>The time of a whole exchange over each edge, likewise; 1 where none are given.</summary>
     public ImmutableArray<double> ExchangeTimes { get; init; }
 

@@ -20,7 +20,7 @@ internal sealed class OrderedTiming
 
     private readonly ClusterPace _pace;
     private readonly ClockEnds[] _ends;
-    private readonly IEventSource _events;
+    private readonly TimedGradients _events;
     private readonly double[] _oneWay;
     private readonly Progress[] _nodes;
     private readonly double _shortestUnit;

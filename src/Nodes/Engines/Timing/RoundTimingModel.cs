@@ -15,11 +15,12 @@ namespace Gossip.Nodes.Simulated;
 public sealed class RoundTimingModel : TimingModel
 {
     private readonly RoundRunDefinition _definition;
-    private readonly (int From, int To, double Latency)[][] _messages;
+    private readonly (int From, int To, int Edge)[][] _messages;
+    private readonly double[][] _latencies;
     private readonly ClientDurations _times;
     private readonly OutageModel _spells;
     private readonly ulong _seed;
-    private readonly double _tree;
+    private readonly double _hops;
     private readonly bool _overlap;
     private readonly long[] _gradients;
     private double[] _done, _next;
@@ -31,10 +32,13 @@ public sealed class RoundTimingModel : TimingModel
         (_definition, _seed, _overlap) = (definition, machines.Seed, machines.Overlap);
         Graph union = definition.Weights.Union;
         ImmutableArray<double> latency = _overlap ? machines.Latency : [.. union.Edges.Select((_, e) => (machines.ExchangeTimes.IsDefault ? 1 : machines.ExchangeTimes[e]) / 2)];
-        _messages = [.. definition.Laplacians().Select(weights => weights.Shares().Select(share => (share.From, share.To, latency[union.IndexOf(share.From, share.To)])).ToArray())];
+        _messages = [.. definition.Laplacians().Select(weights => weights.Shares().Select(share => (share.From, share.To, union.IndexOf(share.From, share.To))).ToArray())];
+        // by the number of vectors in a message
+        int most = definition.Method.Rounds.SelectMany(round => round).Max(step => step.Takes.Length);
+        _latencies = [.. Enumerable.Range(0, most + 1).Select(vectors => latency.Select((time, e) => time + Math.Max(0, vectors - 1) * machines.TimeOfVector.ElementAtOrDefault(e)).ToArray())];
         _times = new([.. machines.Speeds.Select(s => 1 / s)], machines.Law);
         _spells = new(machines, definition.Nodes);
-        _tree = 2 * Math.Ceiling(Math.Log2(definition.Nodes)) * latency.DefaultIfEmpty(0).Max();
+        _hops = 2 * Math.Ceiling(Math.Log2(definition.Nodes));
         (_gradients, _done, _next) = (new long[definition.Nodes], new double[definition.Nodes], new double[definition.Nodes]);
     }
 
@@ -57,16 +61,17 @@ public sealed class RoundTimingModel : TimingModel
                 continue;
             }
             int graph = _definition.GraphOf(_round, sent++, sends);
-            if (step.Kind == StepKind.Average) Array.Fill(_done, _done.Max() + _tree);
-            else Exchange(_messages[graph]);
+            double[] latency = _latencies[step.Takes.Length];
+            if (step.Kind == StepKind.Average) Array.Fill(_done, _done.Max() + _hops * latency.DefaultIfEmpty(0).Max());
+            else Exchange(_messages[graph], latency);
         }
     }
 
-    private void Exchange((int From, int To, double Latency)[] messages)
+    private void Exchange((int From, int To, int Edge)[] messages, double[] latency)
     {
         _done.CopyTo(_next, 0);
-        foreach ((int from, int to, double latency) in messages) _next[to] = Math.Max(_next[to], _done[from] + (_overlap ? latency : 0));
-        foreach ((int from, int to, double latency) in _overlap ? [] : messages) (_next[from], _next[to]) = (_next[from] + latency, _next[to] + latency);
+        foreach ((int from, int to, int e) in messages) _next[to] = Math.Max(_next[to], _done[from] + (_overlap ? latency[e] : 0));
+        foreach ((int from, int to, int e) in _overlap ? [] : messages) (_next[from], _next[to]) = (_next[from] + latency[e], _next[to] + latency[e]);
         (_done, _next) = (_next, _done);
     }
 }
