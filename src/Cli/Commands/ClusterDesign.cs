@@ -3,6 +3,7 @@ using Gossip.Core;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Outside;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Engines.Machines;
 using Gossip.Sdp;
 using Gossip.Topology;
 
@@ -13,6 +14,9 @@ internal static class ClusterDesign
 {
     /// <summary>Measured times are no more exact than this.</summary>
     private const double LeastGain = 0.05;
+
+    /// <summary>Up to so many seconds, predicted units differ by how soon a busy machine wakes a thread.</summary>
+    private const double Jitter = 0.02;
 
     private static readonly Option<bool> DryRun = new("--dry-run") { Description = "With --seeds: print the design, but leave the cluster's links as they are." };
 
@@ -34,7 +38,9 @@ internal static class ClusterDesign
         {
             MeasuredLinks measured = await visit.MeasureLinks(stop).ConfigureAwait(false);
             Graph today = measured.InForce.Graph, among = parsed.GetValue(DesignLimits.Remove) is null ? GraphSpec.Parse($"complete:{today.Nodes}", 0) : today;
-            if (answer(new(DesignLimits.Of(parsed, new(among, measured.TimesOf(among)), today.Edges, []), "the cluster's measurements", []) { Gradient = 1e3 * measured.GradientSeconds }) is not { } design) return ExitCode.Interrupted;
+            // links within a process would otherwise seem free, and get very high rates
+            double shortest = 2 * ClusterPace.ShortestMessage / measured.GradientSeconds;
+            if (answer(new(DesignLimits.Of(parsed, new(among, [.. measured.TimesOf(among).Select(time => Math.Max(time, shortest))]), today.Edges, []), "the cluster's measurements", []) { Gradient = 1e3 * measured.GradientSeconds }) is not { } design) return ExitCode.Interrupted;
 
             // the experiment may need, or want, other rates than χ₁χ₂ = ½
             RatedGraph links = design.Plan.AtKappa.Scale(Math.Sqrt(Product(design.Plan.AtKappa) / Product(measured.InForce)));
@@ -45,7 +51,7 @@ internal static class ClusterDesign
             double load = Load.Busiest(links, measured.TimesOf(links.Graph));
             bool isLighter = load <= (1 - LeastGain) * measured.Busiest.Load;
             change += $", and the busiest node's load from {NumberFormat.Number(measured.Busiest.Load)} to {NumberFormat.Number(load)}";
-            if (after > (isLighter ? 1 + LeastGain : 1 - LeastGain) * before) return Said($"the cluster keeps its links: the design would only change {change}");
+            if (after > (isLighter ? before + Jitter : (1 - LeastGain) * before)) return Said($"the cluster keeps its links: the design would only change {change}");
             if (parsed.GetValue(DryRun)) return Said($"the cluster keeps its links (--dry-run): the design would change {change}");
             return await visit.SwitchLinks(links, stop).ConfigureAwait(false) ? Said($"the cluster has switched to these links, which change {change}")
                 : Said("error: not all processes confirmed the new links; 'gossip status' shows the links in force", ExitCode.Failed);
