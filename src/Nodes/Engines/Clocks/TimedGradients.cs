@@ -17,6 +17,9 @@ internal sealed class TimedGradients(IEventSource ticks, double[] durations) : I
     private const int Batch = 256;
 
     private readonly PriorityQueue<int, End> _ends = new();
+
+    /// <summary>Takes the place of the heap where all durations are equal, since gradients then end in the order of their starts.</summary>
+    private readonly Queue<End>? _endsInOrder = durations.AsSpan().ContainsAnyExcept(durations[0]) ? null : new();
     private readonly bool[] _isBusy = new bool[durations.Length];
     private readonly int[] _waiting = new int[durations.Length];
     private readonly List<Event> _events = [];
@@ -64,20 +67,25 @@ internal sealed class TimedGradients(IEventSource ticks, double[] durations) : I
             Start(tick.Clock, tick.Time);
     }
 
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void Start(int node, double time)
     {
         _isBusy[node] = true;
         _events.Add(new(time, node));
-        _ends.Enqueue(node, new(time + durations[node], node));
+        End end = new(time + durations[node], node);
+        if (_endsInOrder is null)
+            _ends.Enqueue(node, end);
+        else
+            _endsInOrder.Enqueue(end);
     }
 
     /// <summary>Ends the gradients that are due at a time or earlier, and starts those whose tick has waited.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private void EndUpTo(double time)
     {
-        while (_ends.TryPeek(out int node, out End end) && end.Time <= time)
+        while ((_endsInOrder is null ? _ends.TryPeek(out _, out End end) : _endsInOrder.TryPeek(out end)) && end.Time <= time)
         {
-            _ends.Dequeue();
+            int node = _endsInOrder?.Dequeue().Node ?? _ends.Dequeue();
             _events.Add(new(end.Time, node));
             _isBusy[node] = false;
             if (_waiting[node] == 0)
