@@ -14,6 +14,9 @@ internal static class SlowdownAnalysis
     /// <summary>How often the predicted rate must have taken a factor e off the error before it can be seen.</summary>
     private const double Seen = 3;
 
+    /// <summary>Below this error, rounding keeps it from falling further.</summary>
+    private const double RoundingFloor = 1e-22;
+
     /// <summary>How many times the median effective resistance an edge must have to be called a bottleneck.</summary>
     private const double StandsOut = 1.5;
 
@@ -22,6 +25,7 @@ internal static class SlowdownAnalysis
     {
         if (setup.Forecast is not { Rates: { Converges: true, Rate: var expected } } || measured is not { } rate || rate >= Slow * expected) yield break;
         if (setup.Options.Is(Traits.Biased) || run.Cluster is { NodesAlive: var alive } && alive < setup.Schedule.Nodes) yield break;
+        if (run.Last["relative_squared_distance"] < RoundingFloor) yield break;
         string[] found = [.. OfMachines(setup), .. OfRestarts(run.Cluster), .. run.Laggards];
         if (found.Length == 0 && expected * run.Points[^1].Time < Seen)
         {
