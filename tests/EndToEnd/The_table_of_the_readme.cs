@@ -21,6 +21,7 @@ public sealed partial class The_table_of_the_readme : IDisposable
                 "Optimal rates",
                 "Actors on one machine",
                 "Topologies",
+                "Your network",
                 "A local cluster",
             ]);
 
@@ -56,6 +57,14 @@ public sealed partial class The_table_of_the_readme : IDisposable
             (regrets[2 * k] / jumps).ShouldBeInRange(0.9, 1.3);
             regrets[2 * k + 1].ShouldBeGreaterThan(9 * regrets[2 * k]);
         }
+    }
+
+    [Fact]
+    public void The_forecast_has_the_seconds_of_the_simulated_run()
+    {
+        JsonNode run = JsonNode.Parse(_shell.Inside("run", Repository.PathOf(Commands()["Your network"][1]), "--json").Out)!;
+
+        ((double)Run("Your network")["seconds"]! / (double)run["simulated_seconds"]!).ShouldBeInRange(0.8, 1.25);
     }
 
     [FullFact]
