@@ -87,7 +87,7 @@ public class A_cluster_in_one_process
         (int port, int own) = (Ports.Reserve(), Ports.Reserve());
         // "one" is told of a seed that is not there yet, so it begins a cluster; so does "two", which is told of nobody
         await hosts.Start("one", [0], [new("127.0.0.1", port)], o => o with { Port = own, Seeds = [new("127.0.0.1", own), .. o.Seeds] });
-        await hosts.Tell("waiting for nodes");
+        await hosts.Tell("one: waiting for node 1");
         await hosts.Start("two", [1], [], o => o with { Port = port });
         await hosts.Reach(1e-9, [0, 1]);
         hosts.Story.ShouldContain("joining the larger part of the cluster");
