@@ -56,8 +56,6 @@ public class A_cluster_in_one_process
         PeerAddress[] seeds = [.. Enumerable.Range(0, 3).Select(_ => new PeerAddress("127.0.0.1", Ports.Reserve()))];
         await Start(1);
         await Start(2);
-        await Task.Delay(6000, TestContext.Current.CancellationToken);
-        hosts.Story.ShouldNotContain("waiting for nodes"); // which a member of a cluster would
         await Start(0);
         await Start(3);
         await hosts.Reach(1e-2, All);
@@ -118,7 +116,7 @@ public class A_cluster_in_one_process
         await hosts.Stop();
         LiveHost again = await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName, LeastUnit = 0.05 });
         // dual rows that begin at zero have their largest error about now
-        while (again.Pacer.Time < 20) await Task.Delay(20, TestContext.Current.CancellationToken);
+        await Inbox.Until(() => again.Pacer.Time >= 20, "time 20");
         again.Hold();
         await hosts.Reach(1e-4, [0, 1], seconds: 10);
         await hosts.Stop();

@@ -62,6 +62,14 @@ internal sealed class MemberSimulation
         (life.Group, life.IsUp) = (null, false);
     }
 
+    /// <summary>A process starts again, and nobody who lives now ever answers its new life.</summary>
+    public void RestartUnheard(int process, string[] seeds)
+    {
+        Kill(process);
+        Begin(Address(process), seeds, [.. seeds], wasMember: false);
+        _lives[^1].Shuns.UnionWith(_lives);
+    }
+
     /// <summary>The first members of the one cluster and the others expel each other, and both parts go on.</summary>
     public void Part(int first)
     {
@@ -114,11 +122,7 @@ internal sealed class MemberSimulation
 
     private static void Expel(Group group, Life life)
     {
-        foreach (Life member in group.Members)
-        {
-            member.Shuns.Add(life);
-            member.Admission.Expelled(life.Self);
-        }
+        foreach (Life member in group.Members) member.Shuns.Add(life);
     }
 
     private bool Lives(string address) => _lives.Exists(l => l.IsAlive && l.Self == address);

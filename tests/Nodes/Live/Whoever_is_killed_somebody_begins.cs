@@ -54,6 +54,29 @@ public class Whoever_is_killed_somebody_begins
         run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
     });
 
+    [Fact]
+    public void And_who_is_never_answered_finds_back_from_a_cluster_of_its_own() => Effort.Seeds(1000, seed =>
+    {
+        MemberSimulation run = new(seed);
+        int processes = 2 + run.Below(5), unlucky = run.Below(processes);
+        for (int p = 0; p < processes; p++) run.Start(p, All(p, processes));
+        run.Run(40);
+        run.RestartUnheard(unlucky, All(unlucky, processes));
+        run.Run(run.Now + 120);
+        run.Clusters.Select(c => c.Count()).ShouldBe([processes]);
+    });
+
+    [Fact]
+    public void But_later_seeds_leave_the_first_one_its_turn() => Effort.Seeds(1000, seed =>
+    {
+        MemberSimulation run = new(seed);
+        for (int p = 1; p < 3; p++) run.Start(p, All(p, 3));
+        run.Run(13);
+        run.Clusters.ShouldBeEmpty();
+        run.Run(25);
+        run.Clusters.Select(c => c.Count()).ShouldBe([2]);
+    });
+
     private static string[] All(int _, int processes) => [.. Enumerable.Range(0, processes).Select(MemberSimulation.Address)];
 
     private static void Storm(ulong seed, Func<int, int, string[]> seeds, double starving = 0)

@@ -22,7 +22,7 @@ public class Whoever_was_expelled
         await hosts.Crash("p0");
         LiveHost again = await hosts.Start("p0", [0], [others[0].Address], o => o with { Port = first.Address.Port, Known = [.. first.Known] });
         // its first request removes the former life, and the second comes three seconds later
-        while (others.Any(other => Of(other).State.Members.Any(m => m.UniqueAddress == former))) await Task.Delay(20, TestContext.Current.CancellationToken);
+        await Inbox.Until(() => !others.Any(other => Of(other).State.Members.Any(m => m.UniqueAddress == former)), "the removal");
         await Task.Delay(200, TestContext.Current.CancellationToken); // an address has one quarantine, and the former life's comes first
         foreach (LiveHost other in others) Shun(other, again);
         await hosts.Reach(1e-9, All, seconds: 12);
@@ -36,9 +36,24 @@ public class Whoever_was_expelled
         (LiveHost By, LiveHost Whom)[] pairs = [.. hosts.Running.Values.Where(other => other != one).SelectMany(other => new[] { (one, other), (other, one) })];
         foreach ((LiveHost by, LiveHost whom) in pairs) Shun(by, whom);
         foreach ((LiveHost by, LiveHost whom) in pairs) Of(by).Down(Of(whom).SelfAddress);
-        await hosts.Tell("p0: the processes that this one gave up are still there");
+        await hosts.Tell("p0: other processes listen but do not answer");
         await hosts.Reach(1e-9, All, seconds: 12);
         hosts.Notices.Where(line => line.EndsWith("rejoining", StringComparison.Ordinal)).ShouldAllBe(line => line.Contains("p0: ", StringComparison.Ordinal));
+    }
+
+    /// <summary>As a restarted pod whose names are found late: it has expelled nobody, and the others do not hear it.</summary>
+    [LongFact]
+    public async Task Without_having_been_a_member_leaves_its_own_cluster_for_the_larger_one()
+    {
+        await using Hosts hosts = new("ring:3");
+        LiveHost[] others = [await hosts.Start("p1", [1]), await hosts.Start("p2", [2])];
+        LiveHost alone = await hosts.Start("p0", [0], []);
+        await hosts.Tell("p0: waiting for nodes");
+        await hosts.Tell("p2: waiting for node 0");
+        foreach (LiveHost other in others) Shun(other, alone);
+        foreach (LiveHost other in others) ((ICandidate)alone).Remember(Of(other).SelfAddress);
+        await hosts.Tell("p0: other processes listen but do not answer");
+        await hosts.Reach(1e-9, All, seconds: 12);
     }
 
     private static async Task<Hosts> Three()

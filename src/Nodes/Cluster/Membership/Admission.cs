@@ -10,7 +10,7 @@ namespace Gossip.Nodes.Live;
 /// </summary>
 /// <remarks>
 /// Members never again talk to a life that they have expelled, and it need not know. So a life has one way in, and where that fails the process
-/// begins a new one; and those whom it expelled, who are there and say nothing, count as another cluster.
+/// begins a new one; and processes outside its cluster that listen and never answer count as another cluster.
 /// </remarks>
 /// <param name="self">The process's address.</param>
 /// <param name="digest">The digest of its experiment.</param>
@@ -22,19 +22,16 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 {
     private const double AskEvery = 0.5, AskAsMemberEvery = 5, Fresh = 5, JoinPatience = 10;
 
-    /// <summary>How often in a row somebody is seen without an answer who is mute.</summary>
-    private const int Mute = 4;
+    /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute.</summary>
+    private const double Mute = 15;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
 
     private readonly ConcurrentDictionary<string, (JoinProbe Greeting, double At)> _heard = [];
 
-    /// <summary>Where somebody is who has not answered yet, and when that was seen last.</summary>
-    private readonly ConcurrentDictionary<string, double> _silent = [];
-
-    /// <summary>Whom its cluster has expelled, and how often somebody was seen there since the last answer.</summary>
-    private readonly ConcurrentDictionary<string, int> _expelled = [];
+    /// <summary>Where somebody listens who owes an answer: since when, and when it was seen last.</summary>
+    private readonly ConcurrentDictionary<string, (double Since, double At)> _silent = [];
     private double _began = double.NaN, _askedAt = double.NegativeInfinity, _joinedAt, _outsideSince = double.NaN;
 
     /// <summary>The member that it has asked to let it in.</summary>
@@ -57,7 +54,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         _isIn |= membership.IsMember;
         if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
-        else if (membership.IsMember && _expelled.Count(other => other.Value >= Mute) >= membership.Members) Rejoin("the processes that this one gave up are still there; rejoining");
+        else if (membership.IsMember && CountMute(now) >= membership.Members) Rejoin("other processes listen but do not answer; rejoining");
         if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
         _askedAt = now;
         return true;
@@ -72,12 +69,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Somebody is at an address, and has not answered yet.</summary>
     public void Sees(string address, double now)
     {
-        if (!_heard.ContainsKey(address)) _silent[address] = now;
-        if (_expelled.TryGetValue(address, out int unanswered)) _expelled.TryUpdate(address, unanswered + 1, unanswered);
+        bool isStillSilent = _silent.TryGetValue(address, out (double Since, double At) seen) && IsRecent(seen.At, now);
+        _silent[address] = (isStillSilent && membership.IsMember ? seen.Since : now, now);
     }
-
-    /// <summary>Its cluster has given a member up for dead.</summary>
-    public void Expelled(string address) => _expelled[address] = 0;
 
     /// <summary>Another process of the experiment has said something of itself.</summary>
     public void Hear(JoinProbe other, double now)
@@ -85,7 +79,6 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         _isAsked |= other.IsQuestion;
         _heard[other.Self] = (other, now);
         _silent.TryRemove(other.Self, out _);
-        if (_expelled.ContainsKey(other.Self)) _expelled[other.Self] = 0;
         if (!other.IsMember || _isOver) return;
         if (membership.IsMember)
         {
@@ -108,6 +101,12 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         else if (double.IsNaN(_outsideSince)) _outsideSince = now;
         return now > _outsideSince + 3 * (JoinPatience + StableAfter);
     }
+
+    private int CountMute(double now) =>
+        _silent.Count(other => Asks(other.Key) && IsRecent(other.Value.At, now) && other.Value.At >= other.Value.Since + Mute);
+
+    /// <summary>Whether a process was seen in a member's last rounds of questions. On a busy machine, one round may miss it.</summary>
+    private static bool IsRecent(double seenAt, double now) => now < seenAt + 3 * AskAsMemberEvery;
 
     private void Enter(double now)
     {
@@ -137,7 +136,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     {
         if (known.All(address => address == self || Heard(now).Any(other => other.Self == address))) return true;
         double turn = _began + Turn + (wasMember ? 0 : seeds.TakeWhile(seed => seed != self).Count() * NextTurn);
-        return now > turn && (now > turn + JoinPatience || !_silent.Values.Any(at => now < at + Fresh));
+        return now > turn && (now > turn + JoinPatience || !_silent.Any(other => now < other.Value.At + Fresh && !_heard.ContainsKey(other.Key)));
     }
 
     private IEnumerable<JoinProbe> Heard(double now) => _heard.Values.Where(h => now < h.At + Fresh).Select(h => h.Greeting);

@@ -88,9 +88,6 @@ internal sealed class ClusterBootstrap : IMembership
         Background.Start("looking up the seeds", Complain(), _host.Notice);
     }
 
-    /// <summary>The cluster has given a member up for dead.</summary>
-    public void Expelled(Member member) => _admission.Expelled(member.Address.ToString());
-
     private void TellSwitchboard()
     {
         ClusterEvent.CurrentClusterState state = _cluster.State;
@@ -182,10 +179,12 @@ internal sealed class ClusterBootstrap : IMembership
         if (probe.State == PeerProbe.Other) Suspect(seed, probe.Refusal);
         if (probe.State == PeerProbe.Earlier && _suspects.AddOrUpdate(seed, 1, (_, times) => times + 1) == Persistent) _host.Notice($"the process at {seed} {Probe.OfEarlierRelease}");
         if (probe.Found is not { } found || !await CanBeCalled(at, found).ConfigureAwait(false)) return;
+        // A seed may have several names, and answers only under its own.
+        Address own = At(found.Address.Host, found.Address.Port);
+        if (!_admission.Asks(own.ToString())) return;
+        _admission.Sees(own.ToString(), Now);
         // A process without a port may not know the seed's numbers, which Akka needs.
-        if (_host.Board.Address.IsHidden) address = At(found.Address.Host, found.Address.Port);
-        if (!_admission.Asks(address.ToString())) return;
-        _admission.Sees(address.ToString(), Now);
+        if (_host.Board.Address.IsHidden) address = own;
         _system.ActorSelection(new RootActorPath(address) / "user" / "member").Tell(question, _self);
     }
 

@@ -1,5 +1,4 @@
 using Akka.Actor;
-using Akka.Cluster;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Membership;
@@ -22,13 +21,7 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
     /// <summary>Acts on the members as they are now.</summary>
     protected abstract void Look();
 
-    protected override void PreStart()
-    {
-        Cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.MemberRemoved));
-        Timers.StartPeriodicTimer(Beat, Beat, TimeSpan.Zero, Period);
-    }
-
-    protected override void PostStop() => Cluster.Unsubscribe(Self);
+    protected override void PreStart() => Timers.StartPeriodicTimer(Beat, Beat, TimeSpan.Zero, Period);
 
     protected override void OnReceive(object message)
     {
@@ -41,9 +34,6 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
             // Members that train already also send orders and timings, which concern nodes only.
             case string line when line.StartsWith("gossip-", StringComparison.Ordinal):
                 _entrance.Heard(line, Sender);
-                break;
-            case ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed:
-                _entrance.Expelled(removed.Member);
                 break;
         }
     }

@@ -61,7 +61,6 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
                 _entrance.Heard(line, Sender);
                 break;
             case ClusterEvent.MemberUp or ClusterEvent.MemberRemoved or ClusterEvent.IReachabilityEvent:
-                if (message is ClusterEvent.MemberRemoved { PreviousStatus: MemberStatus.Down } removed) _entrance.Expelled(removed.Member);
                 _changedAt = Stopwatch.GetTimestamp();
                 Look();
                 break;
