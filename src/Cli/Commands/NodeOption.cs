@@ -27,9 +27,6 @@ internal sealed class NodeOption
     /// <summary>Where it was given, for messages.</summary>
     public string Place(ParseResult parsed) => parsed.GetValue(Option) is not { Length: > 0 } && Set is { } name ? ProcessSettings.VariableOf(name) : Option.Name;
 
-    /// <summary>A host's name or address; null where none was given.</summary>
-    public string? Host(ParseResult parsed) => Of(parsed) is { } text ? PeerAddress.ParseHost(text, Place(parsed)) : null;
-
     /// <summary>A port, 0 where none was given: any free one.</summary>
     public int Port(ParseResult parsed) => ProcessSettings.Port(Of(parsed), Place(parsed));
 }

@@ -10,8 +10,6 @@ internal sealed class CurvaturePairs(int dimension)
 
     public int Count => _pairs.Count;
 
-    public void Clear() => _pairs.Clear();
-
     /// <summary>Keeps the pair of two points and their gradients, unless it shows no curvature.</summary>
     /// <param name="from">The earlier point.</param>
     /// <param name="to">The later point.</param>

@@ -28,9 +28,6 @@ internal sealed class NewtonFit(FitProblem problem, double tolerance) : Fit(prob
     /// <summary>The parameters that are fitted. The others are aliased, and stay 0.</summary>
     public IReadOnlyList<int> Free => _free;
 
-    /// <summary>H at <see cref="Fit.X"/>, with the squares of the penalty; null before the second pass.</summary>
-    public Symmetric? Hessian => _hessian;
-
     /// <summary>
     /// The parameters that grow without end, because their features separate classes or mark only zero counts. The last step then still
     /// changes some predictions by about 1, where the curvature has vanished, and the decrement falls only linearly.

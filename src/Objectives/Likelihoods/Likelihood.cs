@@ -7,8 +7,6 @@ namespace Gossip.Objectives.Likelihoods;
 /// <param name="test">The rows that are only scored; null for none.</param>
 internal sealed class Likelihood(GlmFamily family, ModelShape shape, FitRows training, FitRows? test)
 {
-    public ModelShape Shape => shape;
-
     /// <summary>The sums of a request.</summary>
     /// <param name="request">The request.</param>
     /// <param name="room">An earlier answer to the same request, which may be overwritten; null for none.</param>

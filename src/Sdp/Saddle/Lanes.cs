@@ -12,13 +12,6 @@ internal readonly struct Lanes(Vector256<float> a, Vector256<float> b, Vector256
     private readonly Vector256<float> _a = a, _b = b, _c = c, _d = d;
 
     [MethodImpl(Inline)]
-    public static Lanes All(float x)
-    {
-        Vector256<float> v = Vector256.Create(x);
-        return new(v, v, v, v);
-    }
-
-    [MethodImpl(Inline)]
     public static Lanes operator +(in Lanes x, in Lanes y) => new(x._a + y._a, x._b + y._b, x._c + y._c, x._d + y._d);
 
     [MethodImpl(Inline)]

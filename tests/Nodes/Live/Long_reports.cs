@@ -1,5 +1,7 @@
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -9,14 +11,14 @@ namespace Gossip.Nodes.Tests;
 public class Long_reports
 {
     [Theory]
-    [InlineData(1000, 1001)]
-    [InlineData(1000, 20_500)]
-    [InlineData(7, 100)]
-    public async Task Arrive_in_parts_from_one_copy_of_the_rows(int partLength, int length)
+    [InlineData(100)]
+    [InlineData(20_500)]
+    [InlineData(ReportMessages.Block)]
+    public async Task Arrive_in_parts_from_one_copy_of_the_rows(int length)
     {
         ProcessReport sent = Report(length, 0, length / 2, length);
         int copies = 0;
-        await using ITransport lane = TcpTransport.Start(new() { Identity = "process", MaxVector = length });
+        await using Transport lane = StartLane();
         TaskCompletionSource<ProcessReport> made = new();
         TaskCompletionSource askedAgain = new();
         ReportHandler desk = new(lane, Make, () => Task.CompletedTask, _ => { });
@@ -27,10 +29,10 @@ public class Long_reports
             if (isRepeated)
                 askedAgain.TrySetResult();
         };
-        await using ClusterClient client = new(new() { Identity = "client", MaxVector = partLength }) { PartLength = partLength };
+        await using ClusterClient client = new(new() { Identity = "client", MaxVector = 7 });
 
         Task<ProcessReport?> asked = client.Ask(lane.Address, allRows: true, Effort.Patience(10), TestContext.Current.CancellationToken);
-        await askedAgain.Task;
+        await askedAgain.Task.WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken);
         made.SetResult(sent);
 
         ShouldHaveTheRowsOf(await asked, sent);
@@ -46,44 +48,61 @@ public class Long_reports
     [FullFact]
     public async Task Arrive_with_more_than_sixteen_million_numbers_at_a_client_that_knows_nothing_of_the_model()
     {
-        const int Length = (1 << 24) + 1;
-        ProcessReport sent = Report(Length);
-        await using ITransport lane = TcpTransport.Start(new() { Identity = "process", MaxVector = Length });
-        _ = new ReportHandler(lane, _ => Task.FromResult(sent), () => Task.CompletedTask, _ => { });
-        await using ClusterClient client = new(new() { Identity = "client" });
-        ShouldHaveTheRowsOf(
-            await client.Ask(lane.Address, allRows: true, Effort.Patience(10), TestContext.Current.CancellationToken),
-            sent
-        );
+        ProcessReport sent = Report((1 << 24) + 1);
+        ShouldHaveTheRowsOf(await Carry(sent), sent);
     }
 
-    [Fact]
-    public void Become_whole_when_parts_are_lost_repeated_and_out_of_order() => Effort.Seeds(500, seed =>
+    [Theory]
+    [InlineData(0)]
+    [InlineData(ReportMessages.FirstBlock)]
+    [InlineData(ReportMessages.FirstBlock + ReportMessages.Block)]
+    public async Task Arrive_whole_around_the_end_of_a_block(int length)
+    {
+        foreach (ProcessReport sent in (ProcessReport[])[Report(), Report(length), Report(length, 1), Report(1, length, 0)])
+            ShouldHaveTheRowsOf(await Carry(sent), sent);
+    }
+
+    /// <summary>The process is played here. At the first request for each message, it loses a packet, and repeats and shuffles the others.</summary>
+    [FullFact]
+    public async Task Become_whole_when_packets_are_lost_repeated_and_out_of_order()
+    {
+        ProcessReport sent = Report(ReportMessages.FirstBlock / 2, 2 * ReportMessages.FirstBlock);
+        Draws draws = new CounterStream(1, RandomStreamId.Solver, 0).From();
+        HashSet<long> spoiled = [];
+        await using Transport lane = StartLane();
+        lane.ControlReceived = (PeerAddress from, in EdgeHeader _, ReadOnlySpan<byte> bytes) =>
+            Answer(from, new(0, 0, SumPacket.Request, default) { Attempt = ReportWire.Parse(bytes)!.Query });
+        lane.Listen(ControlChannel.Reports, (from, bytes) => Answer(from, SumPacket.Parse(bytes)!));
+        ShouldHaveTheRowsOf(await Ask(lane), sent);
+        spoiled.ShouldBe([0, 1]);
+
+        void Answer(PeerAddress asker, SumPacket request)
         {
-            Draws draws = new CounterStream(seed, RandomStreamId.Solver, 0).From();
-            ProcessReport sent = Report(draws.Below(300), draws.Below(300));
-            List<ReportWire> questions = [];
-            IncomingReport incoming = new(new() { Ask = "report", PartLength = 1 + draws.Below(10) }, questions.Add);
-            int[] lengths = [.. sent.Nodes.Select(node => node.Rows.Length)];
-            incoming.Add(
-                new()
-                {
-                    Report = sent,
-                    NodesInAll = lengths.Length,
-                    Lengths = lengths,
-                }
-            );
-            while (!incoming.Whole.IsCompleted)
-            {
-                if (questions.Count == 0 || draws.Uniform() < 0.1)
-                    questions.Add(incoming.Question);
-                ReportWire part = questions[draws.Below(questions.Count)];
-                questions.Remove(part);
-                if (draws.Uniform() < 0.7)
-                    incoming.Add(part.Node, (ulong)part.Offset, [.. sent.Nodes[part.Node].Rows.Skip(part.Offset).Take(part.PartLength)]);
-            }
-            ShouldHaveTheRowsOf(incoming.Whole.Result, sent);
-        });
+            List<SumPacket> packets = [];
+            Courier courier = new((_, packet) => packets.Add(packet with { Attempt = request.Attempt }));
+            courier.Offer(0, request.Number, ReportMessages.Write(sent, request.Number, []));
+            courier.Receive(0, request);
+            if (spoiled.Add(request.Number))
+                packets = [.. packets.Concat(packets).Where(packet => packet != packets[2]).OrderBy(_ => draws.Uniform())];
+            packets.ForEach(packet => lane.TrySend(ControlChannel.Reports, asker, packet.ToBytes()));
+        }
+    }
+
+    /// <summary>A report as a client gets it over loopback.</summary>
+    internal static async Task<ProcessReport?> Carry(ProcessReport sent)
+    {
+        await using Transport lane = StartLane();
+        _ = new ReportHandler(lane, _ => Task.FromResult(sent), () => Task.CompletedTask, _ => { });
+        return await Ask(lane);
+    }
+
+    private static async Task<ProcessReport?> Ask(Transport lane)
+    {
+        await using ClusterClient client = new(new() { Identity = "client" });
+        return await client.Ask(lane.Address, allRows: true, Effort.Patience(10), TestContext.Current.CancellationToken);
+    }
+
+    private static Transport StartLane() => TcpTransport.Start(new() { Identity = "process", MaxVector = 1 }, HandshakeFrame.ThisVersion);
 
     private static ProcessReport Report(params int[] lengths)
     {

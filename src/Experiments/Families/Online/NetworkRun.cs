@@ -8,9 +8,6 @@ namespace Gossip.Experiments.Online;
 /// <summary>Learners on a graph in virtual time, in step or on clocks.</summary>
 internal sealed class NetworkRun(OnlineSetup setup, LearnerNetwork network) : Runnable
 {
-    /// <summary>The learners.</summary>
-    public LearnerNetwork Network => network;
-
     public override string Runtime => network.Name;
 
     public override double Time => network.Time;

@@ -51,7 +51,7 @@ public sealed class LiveHost : ProcessHost
             Overlap = definition.Overlap,
             Delays = definition.IsPrivate ? delays with { TypicalGradient = DelayTolerance.Usual.TypicalGradient } : delays,
         };
-        bool isSmall = Snapshots.LongestRows(AllNodes, definition.Dimension) > 0 && own[0].Objective is not IStatefulObjective;
+        bool isSmall = Snapshots.AreKept(AllNodes, definition.Dimension) && own[0].Objective is not IStatefulObjective;
         _snapshots = isSmall && options.SnapshotAfter is { } after ? new(after, () => (Clock.Seconds, BytesSent)) : null;
         for (int k = 0; k < _nodes.Length; k++)
         {
@@ -240,7 +240,6 @@ public sealed class LiveHost : ProcessHost
         LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
         if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        numbers = Math.Max(numbers, Snapshots.LongestRows(definition.Graph.Nodes, definition.Dimension));
         return Math.Max(Math.Max((int)numbers, definition.Dimension + TreeMean.Head), method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

@@ -35,9 +35,6 @@ internal sealed class ViewPlanner
     /// <inheritdoc cref="MembershipView.Seed"/>
     public ulong Seed { get; init; }
 
-    /// <summary>Number of nodes n of the whole graph.</summary>
-    public int Nodes => _graph.Nodes;
-
     /// <summary>The whole graph.</summary>
     public Graph Graph => _graph;
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.ComponentModel;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
@@ -15,8 +16,8 @@ namespace Gossip.Nodes.Live;
 public sealed class ClusterClient : IAsyncDisposable
 {
     private static readonly TimeSpan Unexplained = TimeSpan.FromSeconds(0.5), Again = TimeSpan.FromSeconds(1);
-    private readonly ITransport _lane;
-    private readonly ConcurrentDictionary<long, IncomingReport> _pending = [];
+    private readonly Transport _lane;
+    private readonly ConcurrentDictionary<long, Download> _pending = [];
     private readonly ConcurrentDictionary<long, TaskCompletionSource<string>> _orders = [];
     private readonly ConcurrentDictionary<PeerAddress, TaskCompletionSource> _calls = [];
     private readonly ConcurrentDictionary<PeerAddress, bool> _silent = [], _closed = [];
@@ -27,7 +28,7 @@ public sealed class ClusterClient : IAsyncDisposable
     {
         options = options with { Reach = Reach.Visitor };
         // the mean that it shares is as long as the model, which a client need not know in advance
-        _lane = TcpTransport.Start(options.MaxVector == TransportOptions.UsualMaxVector ? options with { MaxVector = Array.MaxLength - 1 } : options);
+        _lane = TcpTransport.Start(options.MaxVector == TransportOptions.UsualMaxVector ? options with { MaxVector = Array.MaxLength - 1 } : options, HandshakeFrame.ThisVersion);
         _lane.Refused += refusal =>
         {
             if (refusal is { Cause: RefusalCause.Lost, Peer: { } closed } && _calls.TryRemove(closed, out TaskCompletionSource? call)) call.TrySetResult();
@@ -37,13 +38,13 @@ public sealed class ClusterClient : IAsyncDisposable
         _lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) =>
         {
             if (ReportWire.Parse(bytes) is not { } answer) return;
-            if (_pending.TryGetValue(answer.Query, out IncomingReport? pending)) pending.Add(answer);
+            if (answer.IsBusy) _pending.GetValueOrDefault(answer.Query)?.CountSign();
             if (answer.Refusal is { } refusal && _orders.TryGetValue(answer.Query, out TaskCompletionSource<string>? told)) told.TrySetResult(refusal);
         };
-        _lane.Received = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<double> vector) =>
+        _lane.Listen(ControlChannel.Reports, (_, bytes) =>
         {
-            if (_pending.TryGetValue(header.Sequence, out IncomingReport? pending)) pending.Add(header.From, header.Era, vector);
-        };
+            if (SumPacket.Parse(bytes) is { } packet) _pending.GetValueOrDefault(packet.Attempt)?.Receive(packet);
+        });
     }
 
     /// <summary>Told why a process would not talk to this client.</summary>
@@ -61,17 +62,15 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Why a process has refused this client for its role; null where none has.</summary>
     internal string? Forbidden { get; private set; }
 
-    /// <summary>The most numbers of a report in one message.</summary>
-    internal int PartLength { get; init; } = 1 << 15;
-
     /// <summary>How much longer than a short vector one of so many numbers may take to be copied, saved and sent: a second for each million.</summary>
     public static TimeSpan TimeFor(long numbers) => TimeSpan.FromSeconds(numbers / 1e6);
 
     /// <summary>What one process says of itself and its nodes; null when nobody listens there, or nothing arrives for as long as <paramref name="patience"/>.</summary>
     public async Task<ProcessReport?> Ask(PeerAddress process, bool allRows, TimeSpan patience, CancellationToken stop = default)
     {
-        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, PartLength = PartLength, Reached = Reached, LastSnapshot = LastSnapshot };
-        IncomingReport pending = _pending[question.Query] = new(question, part => _lane.TrySendControl(process, ReportWire.Header, part.ToBytes()));
+        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, Reached = Reached, LastSnapshot = LastSnapshot };
+        Courier courier = new((_, request) => _lane.TrySend(ControlChannel.Reports, process, (request with { Attempt = question.Query }).ToBytes()));
+        Download pending = _pending[question.Query] = new(courier);
         try
         {
             return await Repeat(process, question, pending.Whole, patience, stop, pending).ConfigureAwait(false) ? await pending.Whole.ConfigureAwait(false) : null;
@@ -79,7 +78,7 @@ public sealed class ClusterClient : IAsyncDisposable
         finally
         {
             _pending.TryRemove(question.Query, out _);
-            if (pending.IsHeld && !HasEnded(process)) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "done" }).ToBytes());
+            if (pending.Signs > 0 && !HasEnded(process)) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "done" }).ToBytes());
         }
     }
 
@@ -148,7 +147,7 @@ public sealed class ClusterClient : IAsyncDisposable
     public bool Leave(PeerAddress process) => _lane.TrySendControl(process, ReportWire.Header, new ReportWire { Ask = "leave" }.ToBytes());
 
     /// <summary>Asks every second until there is an answer; false where there is none in time, or nobody listens. A report that is on its way renews the patience.</summary>
-    private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop, IncomingReport? report = null)
+    private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop, Download? report = null)
     {
         long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds, signs = 0;
         bool isArriving = false;
@@ -156,7 +155,8 @@ public sealed class ClusterClient : IAsyncDisposable
         {
             _closed[process] = false;
             Task closed = _calls.GetOrAdd(process, _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-            if (!isArriving) _lane.TrySendControl(process, ReportWire.Header, (report?.Question ?? question).ToBytes());
+            if (report is { HasBegun: true }) report.RequestWhatIsMissed();
+            else if (!isArriving) _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
             if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, stop)).ConfigureAwait(false) == answer) return true;
             stop.ThrowIfCancellationRequested();
             if (closed.IsCompleted)
@@ -174,4 +174,46 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _lane.DisposeAsync();
+
+    /// <summary>Fetches the <see cref="ReportMessages"/> of one report in turn. The first comes unasked.</summary>
+    private sealed class Download(Courier courier)
+    {
+        private readonly TaskCompletionSource<ProcessReport?> _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private Task<byte[]> _message = courier.From(0, 0);
+        private ProcessReport? _report;
+        private long _number, _signs;
+
+        /// <summary>The report with all its rows; null if the messages are none.</summary>
+        public Task<ProcessReport?> Whole => _whole.Task;
+
+        /// <summary>How often the process has shown that the report is on its way.</summary>
+        public long Signs => Interlocked.Read(ref _signs);
+
+        public long Numbers => _report is { } report ? ReportMessages.Numbers(report) : 0;
+
+        public bool HasBegun { get; private set; }
+
+        public void CountSign() => Interlocked.Increment(ref _signs);
+
+        public void RequestWhatIsMissed()
+        {
+            lock (courier) courier.Beat();
+        }
+
+        public void Receive(SumPacket packet)
+        {
+            CountSign();
+            lock (courier)
+            {
+                HasBegun = true;
+                courier.Receive(0, packet);
+                if (!_message.IsCompleted || Whole.IsCompleted) return;
+                if (_report is null) _report = ReportMessages.ReadFirst(_message.Result);
+                else if (!ReportMessages.TryFill(_report, _number, _message.Result)) _report = null;
+                courier.ForgetBefore(++_number);
+                if (_report is not null && ReportMessages.Has(_report, _number)) _message = courier.Fetch(0, _number, _message.Result);
+                else _whole.SetResult(_report);
+            }
+        }
+    }
 }

@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
@@ -8,14 +10,21 @@ namespace Gossip.Nodes.Live;
 /// <summary>Answers questions about a process that come in on its lane, and takes orders. Only peers that the lane has let in can ask.</summary>
 internal sealed class ReportHandler
 {
-    private readonly ITransport _lane;
-    private readonly OutgoingReports _reports;
+    private static readonly TimeSpan AbandonedAfter = TimeSpan.FromSeconds(40);
+    private readonly ConcurrentDictionary<(PeerAddress Asker, long Query), HeldReport> _held = [];
+    private readonly Transport _lane;
+    private readonly Func<bool, Task<ProcessReport>> _report;
+    private readonly Snapshots? _snapshots;
     private readonly Func<Task> _stop;
     private readonly Action<OperatorCommand> _obey;
 
-    public ReportHandler(ITransport lane, Func<bool, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey, Snapshots? snapshots = null)
+    public ReportHandler(Transport lane, Func<bool, Task<ProcessReport>> report, Func<Task> stop, Action<OperatorCommand> obey, Snapshots? snapshots = null)
     {
-        (_lane, _reports, _stop, _obey) = (lane, new(lane, report, snapshots), stop, obey);
+        (_lane, _report, _snapshots, _stop, _obey) = (lane, report, snapshots, stop, obey);
+        lane.Listen(ControlChannel.Reports, (from, bytes) =>
+        {
+            if (SumPacket.Parse(bytes) is { Length: SumPacket.Request } request) _held.GetValueOrDefault((from, request.Attempt))?.Send(request);
+        });
         lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Take(from, bytes);
     }
 
@@ -29,13 +38,10 @@ internal sealed class ReportHandler
         {
             case { Ask: "report" } question:
                 if (question.Reached > 0) Reached(question.Reached);
-                Background.Start("sending a report", _reports.Answer(from, question), _lane);
-                break;
-            case { Ask: "part" } question:
-                _reports.SendPart(from, question);
+                Background.Start("sending a report", Answer(from, question), _lane);
                 break;
             case { Ask: "done" } question:
-                _reports.Forget(from, question.Query);
+                _held.TryRemove((from, question.Query), out _);
                 break;
             case { Ask: "leave" }:
                 Background.Start("stopping", _stop(), _lane);
@@ -44,6 +50,50 @@ internal sealed class ReportHandler
                 Background.Start("obeying an order", Task.Run(() => Take(from, question, order)), _lane);
                 break;
         }
+    }
+
+    /// <summary>Holds one report until the asker is done: all messages then belong to one moment, and a repeated question costs no copy.</summary>
+    private async Task Answer(PeerAddress asker, ReportWire question)
+    {
+        (PeerAddress, long) key = (asker, question.Query);
+        if (_held.TryAdd(key, new(_lane, asker, question.Query)))
+        {
+            try
+            {
+                await MakeReport(key, question).ConfigureAwait(false);
+                while (_held.GetValueOrDefault(key)?.Silence < AbandonedAfter) await Task.Delay(AbandonedAfter / 4).ConfigureAwait(false);
+            }
+            catch (TimeoutException)
+            {
+                // whoever asks asks again
+            }
+            finally
+            {
+                _held.TryRemove(key, out _);
+            }
+        }
+        else
+        {
+            _held.GetValueOrDefault(key)?.Repeat();
+        }
+    }
+
+    /// <summary>Nodes that are too busy to answer in time get a second chance, during which the asker is no longer told to wait.</summary>
+    private async Task MakeReport((PeerAddress, long) key, ReportWire question)
+    {
+        ProcessReport report;
+        try
+        {
+            report = await _report(question.AllRows).ConfigureAwait(false);
+        }
+        catch (TimeoutException) when (_held.TryGetValue(key, out HeldReport? held))
+        {
+            held.IsLate = true;
+            report = await _report(question.AllRows).ConfigureAwait(false);
+        }
+        if (_snapshots is not null && question.LastSnapshot is { } fetched)
+            report = question.AllRows ? _snapshots.WithRowsAt(fetched, report) : _snapshots.AddTo(report, fetched);
+        _held.GetValueOrDefault(key)?.Begin(report with { Relayed = _lane.Relayed, Nodes = [.. report.Nodes.OrderBy(node => node.Node)] });
     }
 
     private void Take(PeerAddress from, ReportWire question, OperatorCommand order)
@@ -58,5 +108,45 @@ internal sealed class ReportHandler
             refusal = mistake.Message;
         }
         _lane.TrySendControl(from, ReportWire.Header, new ReportWire { Query = question.Query, Refusal = refusal }.ToBytes());
+    }
+
+    /// <summary>The report for one question. Its messages are written as they are requested, one after another.</summary>
+    private sealed class HeldReport(Transport lane, PeerAddress asker, long query)
+    {
+        private readonly Courier _courier = new((_, packet) => lane.TrySend(ControlChannel.Reports, asker, (packet with { Attempt = query }).ToBytes()));
+        private ProcessReport? _report;
+        private byte[] _message = [];
+        private long _number = -1, _askedAt;
+
+        public bool IsLate { get; set; }
+
+        public TimeSpan Silence => TimeSpan.FromMilliseconds(Environment.TickCount64 - _askedAt);
+
+        public void Begin(ProcessReport report)
+        {
+            _report = report;
+            Repeat();
+        }
+
+        public void Repeat()
+        {
+            if (_report is not null) Send(new(0, 0, SumPacket.Request, default));
+            else if (!IsLate) lane.TrySendControl(asker, ReportWire.Header, new ReportWire { Query = query, IsBusy = true }.ToBytes());
+        }
+
+        public void Send(SumPacket request)
+        {
+            lock (_courier)
+            {
+                _askedAt = Environment.TickCount64;
+                if (_report is not null && request.Number == _number + 1)
+                {
+                    _courier.ForgetBefore(++_number);
+                    _message = ReportMessages.Write(_report, _number, _message);
+                    _courier.Offer(0, _number, _message);
+                }
+                _courier.Receive(0, request);
+            }
+        }
     }
 }

@@ -23,8 +23,8 @@ internal sealed class Snapshots(Func<double, double> after, Func<(double Seconds
 
     private readonly SortedList<double, Entry> _entries = [];
 
-    /// <summary>The most numbers of a node in a report with snapshots; 0 for a run that is too large to keep any.</summary>
-    public static int LongestRows(int nodes, int dimension) => (long)nodes * dimension <= MostNumbers ? (1 + MostKept) * dimension : 0;
+    /// <summary>Whether a run is small enough to keep snapshots.</summary>
+    public static bool AreKept(int nodes, int dimension) => (long)nodes * dimension <= MostNumbers;
 
     public double After(double time) => after(time);
 

@@ -25,7 +25,7 @@ internal sealed class Courier(Action<int, SumPacket> send)
 
     public void Send(int peer, long number, byte[] message)
     {
-        _sent[(peer, number)] = message;
+        Offer(peer, number, message);
         SendWindow(peer, number, message, 0);
     }
 
@@ -36,6 +36,18 @@ internal sealed class Courier(Action<int, SumPacket> send)
         arrival.IsAwaited = true;
         return arrival.Whole.Task;
     }
+
+    /// <summary>Requests a message that its peer does not send unasked. It arrives in <paramref name="spare"/> if that has its length.</summary>
+    public Task<byte[]> Fetch(int peer, long number, byte[] spare)
+    {
+        Arrival arrival = ArrivalOf(peer, number);
+        arrival.Spare = spare;
+        Request(peer, number, arrival);
+        return From(peer, number);
+    }
+
+    /// <summary>Keeps a message for a peer that will request it.</summary>
+    public void Offer(int peer, long number, byte[] message) => _sent[(peer, number)] = message;
 
     public void Receive(int peer, SumPacket packet)
     {
@@ -74,7 +86,7 @@ internal sealed class Courier(Action<int, SumPacket> send)
         Arrival arrival = ArrivalOf(peer, packet.Number);
         if (arrival.Whole.Task.IsCompleted || packet.Offset != arrival.Count)
             return;
-        arrival.Bytes ??= new byte[packet.Length];
+        arrival.Bytes ??= arrival.Spare.Length == packet.Length ? arrival.Spare : new byte[packet.Length];
         if (packet.Length != arrival.Bytes.Length)
             return;
         packet.Bytes.CopyTo(arrival.Bytes.AsMemory(arrival.Count));
@@ -105,6 +117,7 @@ internal sealed class Courier(Action<int, SumPacket> send)
     {
         public TaskCompletionSource<byte[]> Whole { get; } = new();
         public byte[]? Bytes { get; set; }
+        public byte[] Spare { get; set; } = [];
         public int Count { get; set; }
         public int SilentBeats { get; set; }
         public bool IsAwaited { get; set; }

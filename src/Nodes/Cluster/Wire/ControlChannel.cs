@@ -11,4 +11,7 @@ internal enum ControlChannel
 
     /// <summary>Checkpoints of nodes that move to another process.</summary>
     Checkpoints = 7,
+
+    /// <summary>The packets of a report, and a visitor's requests for them.</summary>
+    Reports = 8,
 }
