@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Runtime.InteropServices;
 using System.Text;
 using Gossip.Experiments.Cluster.Sites;
 using Gossip.Experiments.Yaml;
@@ -184,8 +185,8 @@ public sealed class An_invitation : IDisposable
         Invite();
 
         _shell.ShouldRefuse("net.pt), expected --allow-programs", _shell.Inside, "join", "run.gossip", "--data", "own.csv", "--dry-run");
+        Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "no libtorch for this machine");
         Finished loading = Consent.Withheld("consent", () => _shell.Inside("run", "run.yaml"));
-        Assert.SkipWhen(loading.Error.Contains("libtorch"), loading.Error);
         loading.Error.ShouldContain("code that would run with your rights (net.pt), expected consent");
     }
 

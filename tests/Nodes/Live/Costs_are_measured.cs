@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Gossip.Cluster.Tests;
 using Gossip.Nodes.Live;
 using Gossip.Sdp;
 using Gossip.Topology;
@@ -23,6 +24,24 @@ public class Costs_are_measured
         await hosts.Reach(1e-9, [0, 1, 2, 3, 4, 5]);
     }
 
+    [FullFact]
+    public async Task Exchanges_between_processes_take_longer_and_become_rarer()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "it needs several addresses on the loopback device");
+        TimeSpan delay = TimeSpan.FromMilliseconds(15);
+        using SlowCable first = new("127.0.2.1", "127.0.1.1", delay), second = new("127.0.2.2", "127.0.1.2", delay);
+        await using Hosts hosts = new("complete:6", measured: (graph, costs) =>
+            costs.IsDefault ? UniformRates.Smallest(graph).Scale(3) : RatePlanner.Solve(new RateProgram(graph, costs: costs)).Rated);
+        await hosts.Start("one", [0, 1, 2], change: o => o with { Host = "127.0.1.1", PublicHost = "127.0.2.1", Port = first.Port });
+        await hosts.Start("two", [3, 4, 5], change: o => o with { Host = "127.0.1.2", PublicHost = "127.0.2.2", Port = second.Port });
+        await hosts.Tell("one: new rates: ");
+        await hosts.Tell("two: new rates: ");
+        // nine of the fifteen edges are between processes, and have that share of the rate as long as all cost the same
+        for (long began = Stopwatch.GetTimestamp(); !(await ShareBetween(hosts) < 0.9 * 9 / 15); await Task.Delay(100, TestContext.Current.CancellationToken))
+            Stopwatch.GetElapsedTime(began).ShouldBeLessThan(Effort.Patience(20), hosts.Story);
+        await hosts.Reach(1e-9, [0, 1, 2, 3, 4, 5]);
+    }
+
     [Fact]
     public void A_table_is_the_same_after_its_way_as_a_line()
     {
@@ -43,6 +62,14 @@ public class Costs_are_measured
         CostTable.AreNear("CD.F", "ED.F", '0').ShouldBeFalse();
         CostTable.AreNear("CD.F", "ED.F", 'E').ShouldBeTrue();
         CostTable.AreNear("CD.F", "CDEF", '0').ShouldBeFalse();
+    }
+
+    /// <summary>The share of the planned rate that is between the two processes.</summary>
+    private static async Task<double> ShareBetween(Hosts hosts)
+    {
+        ProcessReport[] reports = await Task.WhenAll(hosts.Running.Values.Select(h => h.Report(false)));
+        (bool IsBetween, double Rate)[] edges = [.. reports.SelectMany(r => r.Nodes).SelectMany(n => n.Edges.Select(e => (n.Node / 3 != e.Peer / 3, e.Rate)))];
+        return edges.Where(e => e.IsBetween).Sum(e => e.Rate) / edges.Sum(e => e.Rate);
     }
 
     private static async Task<double> TotalRate(Hosts hosts) =>

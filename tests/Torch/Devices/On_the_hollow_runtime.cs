@@ -40,7 +40,7 @@ public sealed class On_the_hollow_runtime : IDisposable
     private static readonly string s_folder = Repository.PathOf("tests/Torch/hollow");
     private static readonly string s_python = Repository.PathOf("tests/Torch/obj/hollow/conda/bin/python");
     private static readonly string s_gossip = Path.Combine(AppContext.BaseDirectory, "gossip");
-    private static readonly Lazy<bool> s_isBuilt = new(() => Run(new(Path.Combine(s_folder, "build.sh"))).Code == 0);
+    private static readonly Lazy<(int Code, string Said)> s_build = new(() => Run(new(Path.Combine(s_folder, "build.sh"))));
 
     private readonly Lab _lab = new();
     private readonly Dictionary<string, string> _variables = [];
@@ -107,7 +107,7 @@ public sealed class On_the_hollow_runtime : IDisposable
     [LongFact]
     public void Memory_follows_the_batch_and_a_sparse_gradient_takes_few_launches()
     {
-        SkipIfMissing();
+        BuildRuntime();
         (int code, string said) = Run(new(s_python, [Repository.PathOf("benchmarks/hollow.py"), s_gossip, "memory", "sparse"]));
         code.ShouldBe(0, said);
         Numbers(@"ratio ([\d.]+)").ShouldAllBe(ratio => ratio <= 1.5, said);
@@ -126,8 +126,13 @@ public sealed class On_the_hollow_runtime : IDisposable
 
     private static string OfModule(string keys) => $"problem: {{ data: long.npy, loss: torch, batch: 2, device: cuda, {keys} }}\n{Peers}";
 
-    private static void SkipIfMissing() =>
-        Assert.SkipUnless(OperatingSystem.IsLinux() && s_isBuilt.Value, "no hollow runtime: tests/Torch/hollow/build.sh has failed here");
+    private static void BuildRuntime()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "it is for linux-x64");
+        foreach (string tool in (string[])["micromamba", "g++"])
+            Assert.SkipUnless(Run(new("sh", ["-c", $"command -v {tool}"])).Code == 0, $"no {tool} here");
+        s_build.Value.Code.ShouldBe(0, s_build.Value.Said);
+    }
 
     private static (int Code, string Said) Run(ProcessStartInfo start)
     {
@@ -153,7 +158,7 @@ public sealed class On_the_hollow_runtime : IDisposable
 
     private string OnHollow(int code, params string[] command)
     {
-        SkipIfMissing();
+        BuildRuntime();
         ProcessStartInfo start = new(Path.Combine(s_folder, "run.sh"), command) { WorkingDirectory = _lab.Folder };
         foreach ((string name, string value) in _variables)
             start.Environment[name] = value;

@@ -176,14 +176,25 @@ public sealed class The_doctor : IDisposable
     public void Finds_the_PyTorch_of_the_users_Python()
     {
         StandIn.SkipIfMissing();
-        Python.With("sys");
+        // The stand-in has the CPU's kernels, so it is faster only for a module that wastes time on the CPU.
+        const string SlowOnTheCpu = """
+            import torch
+            class Module(torch.nn.Linear):
+                def forward(self, x):
+                    for _ in range(0 if x.is_cuda else 20000):
+                        x = x.flip(1)
+                    return x @ self.weight.t() + self.bias
+            torch.jit.script(Module(64, 3)).save(__file__ + ".pt")
+            """;
+        File.WriteAllText(_lab["slow"], SlowOnTheCpu);
+        using (Process scripting = Process.Start(Python.With("torch"), [_lab["slow"]]))
+            scripting.WaitForExit();
         (_processes.Variables[StandIn.Variable], _processes.Variables["PYTHONPATH"]) = (null, PyTorch("2.10.0+cu128"));
-        File.WriteAllText(
-            _lab["own.yaml"],
-            "problem: { data: rows.csv, loss: softmax, l2: 1, device: auto }\ngraph: ring:4\nstop: { time: 2 }"
-        );
-        _processes.Gossip("run", "own.yaml").Error.ShouldMatch(@"problem.device: auto computes on .*: a gradient takes .* on cuda:0");
-        _processes.Counted.Values.Single().Touched.ShouldStartWith("0");
+        const string Rest = "graph: ring:4\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 2 }";
+        File.WriteAllText(_lab["slow.yaml"], $"problem: {{ data: rows.csv, loss: torch, module: slow.pt, device: auto }}\n{Rest}");
+        File.WriteAllText(_lab["own.yaml"], $"problem: {{ data: rows.csv, loss: softmax, l2: 1, device: auto }}\n{Rest}");
+        _processes.Gossip("run", "slow.yaml").Error.ShouldContain("problem.device: auto computes on cuda:0, cuda:1");
+        _processes.Counted.Values.Single().Touched.ShouldBe("0 1");
         _processes.Gossip("install", "torch", "--cuda").Error.ShouldStartWith("libtorch 2.10.0 for CUDA was installed already");
 
         _processes.Variables["PYTHONPATH"] = null;
