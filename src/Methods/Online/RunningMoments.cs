@@ -85,7 +85,7 @@ internal struct RunningMoments
         : value;
 
     /// <summary>Widens the range for a value that has proved right, and for its like.</summary>
-    public void Believe(double value)
+    public void WidenRangeFor(double value)
     {
         double beyond = Mean + 2 * (value - Mean);
         (Low, High) = (Math.Min(Low, beyond), Math.Max(High, beyond));

@@ -194,7 +194,7 @@ internal sealed class SparseLearner
     {
         ref RunningMoments moments = ref state.Moments;
         if (isBelieved)
-            moments.Believe(value);
+            moments.WidenRangeFor(value);
         (double mean, double peak, bool isCut) = (moments.Mean, moments.IsOpen ? 0 : moments.Peak, moments.Cut(value) != value);
         double absence = state.Rows < intercept.Rows ? 1 - (double)state.Rows / intercept.Rows : 0;
         bool wasOpen = moments.IsOpen;
@@ -258,7 +258,7 @@ internal sealed class SparseLearner
         bool isFirst = targets.IsEmpty && HasBias && intercept.Deviation == 0;
         double residual = _scores[output] - y;
         if (isBelieved && !targets.IsEmpty)
-            targets.Believe(y);
+            targets.WidenRangeFor(y);
         bool isUsual = targets.Add(y, centres: HasBias) == y && Math.Abs(residual) <= targets.High - targets.Low;
         if (isFirst)
             intercept.Add(-residual);
@@ -269,7 +269,7 @@ internal sealed class SparseLearner
         BlameRareFeatures(output, residual, residuals);
         // Where most targets are 0, the others have rare large residuals. To cut these would bias the mean.
         if (isUsual)
-            residuals.Believe(residual);
+            residuals.WidenRangeFor(residual);
         double cut = residuals.Add(residual, centres: false);
         double unit = residuals.Spread;
         double usualSlope = SlopeAt(unit);

@@ -25,7 +25,9 @@ public class Edges_tick_as_planned
         await Exchanges(hosts, before.Sum(e => e.Count) + 100_001);
         // both stop at one time, up to what a message takes
         foreach (LiveHost host in hosts.Running.Values) host.Hold();
-        for (long last = -1; (await Count(hosts)).Sum(e => e.Count) is var now && now != last; await Task.Delay(200)) last = now;
+        DateTime held = DateTime.UtcNow;
+        for (long last = -1, now; (now = (await Count(hosts)).Sum(e => e.Count)) != last; last = now, await Task.Delay(200))
+            (DateTime.UtcNow - held).ShouldBeLessThan(Effort.Patience(10), hosts.Story);
         edges = [.. (await Count(hosts)).Zip(before, (now, then) => (now.Rate, now.Count - then.Count))];
         double total = edges.Sum(e => e.Count), rates = edges.Sum(e => e.Rate);
         total.ShouldBeGreaterThan(100_000, hosts.Story);

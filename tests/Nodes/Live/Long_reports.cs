@@ -71,7 +71,7 @@ public class Long_reports
         HashSet<long> spoiled = [];
         await using Transport lane = StartLane();
         lane.ControlReceived = (PeerAddress from, in EdgeHeader _, ReadOnlySpan<byte> bytes) =>
-            Answer(from, new(0, 0, SumPacket.Request, default) { Attempt = ReportWire.Parse(bytes)!.Query });
+            Answer(from, new(0, 0, SumPacket.Request, default) { Query = ReportWire.Parse(bytes)!.Query });
         lane.Listen(ControlChannel.Reports, (from, bytes) => Answer(from, SumPacket.Parse(bytes)!));
         ShouldHaveTheRowsOf(await Ask(lane), sent);
         spoiled.ShouldBe([0, 1]);
@@ -79,7 +79,7 @@ public class Long_reports
         void Answer(PeerAddress asker, SumPacket request)
         {
             List<SumPacket> packets = [];
-            Courier courier = new((_, packet) => packets.Add(packet with { Attempt = request.Attempt }));
+            Courier courier = new((_, packet) => packets.Add(packet with { Query = request.Query }));
             courier.Offer(0, request.Number, ReportMessages.Write(sent, request.Number, []));
             courier.Receive(0, request);
             if (spoiled.Add(request.Number))

@@ -30,6 +30,11 @@ internal sealed class MemberSimulation
     /// <summary>The chance that the member whom a life asks answers all its greetings, and never its requests to join.</summary>
     public double Ignoring { get; set; }
 
+    /// <summary>Addresses at which a process listens that answers no life.</summary>
+    public HashSet<string> Hanging { get; } = [];
+
+    public int LivesBegun => _lives.Count;
+
     /// <summary>For how long there has been more than one cluster, at most.</summary>
     public double LongestApart { get; private set; }
 
@@ -91,9 +96,9 @@ internal sealed class MemberSimulation
         Now = until;
     }
 
-    private void Begin(string self, string[] seeds, HashSet<string> known, bool wasMember)
+    private void Begin(string self, string[] seeds, HashSet<string> known, bool wasMember, int unanswered = 0)
     {
-        Life life = new(this, self, seeds, known, wasMember);
+        Life life = new(this, self, seeds, known, wasMember) { UnansweredLives = unanswered };
         _lives.Add(life);
         Every(0.25, () =>
         {
@@ -109,6 +114,7 @@ internal sealed class MemberSimulation
         JoinProbe greeting = from.Admission.Introduce(isQuestion);
         At(Now + 0.1 * _draws.Uniform(), () =>
         {
+            if (Hanging.Contains(address)) from.Admission.Sees(address, Now);
             if (_lives.Find(l => l.IsAlive && l.Self == address) is not { } to) return;
             if (isQuestion) from.Admission.Sees(address, Now);
             if (Shun(from, to)) return;
@@ -136,7 +142,7 @@ internal sealed class MemberSimulation
         At(Now + 0.5, () =>
         {
             // unless it was killed meanwhile
-            if (!Lives(life.Self)) Begin(life.Self, life.Seeds, life.Known, wasMember: true);
+            if (!Lives(life.Self)) Begin(life.Self, life.Seeds, life.Known, wasMember: true, life.UnansweredLives);
         });
     }
 
@@ -213,6 +219,7 @@ internal sealed class MemberSimulation
         public Group? Group { get; set; }
         public bool IsUp { get; set; }
         public bool IsDown { get; set; }
+        public int UnansweredLives { get; set; }
         public int Attempt { get; private set; }
 
         bool IMembership.IsMember => IsUp;

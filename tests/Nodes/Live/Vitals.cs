@@ -90,7 +90,7 @@ public class Vitals
     {
         NodeReport[] nodes = [.. Enumerable.Range(0, 300).Select(i => new NodeReport(i, 1234.5678901234567 + i, 123456789, 987654321, 1.23456789e-3, 12345, [.. Enumerable.Range(i + 1, 299 - i).Select(j => new EdgeReport(j, 0.29807123456789 / (1 + j), 123456789, 1.23456e-3, 256) { Deadline = 9.87654e-3, Disagreement = j == 7 ? double.NaN : 1.23456e-11 })], []))];
         ProcessReport report = new("a-process-with-a-name", 123456, ulong.MaxValue, 300, "paused: only 1 of 2 processes are reachable, not a majority", 1, 1, 1, long.MaxValue, [], []);
-        NodeReport[] read = (await Long_reports.Carry(report with { Nodes = nodes })).ShouldNotBeNull().Nodes;
+        NodeReport[] read = (await Long_reports.Carry(report with { Nodes = [.. nodes] })).ShouldNotBeNull().Nodes.ToArray();
         read.Length.ShouldBe(nodes.Length);
         read.Zip(nodes).ShouldAllBe(pair => pair.First.Node == pair.Second.Node && pair.First.Time == pair.Second.Time && pair.First.Edges.SequenceEqual(pair.Second.Edges));
     }

@@ -77,6 +77,16 @@ public class Whoever_is_killed_somebody_begins
         run.Clusters.Select(c => c.Count()).ShouldBe([2]);
     });
 
+    /// <summary>Waits of 15, 30 … 960 s fit into an hour.</summary>
+    [Fact]
+    public void And_a_process_that_hangs_makes_the_other_rejoin_ever_more_rarely()
+    {
+        MemberSimulation run = new(1) { Hanging = { MemberSimulation.Address(1) } };
+        run.Start(0, All(0, 2));
+        run.Run(3600);
+        run.LivesBegun.ShouldBe(1 + 7);
+    }
+
     private static string[] All(int _, int processes) => [.. Enumerable.Range(0, processes).Select(MemberSimulation.Address)];
 
     private static void Storm(ulong seed, Func<int, int, string[]> seeds, double starving = 0)

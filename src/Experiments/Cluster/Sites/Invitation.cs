@@ -9,7 +9,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace Gossip.Experiments.Cluster.Sites;
 
-/// <summary>All that a site needs beside its own data, as one YAML file (docs/how-to/train-across-sites.md has the format).</summary>
+/// <summary>All that a site needs beside its own data, as one YAML file (docs/reference/sites.md has the format).</summary>
 /// <param name="Seeds">The sites that the others contact first.</param>
 /// <param name="Experiment">The experiment, without any path of the machine that invites.</param>
 /// <param name="Files">The files that the experiment names, by name.</param>

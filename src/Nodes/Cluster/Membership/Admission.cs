@@ -22,8 +22,8 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
 {
     private const double AskEvery = 0.5, AskAsMemberEvery = 5, Fresh = 5, JoinPatience = 10;
 
-    /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute.</summary>
-    private const double Mute = 15;
+    /// <summary>Seconds after which a process that listens, but answers none of a member's questions, is mute at the earliest.</summary>
+    private const double LeastMute = 15;
 
     /// <summary>How long the first seed waits for those that it does not hear before it begins, and how much longer each further one.</summary>
     private const double Turn = 2.5, NextTurn = 10;
@@ -44,6 +44,9 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
     /// <summary>Seconds for which a member must stay unreachable before it is expelled. Nobody is admitted meanwhile.</summary>
     public double StableAfter { get; init; } = ClusterConfig.LeastStableAfter;
 
+    /// <summary>A new life does not help where the other process hangs, so each further one waits twice as long.</summary>
+    private double Mute => Math.ScaleB(LeastMute, membership.UnansweredLives);
+
     private bool MayBegin => wasMember || _isAsked || seeds.Count == 0 || seeds.Contains(self);
 
     /// <summary>To be called several times a second; true where it is time to ask those whom it <see cref="Asks"/>.</summary>
@@ -54,7 +57,7 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         _isIn |= membership.IsMember;
         if (IsLeftOutside(now)) Rejoin("this process is not admitted, although it has asked long ago; rejoining");
         else if (!_isIn) Enter(now);
-        else if (membership.IsMember && CountMute(now) >= membership.Members) Rejoin("other processes listen but do not answer; rejoining");
+        else if (membership.IsMember) RejoinIfUnanswered(now);
         if (now < _askedAt + (membership.IsMember ? AskAsMemberEvery : AskEvery)) return false;
         _askedAt = now;
         return true;
@@ -73,12 +76,15 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         _silent[address] = (isStillSilent && membership.IsMember ? seen.Since : now, now);
     }
 
+    /// <summary>A process has spoken, of whatever experiment.</summary>
+    public void EndSilence(string address) => _silent.TryRemove(address, out _);
+
     /// <summary>Another process of the experiment has said something of itself.</summary>
     public void Hear(JoinProbe other, double now)
     {
         _isAsked |= other.IsQuestion;
         _heard[other.Self] = (other, now);
-        _silent.TryRemove(other.Self, out _);
+        EndSilence(other.Self);
         if (!other.IsMember || _isOver) return;
         if (membership.IsMember)
         {
@@ -102,11 +108,17 @@ internal sealed class Admission(string self, string digest, IReadOnlyList<string
         return now > _outsideSince + 3 * (JoinPatience + StableAfter);
     }
 
-    private int CountMute(double now) =>
-        _silent.Count(other => Asks(other.Key) && IsRecent(other.Value.At, now) && other.Value.At >= other.Value.Since + Mute);
+    private void RejoinIfUnanswered(double now)
+    {
+        (double Since, double At)[] silent = [.. _silent.Where(other => Asks(other.Key) && IsRecent(other.Value.At, now)).Select(other => other.Value)];
+        if (silent.Length == 0 && now > _began + Mute) membership.UnansweredLives = 0;
+        if (silent.Count(other => other.At >= other.Since + Mute) < membership.Members) return;
+        membership.UnansweredLives++;
+        Rejoin("other processes listen but do not answer; rejoining");
+    }
 
-    /// <summary>Whether a process was seen in a member's last rounds of questions. On a busy machine, one round may miss it.</summary>
-    private static bool IsRecent(double seenAt, double now) => now < seenAt + 3 * AskAsMemberEvery;
+    /// <summary>Whether a process was seen in a member's last rounds of questions. On a busy machine, some rounds may miss it.</summary>
+    private static bool IsRecent(double seenAt, double now) => now < seenAt + 5 * AskAsMemberEvery;
 
     private void Enter(double now)
     {

@@ -63,6 +63,8 @@ internal sealed class ClusterBootstrap : IMembership
 
     string IMembership.Leader => _cluster.State.Leader?.ToString() ?? "";
 
+    int IMembership.UnansweredLives { get => _host.UnansweredLives; set => _host.UnansweredLives = value; }
+
     private bool IsMember => Own is { Status: MemberStatus.Up };
 
     bool IMembership.Knows(string address) => _cluster.State.Members.Any(m => m.Address.ToString() == address);
@@ -139,6 +141,7 @@ internal sealed class ClusterBootstrap : IMembership
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
+            _admission.EndSilence(greeting.Self);
             // A member that trains waits for a finished one, which gives its result up as soon as it hears of that training.
             bool isFinished = SharedDigest.IsOfFinished(_host.Digest), isOfThisRun = SharedDigest.HaveSameSettings(_host.Digest, greeting.Digest);
             if (isFinished && isOfThisRun) _host.Fail(0, "another member trains anew");
@@ -183,9 +186,7 @@ internal sealed class ClusterBootstrap : IMembership
         Address own = At(found.Address.Host, found.Address.Port);
         if (!_admission.Asks(own.ToString())) return;
         _admission.Sees(own.ToString(), Now);
-        // A process without a port may not know the seed's numbers, which Akka needs.
-        if (_host.Board.Address.IsHidden) address = own;
-        _system.ActorSelection(new RootActorPath(address) / "user" / "member").Tell(question, _self);
+        _system.ActorSelection(new RootActorPath(own) / "user" / "member").Tell(question, _self);
     }
 
     /// <summary>Whether the members could call this process. If the first one that it meets cannot dial its port, it does without one.</summary>

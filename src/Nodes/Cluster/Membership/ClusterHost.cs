@@ -127,6 +127,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     Switchboard ICandidate.Board => Board;
 
+    int ICandidate.UnansweredLives { get; set; }
+
     bool ICandidate.WasMember => _wasMember;
 
     IReadOnlyCollection<PeerAddress> ICandidate.Seeds => _seeds;

@@ -19,7 +19,7 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
     protected Akka.Cluster.Cluster Cluster { get; } = Akka.Cluster.Cluster.Get(Context.System);
 
     /// <summary>Acts on the members as they are now.</summary>
-    protected abstract void Look();
+    protected abstract void FollowMembers();
 
     protected override void PreStart() => Timers.StartPeriodicTimer(Beat, Beat, TimeSpan.Zero, Period);
 
@@ -29,7 +29,7 @@ internal abstract class EntranceActor : UntypedActor, IWithTimers
         {
             case Beat:
                 _entrance.Beat();
-                Look();
+                FollowMembers();
                 break;
             // Members that train already also send orders and timings, which concern nodes only.
             case string line when line.StartsWith("gossip-", StringComparison.Ordinal):

@@ -22,6 +22,9 @@ internal interface ICandidate
     /// <summary>Its connections.</summary>
     Switchboard Board { get; }
 
+    /// <inheritdoc cref="IMembership.UnansweredLives"/>
+    int UnansweredLives { get; set; }
+
     /// <summary>Whether it has been a member in an earlier life.</summary>
     bool WasMember { get; }
 

@@ -15,6 +15,9 @@ internal interface IMembership
     /// <summary>The address of the first of them; empty where there is none.</summary>
     string Leader { get; }
 
+    /// <summary>How many lives of the process in a row have ended because others listened and did not answer.</summary>
+    int UnansweredLives { get; set; }
+
     /// <summary>Whether somebody at that address is among them.</summary>
     bool Knows(string address);
 

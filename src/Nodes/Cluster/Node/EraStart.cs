@@ -63,7 +63,7 @@ internal sealed class EraStart
         (_term, _γ) = (term, -epoch.Kernel.Method.GradientGain[0]);
 
         Action<EdgeMessageKind, int, double[]> SenderOf(int number) =>
-            (kind, to, message) => post.Send(header with { Kind = kind, To = to, Sequence = number, Time = Time }, message);
+            (kind, to, message) => post.Send(header with { Kind = kind, To = to, Mean = number, Time = Time }, message);
     }
 
     /// <summary>The latest time that the node has heard of. Every message carries it, so it is the same at all nodes once a mean is known.</summary>
@@ -108,10 +108,10 @@ internal sealed class EraStart
     /// <summary>Takes a subtotal or a total of this era.</summary>
     public void Receive(in EdgeHeader header, ReadOnlySpan<double> message)
     {
-        if (header.Sequence is < 0 or > Vote || !double.IsFinite(header.Time))
+        if (header.Mean is < 0 or > Vote || !double.IsFinite(header.Time))
             return;
         Time = Math.Max(Time, header.Time);
-        _means[header.Sequence].Receive(header.Kind, header.From, message);
+        _means[header.Mean].Receive(header.Kind, header.From, message);
         CastVote();
     }
 

@@ -16,6 +16,10 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
     private long _bytes;
     private bool _hasStarted;
     private bool _hasEnded;
+    private bool _isAwaitingVerdict;
+
+    /// <summary>The count of steps that the loop seems to have reached, until the node has checked that.</summary>
+    private double? _claimedEnd;
 
     public HostedLoop(PeerGroup group, int number, PeerSettings settings, IPeerModel model)
     {
@@ -41,6 +45,8 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
     {
         _node.Now = now;
         call(_node);
+        if (_claimedEnd is { } end && (_group.IsFinishing || !_node.IsClockProposed))
+            FinishOrResume(end);
         if (_node.Phase < PeerPhase.Frozen)
             Contributors = null;
         else if (_node.Phase == PeerPhase.Frozen && _node.Sound.Select(PeerSettings.NodeOf) is var sound)
@@ -54,17 +60,16 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
     {
         while (!_hasStarted && !_hasEnded)
             _orders.Take(stop)();
-        for (long steps = 0; !_group.IsFinishing && ClockAfter(steps) is var clock && clock < end - 0.5; steps++)
+        long steps = 0;
+        do
         {
-            stop.ThrowIfCancellationRequested();
-            double loss = _model.Step(clock, 1);
-            _group.Post(this, node => Count(node, loss));
-            for (int waiting = _orders.Count; waiting > 0; waiting--)
+            for (; ClockAfter(steps) is var clock && GoesOn(clock, end); steps++)
+                Step(clock, stop);
+            _isAwaitingVerdict = true;
+            _group.Post(this, _ => _claimedEnd = end);
+            while (_isAwaitingVerdict && !_hasEnded)
                 _orders.Take(stop)();
-        }
-        _group.Post(this, node => node.Finish());
-        while (!_hasEnded)
-            _orders.Take(stop)();
+        } while (!_hasEnded);
     }
 
     public void Dispose() => _orders.Dispose();
@@ -92,6 +97,28 @@ internal sealed class HostedLoop : IPeerDriver, IPeerLinks, IDisposable
     }
 
     long IPeerLinks.BytesFrom(string from) => _group.BytesFrom(PeerSettings.NodeOf(from));
+
+    private bool GoesOn(double clock, double end) => !_group.IsFinishing && clock < end - 0.5;
+
+    private void Step(double clock, CancellationToken stop)
+    {
+        stop.ThrowIfCancellationRequested();
+        double loss = _model.Step(clock, 1);
+        _group.Post(this, node => Count(node, loss));
+        for (int waiting = _orders.Count; waiting > 0; waiting--)
+            _orders.Take(stop)();
+    }
+
+    /// <summary>An exchange with a slower peer may have set the clock back since the loop has read it.</summary>
+    private void FinishOrResume(double end)
+    {
+        _claimedEnd = null;
+        _told = Now();
+        if (GoesOn(Progress.Steps, end))
+            _orders.Add(() => _isAwaitingVerdict = false);
+        else
+            _node.Finish();
+    }
 
     private void Count(PeerNode node, double loss)
     {

@@ -121,7 +121,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
 internal sealed class PeerActor(PeerHost host) : EntranceActor(host)
 {
     /// <summary>A member that still joins counts too, since the cluster admits nobody while a dead member is not expelled yet.</summary>
-    protected override void Look()
+    protected override void FollowMembers()
     {
         Member[] others =
         [

@@ -65,7 +65,7 @@ internal sealed class LobbyHost : ClusterHost
 /// <summary>The membership actor of a <see cref="LobbyHost"/>: it joins the cluster, and passes the members on to the study.</summary>
 internal sealed class LobbyActor(LobbyHost host) : EntranceActor(host)
 {
-    protected override void Look()
+    protected override void FollowMembers()
     {
         host.Options.Site!.Watcher?.Invoke(Cluster);
         Member self = Cluster.SelfMember;

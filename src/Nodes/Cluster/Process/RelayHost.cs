@@ -35,7 +35,7 @@ internal sealed class RelayActor(RelayHost host) : EntranceActor(host)
 {
     private string _present = "";
 
-    protected override void Look()
+    protected override void FollowMembers()
     {
         Akka.Cluster.Member[] others = [.. MemberRoles.Present(Cluster).Where(member => member.UniqueAddress != Cluster.SelfUniqueAddress)];
         foreach (Akka.Cluster.Member member in others)

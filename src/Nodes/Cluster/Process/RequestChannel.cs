@@ -31,9 +31,9 @@ internal static class RequestChannel
                 return;
             lock (conversations)
             {
-                if (!conversations.TryGetValue((from, packet.Attempt), out Conversation? conversation))
+                if (!conversations.TryGetValue((from, packet.Query), out Conversation? conversation))
                 {
-                    conversation = conversations[(from, packet.Attempt)] = new(host.Wire, channel, from, packet.Attempt);
+                    conversation = conversations[(from, packet.Query)] = new(host.Wire, channel, from, packet.Query);
                     Background.Start("serving a request for files", Serve(conversation), host.Notice);
                 }
                 conversation.Receive(packet);
@@ -92,7 +92,7 @@ internal static class RequestChannel
     private sealed class Conversation(Transport wire, ControlChannel channel, PeerAddress peer, long id)
     {
         private readonly Lock _gate = new();
-        private readonly Courier _courier = new((_, packet) => wire.TrySend(channel, peer, (packet with { Attempt = id }).ToBytes()));
+        private readonly Courier _courier = new((_, packet) => wire.TrySend(channel, peer, (packet with { Query = id }).ToBytes()));
         private long _heardAt = Environment.TickCount64;
         private volatile bool _hasHeard;
         private volatile bool _isRefused;

@@ -182,7 +182,7 @@ internal sealed class ServiceMemberActor : EntranceActor
     public ServiceMemberActor(ServiceHost host)
         : base(host) => (_host, _orders) = (host, new(host, Cluster, Context.System, Self));
 
-    protected override void Look()
+    protected override void FollowMembers()
     {
         _orders.Beat();
         _host.FollowMembers(Cluster);

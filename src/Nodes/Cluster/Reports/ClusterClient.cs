@@ -43,7 +43,7 @@ public sealed class ClusterClient : IAsyncDisposable
         };
         _lane.Listen(ControlChannel.Reports, (_, bytes) =>
         {
-            if (SumPacket.Parse(bytes) is { } packet) _pending.GetValueOrDefault(packet.Attempt)?.Receive(packet);
+            if (SumPacket.Parse(bytes) is { } packet) _pending.GetValueOrDefault(packet.Query)?.Receive(packet);
         });
     }
 
@@ -69,7 +69,7 @@ public sealed class ClusterClient : IAsyncDisposable
     public async Task<ProcessReport?> Ask(PeerAddress process, bool allRows, TimeSpan patience, CancellationToken stop = default)
     {
         ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), AllRows = allRows, Reached = Reached, LastSnapshot = LastSnapshot };
-        Courier courier = new((_, request) => _lane.TrySend(ControlChannel.Reports, process, (request with { Attempt = question.Query }).ToBytes()));
+        Courier courier = new((_, request) => _lane.TrySend(ControlChannel.Reports, process, (request with { Query = question.Query }).ToBytes()));
         Download pending = _pending[question.Query] = new(courier);
         try
         {
@@ -78,7 +78,7 @@ public sealed class ClusterClient : IAsyncDisposable
         finally
         {
             _pending.TryRemove(question.Query, out _);
-            if (pending.Signs > 0 && !HasEnded(process)) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "done" }).ToBytes());
+            if (!HasEnded(process)) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "done" }).ToBytes());
         }
     }
 
@@ -155,7 +155,7 @@ public sealed class ClusterClient : IAsyncDisposable
         {
             _closed[process] = false;
             Task closed = _calls.GetOrAdd(process, _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-            if (report is { HasBegun: true }) report.RequestWhatIsMissed();
+            if (!isArriving && report is { HasBegun: true }) report.RequestWhatIsMissed();
             else if (!isArriving) _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
             if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, stop)).ConfigureAwait(false) == answer) return true;
             stop.ThrowIfCancellationRequested();
@@ -197,7 +197,12 @@ public sealed class ClusterClient : IAsyncDisposable
 
         public void RequestWhatIsMissed()
         {
-            lock (courier) courier.Beat();
+            lock (courier)
+            {
+                // A second has passed, which is two of the courier's beats.
+                courier.Beat();
+                courier.Beat();
+            }
         }
 
         public void Receive(SumPacket packet)

@@ -23,7 +23,7 @@ internal sealed class ReportHandler
         (_lane, _report, _snapshots, _stop, _obey) = (lane, report, snapshots, stop, obey);
         lane.Listen(ControlChannel.Reports, (from, bytes) =>
         {
-            if (SumPacket.Parse(bytes) is { Length: SumPacket.Request } request) _held.GetValueOrDefault((from, request.Attempt))?.Send(request);
+            if (SumPacket.Parse(bytes) is { Length: SumPacket.Request } request) _held.GetValueOrDefault((from, request.Query))?.Send(request);
         });
         lane.ControlReceived = (PeerAddress from, in EdgeHeader header, ReadOnlySpan<byte> bytes) => Take(from, bytes);
     }
@@ -113,7 +113,7 @@ internal sealed class ReportHandler
     /// <summary>The report for one question. Its messages are written as they are requested, one after another.</summary>
     private sealed class HeldReport(Transport lane, PeerAddress asker, long query)
     {
-        private readonly Courier _courier = new((_, packet) => lane.TrySend(ControlChannel.Reports, asker, (packet with { Attempt = query }).ToBytes()));
+        private readonly Courier _courier = new((_, packet) => lane.TrySend(ControlChannel.Reports, asker, (packet with { Query = query }).ToBytes()));
         private ProcessReport? _report;
         private byte[] _message = [];
         private long _number = -1, _askedAt;

@@ -160,7 +160,7 @@ internal sealed class LeadingServer : IDisposable
         if (now >= _announcedAt + AnnounceSeconds)
         {
             _announcedAt = now;
-            _silent?.Look(Lines, now);
+            _silent?.ReportNewlySilent(Lines, now);
             foreach (MemberEntry member in roll.Members) _mail.Send(EdgeMessageKind.Announce, member.Seat, _term);
         }
         _replication.Beat(_sent, now);

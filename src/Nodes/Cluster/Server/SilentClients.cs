@@ -17,7 +17,7 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
     public int[] Found { get; private set; } = [];
 
     /// <summary>Looks at the clients at a time in seconds, and names those that have newly fallen silent.</summary>
-    public void Look(ClientEntry[] clients, double now)
+    public void ReportNewlySilent(ClientEntry[] clients, double now)
     {
         for (int i = 0; i < clients.Length; i++)
             if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round)

@@ -15,6 +15,13 @@ internal sealed record SumPacket(long Number, int Offset, int Length, ReadOnlyMe
     /// <summary>How often these members have begun anew.</summary>
     public long Attempt { get; init; }
 
+    /// <summary>Between a process and a visitor: the number of the question that the packet belongs to.</summary>
+    public long Query
+    {
+        get => Attempt;
+        init => Attempt = value;
+    }
+
     /// <summary>The sender's place among the members.</summary>
     public int From { get; init; }
 

@@ -28,6 +28,9 @@ public readonly record struct EdgeHeader(
     /// <summary>Of a <see cref="EdgeMessageKind.Clock"/>: the ticks in a unit of time.</summary>
     internal double Rate { get => Time; init => Time = value; }
 
+    /// <summary>At the start of an era: which of its means the message belongs to.</summary>
+    internal long Mean { get => Sequence; init => Sequence = value; }
+
     /// <summary>Of an exchange in real time: whether the message has been sent before.</summary>
     internal bool IsRepeated { get => Unit != 0; init => Unit = value ? 2 : 0; }
 

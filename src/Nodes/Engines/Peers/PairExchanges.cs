@@ -35,6 +35,9 @@ internal sealed class PairExchanges(Mirror mirror, IPeerLinks links, TrailingAve
     /// <summary>Whether a snapshot has had a number that is not finite.</summary>
     public bool IsBroken { get; private set; }
 
+    /// <summary>Whether the reply to a proposal may still move the clock.</summary>
+    public bool IsClockProposed => _withClock is not null;
+
     /// <summary>Whether this peer keeps its weights and its clock, so that only its partners move.</summary>
     public bool IsAnchor { get; set; }
 

@@ -84,6 +84,9 @@ internal sealed class PeerNode
     /// <inheritdoc cref="PeerStanding.Index"/>
     public int? Index { get; private set; }
 
+    /// <inheritdoc cref="PairExchanges.IsClockProposed"/>
+    public bool IsClockProposed => _exchanges.IsClockProposed;
+
     /// <inheritdoc cref="PairExchanges.Clock"/>
     public double Clock => _exchanges.Clock;
 
