@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds everything and runs the tests; names those that it has skipped, and why, and ends with "N passed, N failed, N skipped".
 #   ./test.sh --long          from an empty package cache, with new seeds and everything that finds rare faults
-#   ./test.sh --long PART     one part of that, with the usual cache: cluster, commands, experiments, kubernetes, methods or networks
+#   ./test.sh --long PART     one part of that, with the usual cache; tests/long-parts lists them
 #   ./test.sh --full          as in CI: more real processes, and every row of long tables instead of a third
 #   ./test.sh -class '*Name*' other arguments go to the test programs
 set -uo pipefail
@@ -10,43 +10,41 @@ results=$(mktemp -d)
 export results
 trap 'rm -rf "$results"' EXIT
 
-projects_except() { ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE "$1"; }
-# three at a time, those first that take longest: some compute while others wait
-slowest="Cluster EndToEnd Deploy Nodes Experiments Conformance"
-projects="$slowest $(projects_except "${slowest// /|}")"
-at_once=3
+# those first that take longest: some compute while others wait
+slowest="Cluster EndToEnd Deploy Experiments Torch Nodes Papers Conformance"
+projects="$slowest $(ls -d tests/*/*.csproj | cut -d/ -f2 | grep -vxE "${slowest// /|}")"
+parts=
 
 if [ "${1-}" = --full ]; then
   shift
   export GOSSIP_FULL=1
 elif [ "${1-}" = --long ]; then
   shift
-  case ${1-} in
-    "" | -*) export NUGET_PACKAGES="$results/packages"; rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead ;;
-    cluster) projects="Nodes Cluster" at_once=1; shift ;;
-    commands) projects="EndToEnd Dashboard"; shift ;;
-    experiments) projects="Experiments Conformance Papers"; shift ;;
-    kubernetes) projects=Deploy; shift ;;
-    networks) projects=Torch; shift ;;
-    methods) projects=$(projects_except 'Nodes|Cluster|EndToEnd|Dashboard|Experiments|Conformance|Papers|Deploy|Torch'); shift ;;
-    *) echo "./test.sh --long: found '$1', expected cluster, commands, experiments, kubernetes, methods or networks" >&2; exit 2 ;;
-  esac
+  parts=$(awk '!/^#/ && !seen[$1]++ { print $1 }' tests/long-parts | xargs)
+  if [[ ${1:--} = -* ]]; then
+    export NUGET_PACKAGES="$results/packages"
+    rm -rf src/*/bin tests/*/bin src/Cli/obj/ahead
+  elif [[ " $parts " = *" $1 "* ]]; then
+    parts=$1 projects=$(awk -v part="$1" '$1 == part && !seen[$2]++ { print $2 }' tests/long-parts)
+    shift
+  else
+    echo "./test.sh --long: found '$1', expected one of ${parts// /, }" >&2
+    exit 2
+  fi
+  export GOSSIP_IMAGE=${GOSSIP_IMAGE:-$results/image.tar}
   export GOSSIP_LONG=1
   export GOSSIP_PROPERTY_SEED=${GOSSIP_PROPERTY_SEED:-$RANDOM$RANDOM$RANDOM}
   echo "property tests draw from GOSSIP_PROPERTY_SEED=$GOSSIP_PROPERTY_SEED"
 fi
-dotnet build Gossip.sln -c Release --nologo -v q </dev/null || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
+tests/build.sh || { echo "0 passed, 1 failed, 0 skipped"; exit 1; }
 
-# Runs a project, such as Core, or half of its classes, such as Cluster.1.
+# Hundreds of short processes share the cores. Their threads need not spin, and their compiled code need not be mapped twice.
+export DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 DOTNET_EnableWriteXorExecute=0 DOTNET_TieredPGO=0 OMP_WAIT_POLICY=passive OPENBLAS_NUM_THREADS=1
+
+# run NAME FILTER...: runs a project, such as Core, or one of its processes, such as Cluster.1.
 run() {
   local name=$1 project=${1%.*} began=$SECONDS; shift
   local program=tests/$project/bin/Release/net10.0/Gossip.$project.Tests
-  if [ "$name" != "$project" ]; then
-    # The second half is all that the first leaves out, so no test is lost.
-    local class filter=-class
-    [ "$name" = "$project.1" ] || filter=-class-
-    while read -r class; do set -- "$@" "$filter" "$class"; done <"$results/$project.half"
-  fi
   "$program" -noLogo -noColor -trx "$results/$name.trx" "$@" </dev/null >"$results/$name.txt" 2>&1
   local code=$?
   [ "$code" -eq 0 ] || cat "$results/$name.txt"
@@ -58,16 +56,40 @@ run() {
 }
 export -f run
 
-# Cluster and most of EndToEnd run one test at a time, so each gets two processes. Long runs, which compare with real clocks, keep one.
-queue=()
-for project in $projects; do
-  if [[ $project =~ ^(Cluster|EndToEnd)$ && $# -eq 0 && -z ${GOSSIP_LONG-} ]]; then
-    "tests/$project/bin/Release/net10.0/Gossip.$project.Tests" -noLogo -noColor -list classes </dev/null |
-      grep '^Gossip\.' | LC_ALL=C sort | awk 'NR % 2' >"$results/$project.half"
-  fi
-  if [ -s "$results/$project.half" ]; then queue+=("$project.1" "$project.2"); else queue+=("$project"); fi
-done
-printf '%s\n' "${queue[@]}" | xargs -P "$at_once" -I{} bash -c 'run "$@"' run {} "$@"
+# Takes the arguments of run, a line for each process.
+run_all() { xargs -P 4 -L 1 bash -c 'run "$@"' run; }
+
+# Cluster and most of EndToEnd run one test at a time, so each gets two processes. The second runs all that the first leaves out.
+list_usual_processes() {
+  for project in $projects; do
+    half=
+    if [[ $project =~ ^(Cluster|EndToEnd)$ ]]; then
+      half=$("tests/$project/bin/Release/net10.0/Gossip.$project.Tests" -noLogo -noColor -list classes </dev/null |
+        grep '^Gossip\.' | LC_ALL=C sort | awk 'NR % 2 { printf " -class %s", $0 }')
+    fi
+    if [ -n "$half" ]; then printf '%s\n' "$project.1$half" "$project.2${half// -class / -class- }"; else echo "$project"; fi
+  done
+}
+
+list_processes_of_part() {
+  awk -v part="$1" '
+    function filters(option,  k, all) { for (k = 3; k <= NF; k++) all = all " " option " Gossip." $2 ".Tests." $k "*"; return all }
+    /^#/ { next }
+    NR == FNR { rest[$2] = rest[$2] filters("-method-"); next }
+    $1 == part { print $2 "." FNR (NF > 2 ? filters("-method") : rest[$2]) }' tests/long-parts tests/long-parts
+}
+
+if [ $# -gt 0 ]; then
+  printf '%s\n' $projects | xargs -P 4 -I{} bash -c 'run "$@"' run {} "$@"
+elif [ -z "$parts" ]; then
+  list_usual_processes | run_all
+else
+  for part in $parts; do
+    began=$SECONDS
+    list_processes_of_part "$part" | run_all
+    echo "part $part: $((SECONDS - began)) s"
+  done
+fi
 
 awk -f tests/skips.awk "$results"/*.trx
 echo "slowest:"

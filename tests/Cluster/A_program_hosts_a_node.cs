@@ -58,7 +58,9 @@ public sealed class A_program_hosts_a_node : IDisposable
         TrainingResult[] results = await Ends(Member(experiment, 0), Member(experiment, 1));
         results[0].Parameters.ShouldBe([2.0 / 3, 4.0 / 3], tolerance);
         results[1].Parameters.ShouldBe(results[0].Parameters);
-        results[0].Measurements.Count.ShouldBeGreaterThan(1);
+        // Clients need only a few updates here, which may all come before the first measurement.
+        results[0].Measurements.Count.ShouldBeGreaterThan(keys.Contains("clients") ? 0 : 1);
+        results[0].Measurements[^1]["loss"].ShouldBe(5.0 / 6, tolerance);
         own.WhenTerminated.IsCompleted.ShouldBeFalse();
         using TcpListener again = new(IPAddress.Loopback, _port);
         again.Start();

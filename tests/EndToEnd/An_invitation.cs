@@ -185,7 +185,10 @@ public sealed class An_invitation : IDisposable
         Invite();
 
         _shell.ShouldRefuse("net.pt), expected --allow-programs", _shell.Inside, "join", "run.gossip", "--data", "own.csv", "--dry-run");
-        Assert.SkipUnless(OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64, "no libtorch for this machine");
+        Assert.SkipUnless(
+            OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64,
+            "no libtorch for this machine"
+        );
         Finished loading = Consent.Withheld("consent", () => _shell.Inside("run", "run.yaml"));
         loading.Error.ShouldContain("code that would run with your rights (net.pt), expected consent");
     }

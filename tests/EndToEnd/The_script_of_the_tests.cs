@@ -35,13 +35,14 @@ public sealed class The_script_of_the_tests : IDisposable
 
     public The_script_of_the_tests()
     {
-        foreach (string file in (string[])["test.sh", "tests/skips.awk"])
+        foreach (string file in (string[])["test.sh", "tests/skips.awk", "tests/build.sh"])
             _shell.Write(file, File.ReadAllText(Repository.PathOf(file)));
         foreach (string name in s_projects)
         {
             _shell.Write($"tests/{name}/{name}.csproj", "");
             _shell.Write($"tests/{name}/bin/Release/net10.0/Gossip.{name}.Tests", Project);
         }
+        _shell.Write("tests/long-parts", "# a comment\ncluster Cluster\ncluster Nodes\nsites Cluster A B\n");
         _shell.Write("tools/dotnet", "#!/bin/sh\n");
     }
 
@@ -75,17 +76,28 @@ public sealed class The_script_of_the_tests : IDisposable
     }
 
     [Fact]
-    public void Has_each_project_in_one_part_of_the_long_run()
+    public void Gives_a_line_of_a_part_its_own_tests_or_all_that_are_left()
     {
+        Run("--long sites").ShouldEndWith("code 0");
+        Calls.ShouldBe(["Cluster long -method Gossip.Cluster.Tests.A* -method Gossip.Cluster.Tests.B*"]);
         Run("--long cluster").ShouldEndWith("code 0");
-        Calls.ShouldBe(["Nodes long", "Cluster long"]);
-        foreach (string part in (string[])["commands", "experiments", "kubernetes", "methods", "networks"])
-            Run($"--long {part}").ShouldEndWith("code 0");
-        Calls.ShouldBe(s_projects.Select(name => $"{name} long"), ignoreOrder: true);
+        Calls[1..].Order().ShouldBe(["Cluster long -method- Gossip.Cluster.Tests.A* -method- Gossip.Cluster.Tests.B*", "Nodes long"]);
     }
 
     [Fact]
-    public void Refuses_an_unknown_part() => Run("--long clusters").ShouldMatch("^.*found 'clusters', expected cluster, .*\ncode 2$");
+    public void Has_a_line_for_the_rest_of_each_project_in_the_long_run()
+    {
+        IEnumerable<string> rests = File.ReadLines(Repository.PathOf("tests/long-parts"))
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(words => words.Length == 2)
+            .Select(words => words[1]);
+        IEnumerable<DirectoryInfo> folders = new DirectoryInfo(Repository.PathOf("tests")).EnumerateDirectories();
+        rests.ShouldBe(folders.Where(folder => folder.GetFiles("*.csproj").Length > 0).Select(folder => folder.Name), ignoreOrder: true);
+    }
+
+    [Fact]
+    public void Refuses_an_unknown_part() =>
+        Run("--long clusters").ShouldEndWith("found 'clusters', expected one of cluster, sites\ncode 2");
 
     private string Run(string arguments, int code = 0)
     {

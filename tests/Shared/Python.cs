@@ -22,8 +22,9 @@ internal static class Python
     {
         try
         {
-            // The current folder may be that of another test, and go during the import.
-            ProcessStartInfo start = new(program, ["-c", $"import {string.Join(", ", modules)}"]) { RedirectStandardError = true, WorkingDirectory = AppContext.BaseDirectory };
+            // The current folder may be that of another test, and go during the search.
+            const string FindsAll = "import importlib.util, sys; sys.exit(not all(map(importlib.util.find_spec, sys.argv[1:])))";
+            ProcessStartInfo start = new(program, ["-c", FindsAll, .. modules]) { RedirectStandardError = true, WorkingDirectory = AppContext.BaseDirectory };
             using Process process = Process.Start(start)!;
             process.StandardError.ReadToEnd();
             process.WaitForExit();

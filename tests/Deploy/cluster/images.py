@@ -3,7 +3,8 @@
     python3 images.py STATE build|push ...
 
 deploy/Dockerfile is built as it is, once, on stand-ins for its base images: these have this computer's glibc, OpenSSL and .NET.
-GOSSIP_IMAGE may name the archive of an image that was built before. The stage `python` needs PyPI, so a stand-in takes its place.
+GOSSIP_IMAGE may name the archive of an image that was built before, or a new file for it.
+The stage `python` needs PyPI, so a stand-in takes its place.
 """
 
 import argparse
@@ -21,6 +22,7 @@ from control_plane import run
 ROOT = Path(__file__).resolve().parents[3]
 PAUSE = "localhost/pause:1"
 PLAIN = "localhost/plain"
+ARCHIVE = os.environ.get("GOSSIP_IMAGE", "")
 
 # The Python with PyTorch that .ci/run installs. Containers see it at /opt/python.
 PYTHON = ROOT / "tests/EndToEnd/obj/python"
@@ -41,7 +43,7 @@ def prepare(state: Path) -> None:
 
 def restore_packages(state: Path) -> None:
     """Fetches the packages that the Dockerfile needs into NuGet's folder. This step alone has the computer's network."""
-    if "GOSSIP_IMAGE" not in os.environ:
+    if not os.path.exists(ARCHIVE):
         runtime = "linux-arm64" if platform.machine() == "aarch64" else "linux-x64"
         options = ["-p:TorchBackend=none", "-p:PublishReadyToRun=true", "--disable-build-servers", "--artifacts-path", state / "restore"]
         run("dotnet", "restore", ROOT / "src/Cli", "-r", runtime, *options)
@@ -85,8 +87,8 @@ def _build(state: Path, dockerfile: Path, context: Path, name: str, *options: st
 def _build_plain(state: Path) -> None:
     if PLAIN in _buildah(state, "images"):
         return
-    if archive := os.environ.get("GOSSIP_IMAGE"):
-        _buildah(state, "tag", _buildah(state, "pull", "--quiet", f"docker-archive:{archive}"), PLAIN)
+    if os.path.exists(ARCHIVE):
+        _buildah(state, "tag", _buildah(state, "pull", "--quiet", f"docker-archive:{ARCHIVE}"), PLAIN)
         return
     dotnet = Path(shutil.which("dotnet")).resolve().parent
     packages = run("dotnet", "nuget", "locals", "global-packages", "--list").decode().split(": ", 1)[1].strip()
@@ -94,6 +96,8 @@ def _build_plain(state: Path) -> None:
     mounts = [f"--volume={dotnet}:/usr/share/dotnet:ro", f"--volume={packages}:/packages:ro"]
     bases = ["--build-arg=SDK=localhost/sdk", "--build-arg=RUNTIME=localhost/runtime"]
     _build(state, ROOT / "deploy/Dockerfile", ROOT, PLAIN, *mounts, *bases)
+    if ARCHIVE:
+        _buildah(state, "push", PLAIN, f"docker-archive:{ARCHIVE}")
 
 
 def _make_bases(state: Path, dotnet: Path) -> None:
@@ -114,6 +118,8 @@ def _make_bases(state: Path, dotnet: Path) -> None:
     (root / "root/.nuget/NuGet/NuGet.Config").write_text(LOCAL_PACKAGES)
     # The analyzers have seen the sources in the build of the tests.
     variables = "PATH=/usr/bin NUGET_PACKAGES=/packages NuGetAudit=false RunAnalyzers=false DOTNET_CLI_TELEMETRY_OPTOUT=1"
+    # as in tests/build.sh
+    variables += " DOTNET_TieredPGO=0 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=0x8000000"
     _buildah(
         state,
         "config",

@@ -188,7 +188,7 @@ public sealed class The_doctor : IDisposable
             """;
         File.WriteAllText(_lab["slow"], SlowOnTheCpu);
         using (Process scripting = Process.Start(Python.With("torch"), [_lab["slow"]]))
-            scripting.WaitForExit();
+            (scripting.WaitForExit(Effort.Patience(30)) && scripting.ExitCode == 0).ShouldBeTrue();
         (_processes.Variables[StandIn.Variable], _processes.Variables["PYTHONPATH"]) = (null, PyTorch("2.10.0+cu128"));
         const string Rest = "graph: ring:4\nmethod: { name: ad-psgd, step-size: 0.1 }\nstop: { time: 2 }";
         File.WriteAllText(_lab["slow.yaml"], $"problem: {{ data: rows.csv, loss: torch, module: slow.pt, device: auto }}\n{Rest}");
