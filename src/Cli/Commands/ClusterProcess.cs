@@ -171,7 +171,7 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             Measured = measured => telemetry.Cluster.Show(measured.Where(each => IsNew(each.Column))),
             OwnTiles = () => ServiceFigureViews.Tiles(node.Services),
         };
-        return new ClusterSource(new(options.Visitor($"page {Guid.NewGuid():N}")), [host.Lane], feed, setup.Live?.Graph, _meter)
+        return new ClusterSource(new(options.Visitor($"a dashboard ({Guid.NewGuid():N})")), [host.Lane], feed, setup.Live?.Graph, _meter)
         {
             Own = () => host.Lane,
         };

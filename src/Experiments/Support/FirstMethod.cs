@@ -137,7 +137,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         )
         {
             IsForInference = name == "newton",
-            OfGraph = "only its nodes count for a fit; 'gossip new --method dadao' uses its edges",
+            OfGraph = "a fit is the same on any edges; they matter for 'gossip new --method dadao'",
         };
 
     private static bool HasServer(string network) => network.StartsWith(Server, StringComparison.Ordinal);

@@ -40,7 +40,7 @@ internal static class SiteWords
     {
         string time = $"time {NumberFormat.Number(now.Time)}{(end is { } last ? $" of {NumberFormat.Number(last)}" : "")}";
         string present = string.Join(", ", Named(now, "epsilon").Prepend(time));
-        if (measured is null || Named(measured, "loss", "accuracy", "test_accuracy", "gradient_norm") is not [_, ..] measures)
+        if (measured is null || OfNodes(measured, "loss", "accuracy", "test_accuracy", "gradient_norm") is not [_, ..] measures)
             return present;
         return $"{present}; at time {NumberFormat.Number(measured.Time)}: {string.Join(", ", measures)}";
     }
@@ -48,4 +48,8 @@ internal static class SiteWords
     /// <summary>The measures that a row has of some columns, each with its name.</summary>
     public static string[] Named(Row row, params string[] columns) =>
         [.. columns.Where(name => double.IsFinite(row[name])).Select(name => $"{Column.Of(name).Title} {NumberFormat.Number(row[name])}")];
+
+    /// <summary>While a run goes on, its accuracy is a mean over the nodes. The pooled accuracy of its result may differ.</summary>
+    private static string[] OfNodes(Row row, params string[] columns) =>
+        [.. columns.SelectMany(name => Named(row, name).Select(text => name == "accuracy" ? $"mean node {text}" : text))];
 }

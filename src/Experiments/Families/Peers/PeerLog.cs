@@ -72,7 +72,7 @@ internal sealed class PeerLog(PeerSetup setup)
     public static string Words(double time, Experiment experiment, Row? last)
     {
         double loss = last?[PeerSetup.TrainingLoss] ?? double.NaN;
-        return $"step {time:0} of {experiment.Stop.Time:0}{(double.IsNaN(loss) ? "" : $", training loss {NumberFormat.Number(loss)}")}";
+        return $"step {Math.Min(time, experiment.Stop.Time ?? time):0} of {experiment.Stop.Time:0}{(double.IsNaN(loss) ? "" : $", training loss {NumberFormat.Number(loss)}")}";
     }
 
     private static Kept Parse(byte[] bytes) => JsonSerializer.Deserialize<Kept>(bytes, Folds.Json)!;
