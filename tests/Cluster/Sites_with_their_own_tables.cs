@@ -134,7 +134,9 @@ public class Sites_with_their_own_tables
             () => nodes[2].Said
         );
 
-        sites.Start("status", "--seeds", seed).Prints("^the common model at time .*: loss 0\\.[0-9]+, mean node accuracy 0\\.[0-9]+, gradient norm");
+        sites
+            .Start("status", "--seeds", seed)
+            .Prints("^the common model at time .*: loss 0\\.[0-9]+, mean node accuracy 0\\.[0-9]+, gradient norm");
         using (
             Running export = Running.Of(
                 "sh",
