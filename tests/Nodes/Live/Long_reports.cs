@@ -1,3 +1,5 @@
+using System.Net;
+using System.Net.Sockets;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
@@ -86,6 +88,47 @@ public class Long_reports
                 packets = [.. packets.Concat(packets).Where(packet => packet != packets[2]).OrderBy(_ => draws.Uniform())];
             packets.ForEach(packet => lane.TrySend(ControlChannel.Reports, asker, packet.ToBytes()));
         }
+    }
+
+    /// <summary>At 50 kB/s, a packet takes more than a second, and a block longer than a process waits for a silent asker.</summary>
+    [LongFact]
+    public async Task Cross_a_slow_link_without_repeating_a_whole_block()
+    {
+        const string Behind = "127.0.0.2";
+        CancellationToken stop = TestContext.Current.CancellationToken;
+        ProcessReport sent = Report(ReportMessages.FirstBlock + ReportMessages.Block + 1);
+        using TcpListener link = new(IPAddress.Loopback, 0);
+        link.Start();
+        int port = ((IPEndPoint)link.LocalEndpoint).Port;
+        TransportOptions options = new()
+        {
+            Identity = "process",
+            Host = Behind,
+            PublicHost = "127.0.0.1",
+            Port = port,
+            // On loopback, the kernel buffers the whole block, and takes no further byte until a third of it has left.
+            StallLimit = TimeSpan.FromMinutes(5),
+        };
+        await using Transport lane = TcpTransport.Start(options, HandshakeFrame.ThisVersion);
+        _ = new ReportHandler(lane, _ => Task.FromResult(sent), () => Task.CompletedTask, _ => { });
+
+        Task<ProcessReport?> asked = Ask(lane);
+        using TcpClient asker = await link.AcceptTcpClientAsync(stop);
+        using TcpClient process = new(Behind, port);
+        _ = asker.GetStream().CopyToAsync(process.GetStream(), stop);
+        byte[] piece = new byte[5_000];
+        // Until the first packet arrives, the question is repeated, and with it the short first block.
+        long mostBytes = sizeof(double) * (ReportMessages.Numbers(sent) + ReportMessages.Block / 2);
+        long carried = 0;
+        while (await process.GetStream().ReadAsync(piece, stop) is > 0 and var count && !asked.IsCompleted)
+        {
+            await asker.GetStream().WriteAsync(piece.AsMemory(0, count), stop);
+            carried += count;
+            carried.ShouldBeLessThan(mostBytes);
+            await Task.Delay(100, stop);
+        }
+
+        ShouldHaveTheRowsOf(await asked, sent);
     }
 
     /// <summary>A report as a client gets it over loopback.</summary>

@@ -155,8 +155,9 @@ public sealed class ClusterClient : IAsyncDisposable
         {
             _closed[process] = false;
             Task closed = _calls.GetOrAdd(process, _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
-            if (!isArriving && report is { HasBegun: true }) report.RequestWhatIsMissed();
-            else if (!isArriving) _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
+            if (isArriving) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "keep" }).ToBytes());
+            else if (report is { HasBegun: true }) report.CountSilentSecond();
+            else _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
             if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, stop)).ConfigureAwait(false) == answer) return true;
             stop.ThrowIfCancellationRequested();
             if (closed.IsCompleted)
@@ -195,14 +196,10 @@ public sealed class ClusterClient : IAsyncDisposable
 
         public void CountSign() => Interlocked.Increment(ref _signs);
 
-        public void RequestWhatIsMissed()
+        /// <summary>The second one in a row requests the rest of the block again. One alone is usual on a slow link.</summary>
+        public void CountSilentSecond()
         {
-            lock (courier)
-            {
-                // A second has passed, which is two of the courier's beats.
-                courier.Beat();
-                courier.Beat();
-            }
+            lock (courier) courier.Beat();
         }
 
         public void Receive(SumPacket packet)

@@ -40,6 +40,9 @@ internal sealed class ReportHandler
                 if (question.Reached > 0) Reached(question.Reached);
                 Background.Start("sending a report", Answer(from, question), _lane);
                 break;
+            case { Ask: "keep" } question:
+                _held.GetValueOrDefault((from, question.Query))?.Keep();
+                break;
             case { Ask: "done" } question:
                 _held.TryRemove((from, question.Query), out _);
                 break;
@@ -122,6 +125,9 @@ internal sealed class ReportHandler
 
         public TimeSpan Silence => TimeSpan.FromMilliseconds(Environment.TickCount64 - _askedAt);
 
+        /// <summary>The asker still needs the report. On a slow link, its requests for blocks may be minutes apart.</summary>
+        public void Keep() => _askedAt = Environment.TickCount64;
+
         public void Begin(ProcessReport report)
         {
             _report = report;
@@ -138,7 +144,7 @@ internal sealed class ReportHandler
         {
             lock (_courier)
             {
-                _askedAt = Environment.TickCount64;
+                Keep();
                 if (_report is not null && request.Number == _number + 1)
                 {
                     _courier.ForgetBefore(++_number);

@@ -6,7 +6,7 @@ namespace Gossip.Nodes.Live;
 /// <summary>Questions to a process and its answers, as JSON in control messages.</summary>
 internal sealed record ReportWire
 {
-    /// <summary>report, done, leave or order, of a question.</summary>
+    /// <summary>report, keep, done, leave or order, of a question.</summary>
     public string? Ask { get; init; }
 
     /// <summary>The question's number, repeated in answers and in the packets of a report.</summary>

@@ -57,7 +57,7 @@ internal sealed class Courier(Action<int, SumPacket> send)
             SendWindow(peer, packet.Number, message, packet.Offset);
     }
 
-    /// <summary>To be called about twice a second.</summary>
+    /// <summary>To be called once or twice a second.</summary>
     public void Beat()
     {
         foreach (((int peer, long number), Arrival arrival) in _arrivals.Where(each => each.Value.IsMissed).ToArray())
