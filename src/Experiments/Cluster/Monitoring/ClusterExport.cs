@@ -21,11 +21,9 @@ public static class ClusterExport
     /// <exception cref="Core.RunFailedException">The model must be whole, and nodes are missing.</exception>
     internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {
-        if (mustBeWhole && status.Silent is [var lane, ..]) throw new Core.RunFailedException($"the process at {lane} does not answer; {CureOfGaps}");
-        IReadOnlyList<ProcessReport> rows = [.. (await visit.Ask(allRows: true, stop).ConfigureAwait(false)).Where(r => r.Epoch != 0)];
+        IReadOnlyList<ProcessReport> rows = [.. (await FetchReports(allRows: true).ConfigureAwait(false)).Where(r => r.Epoch != 0)];
         folder.Write(RunFolder.State, text => WriteState(text, rows));
-        IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
-        if (mustBeWhole) RequireAllNodes(status, estimates);
+        IReadOnlyList<ProcessReport> estimates = await FetchReports(allRows: false).ConfigureAwait(false);
         // nodes have spent more since the status was taken
         status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
         if ((meter is null ? Cluster.Sites.SiteRecord.RowOf(Cluster.Sites.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
@@ -46,11 +44,21 @@ public static class ClusterExport
         if (links.Length > 0) folder.Write(RunFolder.Links, text => WriteLinks(text, links));
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;
+
+        // A process may fall silent after the status was taken.
+        async Task<IReadOnlyList<ProcessReport>> FetchReports(bool allRows)
+        {
+            IReadOnlyList<ProcessReport> reports = await visit.Ask(allRows, stop).ConfigureAwait(false);
+            status = status with { Silent = [.. status.Silent.Union(visit.SilentIn(reports))] };
+            if (mustBeWhole) RequireAllNodes(status, reports);
+            return reports;
+        }
     }
 
     /// <summary>The model of a server is whole without some clients, and so is a mean without the nodes that were excluded.</summary>
     private static void RequireAllNodes(ClusterStatus status, IReadOnlyList<ProcessReport> reports)
     {
+        if (status.Silent is [var lane, ..]) throw new Core.RunFailedException($"the process at {lane} does not answer; {CureOfGaps}");
         int[] present = [.. reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).Select(n => n.Node)];
         int[] missing = [.. Enumerable.Range(0, status.Nodes).Except(status.Excluded).Except(present)];
         if (present.Length > 0 && missing.Length > 0 && Holder(reports) is null)

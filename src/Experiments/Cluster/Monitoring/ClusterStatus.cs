@@ -157,7 +157,7 @@ public sealed record ClusterStatus
             NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness) { Busy = n.Busy })).OrderBy(n => n.Node)],
             Edges = [.. edges.Where(e => e.PlannedRate > 0)],
             UnusedEdges = [.. edges.Where(e => e.PlannedRate == 0)],
-            Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
+            Silent = [.. SilentAmong(asked, second)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
         if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
@@ -166,6 +166,10 @@ public sealed record ClusterStatus
         bool isHeld = second.Any(r => r.IsHeld);
         return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }
+
+    /// <summary>The addresses that were asked and have given none of these reports.</summary>
+    internal static IEnumerable<string> SilentAmong(IEnumerable<PeerAddress> asked, IEnumerable<ProcessReport> reports) =>
+        asked.Except(reports.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal);
 
     /// <summary>As one JSON object.</summary>
     public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);
