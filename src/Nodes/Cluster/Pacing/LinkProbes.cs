@@ -32,7 +32,6 @@ internal sealed class LinkProbes(LiveNode node)
 
     private const double LeastPatience = 0.5;
     private const double MostPatience = 30;
-    private const double Microsecond = 1e-6;
 
     private readonly ConditionalWeakTable<Link, State> _states = [];
     private double _credit = double.PositiveInfinity;
@@ -88,8 +87,8 @@ internal sealed class LinkProbes(LiveNode node)
             node.Post.Send(header with { Kind = EdgeMessageKind.Echo, From = node.Id, To = peer }, vector);
             return;
         }
-        double seconds = now - header.Sequence * Microsecond;
-        if (link is null || !(seconds > 0) || header.Epoch > 3)
+        double seconds = now - header.SentAt;
+        if (link is null || !(seconds > 0) || header.ProbesToFollow > 3)
             return;
         State state = StateOf(link);
         (state.Misses, state.DueAt) = (0, now + Pause);
@@ -99,8 +98,8 @@ internal sealed class LinkProbes(LiveNode node)
             link.Time(seconds, now);
         else if (!vector.IsEmpty && state.RoundTrip is >= 0 and var trip)
             link.Time(seconds + Math.Max(0, seconds - trip) * (link.MessageLength - vector.Length) / vector.Length, now);
-        if (header.Epoch > 0)
-            Send(link, header.Epoch - 1, header.Epoch == 2 || !vector.IsEmpty ? LongLength(link) : 0, now);
+        if (header.ProbesToFollow > 0)
+            Send(link, header.ProbesToFollow - 1, header.ProbesToFollow == 2 || !vector.IsEmpty ? LongLength(link) : 0, now);
     }
 
     private static int LongLength(Link link) => link.MessageLength < Large ? 0 : Math.Max(Large / 2, link.MessageLength / 8);
@@ -126,14 +125,17 @@ internal sealed class LinkProbes(LiveNode node)
         return next;
     }
 
-    /// <summary>The header has the probes that follow as its epoch.</summary>
     private void Send(Link link, ulong following, int length, double now)
     {
         State state = StateOf(link);
         double patience = Math.Max(LeastPatience, 4 * link.Typical) * (length > 0 ? 8 : Math.Pow(2, Math.Max(0, state.Misses - 1)));
         (state.SentAt, state.DueAt) = (now, now + Math.Min(MostPatience, patience));
         state.IsBehindExchange = link.IsInFlight;
-        EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, following, 0, (long)(now / Microsecond), double.NaN, 0);
+        EdgeHeader header = new(EdgeMessageKind.Probe, node.Id, link.Peer, 0, 0, 0, double.NaN, 0)
+        {
+            ProbesToFollow = following,
+            SentAt = now,
+        };
         node.Post.Send(header, length == 0 ? [] : new double[length]);
     }
 

@@ -31,6 +31,12 @@ public readonly record struct EdgeHeader(
     /// <summary>At the start of an era: which of its means the message belongs to.</summary>
     internal long Mean { get => Sequence; init => Sequence = value; }
 
+    /// <summary>Of a probe and its echo: how many more probes belong to this measurement.</summary>
+    internal ulong ProbesToFollow { get => Epoch; init => Epoch = value; }
+
+    /// <summary>Of a probe and its echo: when the probe was sent, in seconds of its sender's wall clock, to a microsecond.</summary>
+    internal double SentAt { get => Sequence * 1e-6; init => Sequence = (long)(value * 1e6); }
+
     /// <summary>Of an exchange in real time: whether the message has been sent before.</summary>
     internal bool IsRepeated { get => Unit != 0; init => Unit = value ? 2 : 0; }
 
