@@ -13,9 +13,15 @@ public class Whoever_leaves
         Endless objective = new();
         await using Hosts hosts = new("ring:2");
         LiveHost host = await hosts.Start("busy", [0, 1], objective: objective);
-        await objective.Begun.Task;
-        await host.Stop();
-        objective.End.SetResult();
+        try
+        {
+            await objective.Begun.Task.WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken);
+            await host.Stop().WaitAsync(Effort.Patience(10), TestContext.Current.CancellationToken);
+        }
+        finally
+        {
+            objective.End.SetResult();
+        }
     }
 
     private sealed class Endless : IObjective
