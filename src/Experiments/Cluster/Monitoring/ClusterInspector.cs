@@ -15,6 +15,9 @@ namespace Gossip.Experiments.Outside;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed class ClusterInspector : IAsyncDisposable
 {
+    /// <summary>Time moves only at Poisson ticks. A node has none in eight units with a chance of less than 1 in 2,900.</summary>
+    private const double UnitsWithoutTick = 8, MostSecondsWithoutTick = 30;
+
     private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(5), OrderPatience = TimeSpan.FromSeconds(15), EndPatience = TimeSpan.FromSeconds(60), AskPatience = TimeSpan.FromSeconds(2), SilencePatience = TimeSpan.FromSeconds(10), Pause = TimeSpan.FromMilliseconds(300);
     private readonly ClusterClient _client;
     private readonly HashSet<PeerAddress> _lanes;
@@ -63,16 +66,23 @@ public sealed class ClusterInspector : IAsyncDisposable
     internal Task<byte[]?> FilesOf(double[] model, double? epsilon, PeerAddress process, CancellationToken stop) =>
         RequestChannel.Ask(_visitor, process, Cluster.Sites.ModelExport.Request(model, epsilon), OrderPatience + ClusterClient.TimeFor(model.Length), stop);
 
-    /// <summary>Looks twice, so much apart that it shows how fast things go.</summary>
+    /// <summary>Looks twice, so much apart that it shows how fast things go. Where units are long, it waits for the next tick.</summary>
     public async Task<ClusterStatus> Look(TimeSpan apart, CancellationToken stop = default)
     {
         EdgeRates rates = new(2);
         IReadOnlyList<ProcessReport> first = await Ask(allRows: false, stop).ConfigureAwait(false);
         foreach (ProcessReport report in first) rates.Take(report);
-        await Task.Delay(apart, stop).ConfigureAwait(false);
-        IReadOnlyList<ProcessReport> second = await Ask(allRows: false, stop).ConfigureAwait(false);
-        foreach (ProcessReport report in second) rates.Take(report);
-        return ClusterStatus.Of(first, second, rates, _lanes);
+        long began = Stopwatch.GetTimestamp();
+        for (TimeSpan pause = apart; ; pause = Pause)
+        {
+            await Task.Delay(pause, stop).ConfigureAwait(false);
+            IReadOnlyList<ProcessReport> second = await Ask(allRows: false, stop).ConfigureAwait(false);
+            foreach (ProcessReport report in second) rates.Take(report);
+            ClusterStatus status = ClusterStatus.Of(first, second, rates, _lanes);
+            double patience = Math.Min(UnitsWithoutTick * status.UnitSeconds, MostSecondsWithoutTick);
+            bool mayBeBetweenTicks = status.Problems.Contains(ClusterStatus.NoProgress) && Stopwatch.GetElapsedTime(began).TotalSeconds < patience;
+            if (!mayBeBetweenTicks) return status;
+        }
     }
 
     /// <summary>Looks as <see cref="Look"/> does, and again while a silent process may only be hidden by a stale DNS cache.</summary>

@@ -118,6 +118,9 @@ public sealed record ClusterStatus
     /// <summary>The name and the state of each peer. A process of an experiment may have several.</summary>
     internal IReadOnlyList<(string Name, string State)> PeerStates { get; init; } = [];
 
+    /// <summary>The problem of a cluster whose time was the same at both looks.</summary>
+    internal const string NoProgress = "no progress: time has stopped";
+
     /// <summary>From what processes said at two moments, the rates between them, and the lanes of all that were asked.</summary>
     public static ClusterStatus Of(IReadOnlyList<ProcessReport> first, IReadOnlyList<ProcessReport> second, EdgeRates rates, IEnumerable<PeerAddress> asked)
     {
@@ -191,7 +194,7 @@ public sealed record ClusterStatus
         }
         if (Members + Excluded.Length < Nodes) yield return $"{Members} of {Nodes} nodes take part";
         if (Unseen is { Length: > 0 } unseen) yield return $"the state of nodes {unseen} is unknown";
-        if (Members > 0 && !moves && !IsOfPeers) yield return "no progress: time has stopped";
+        if (Members > 0 && !moves && !IsOfPeers) yield return NoProgress;
         if (Margin < SafeMargin) yield return $"outside the safe region: the unit of time is {NumberFormat.Number(Margin)} times the recommended one";
         foreach (EdgeStatus edge in Edges.Where(e => e.IsShort))
             yield return $"edge {edge.I}-{edge.J} delivers {NumberFormat.Number(edge.RealisedRate)} exchanges per unit of time instead of {NumberFormat.Number(edge.PlannedRate)}";

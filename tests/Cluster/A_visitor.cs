@@ -1,0 +1,59 @@
+using System.Text.Json.Nodes;
+using Gossip.Core;
+using Gossip.Experiments.Outside;
+using Gossip.Nodes.Cluster.Pacing;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>The commands status and export look at a running cluster several times, and it may change in between.</summary>
+public sealed class A_visitor : IDisposable
+{
+    private readonly Lab _lab = new();
+
+    private static CancellationToken Ended => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _lab.Dispose();
+
+    [FullFact]
+    public async Task Names_a_process_that_dies_after_the_status_and_makes_no_archive_without_it()
+    {
+        Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");
+        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
+        Running second = _lab.Start("node", "lab.yaml", "--nodes", "6-7", "--seeds", seed);
+        string lane = JsonNode.Parse(second.Prints("^{"))!["lane"]!.GetValue<string>();
+        first.Tells("8 of 8 nodes");
+        await using ClusterInspector visit = await Visit(seed);
+        ClusterStatus status = await visit.Look(TimeSpan.Zero, Ended);
+        status.Silent.ShouldBeEmpty();
+
+        second.Signal(Running.Kill);
+        second.Code();
+
+        ClusterStatus exported = await ClusterExport.Write(visit, status, null, new(_lab.Folder), Ended);
+        exported.Silent.ShouldBe([lane]);
+        RunFailedException refusal = await Should.ThrowAsync<RunFailedException>(() =>
+            ClusterExport.Write(visit, status, null, new(_lab.Folder), mustBeWhole: true, Ended)
+        );
+        refusal.Message.ShouldStartWith($"the process at {lane} does not answer");
+    }
+
+    [FullFact]
+    public async Task Finds_a_converged_cluster_healthy_between_two_of_its_rare_ticks()
+    {
+        Running node = _lab.Start("node", "lab.yaml", "--nodes", "0-7", "--set", "cluster.min-time-scale=0.002");
+        string seed = JsonNode.Parse(node.Prints("^{"))!["address"]!.GetValue<string>();
+        node.Tells("8 of 8 nodes");
+        await using ClusterInspector visit = await Visit(seed);
+        await Probes.Until(async () => await visit.Ask(allRows: false, Ended) is [{ Unit: GraphPacer.AtRest }]);
+
+        for (int look = 0; look < 3; look++)
+            (await visit.Look(TimeSpan.Zero, Ended)).Problems.ShouldBeEmpty();
+    }
+
+    private static async Task<ClusterInspector> Visit(string seed)
+    {
+        PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
+        return (await ClusterInspector.Begin("test", seeds, new(null, null), Effort.Patience(30), Ended)).ShouldNotBeNull();
+    }
+}
