@@ -73,7 +73,10 @@ public class Long_reports
         HashSet<long> spoiled = [];
         await using Transport lane = StartLane();
         lane.ControlReceived = (PeerAddress from, in EdgeHeader _, ReadOnlySpan<byte> bytes) =>
-            Answer(from, new(0, 0, SumPacket.Request, default) { Query = ReportWire.Parse(bytes)!.Query });
+        {
+            if (ReportWire.Parse(bytes) is { Ask: "report" } question)
+                Answer(from, new(0, 0, SumPacket.Request, default) { Query = question.Query });
+        };
         lane.Listen(ControlChannel.Reports, (from, bytes) => Answer(from, SumPacket.Parse(bytes)!));
         ShouldHaveTheRowsOf(await Ask(lane), sent);
         spoiled.ShouldBe([0, 1]);
