@@ -48,7 +48,9 @@ public sealed class A_process_in_a_container : IDisposable
         (string model, string table) = (File.ReadAllText(_lab["out/model.json"]), File.ReadAllText(_lab["shards/node-05.csv"]));
 
         File.Delete(_lab["out/model.json"]);
-        ShouldEndWith(0, _lab.Start(job)).ShouldContain("this is a stored result");
+        Running again = _lab.Start(job);
+        ShouldEndWith(0, again);
+        again.Said.ShouldContain("this is a stored result");
         File.ReadAllText(_lab["out/model.json"]).ShouldBe(model);
 
         _lab.Write("shards/node-05.csv", table + "1,0,0,7\n");
