@@ -30,6 +30,28 @@ public sealed class New_experiments : IDisposable
     }
 
     [Theory]
+    [InlineData("{0},25", "has another decimal mark", "another decimal mark")]
+    [InlineData("person {0}", "has too many different texts", "problem.categories: 200")]
+    [InlineData("{0}", "counts the rows", null)]
+    [InlineData("", "is empty", null)]
+    [InlineData("{0:0.5;;unknown}", "has texts among its numbers", "found 'unknown'")]
+    public void Say_why_a_column_is_dropped(string cell, string reason, string? refusal)
+    {
+        IEnumerable<string> rows = Enumerable
+            .Range(0, 200)
+            .Select(k => $"{k * 7 % 50}.5;{string.Format(System.Globalization.CultureInfo.InvariantCulture, cell, k)};{k % 13}.25\n");
+        _shell.Write("rows.csv", "a;b;y\n" + string.Concat(rows));
+        _shell.Inside("new", "rows.csv").Code.ShouldBe(0);
+        _shell.Read("rows.yaml").ShouldMatch($@"drop: \[b\] +# b {reason}");
+        if (refusal is null)
+            return;
+        _shell.Write("all.yaml", "problem: { loss: least-squares, data: rows.csv, l2: 1 }\ngraph: ring:4\n");
+        Finished run = _shell.Inside("run", "all.yaml");
+        run.Code.ShouldBe(2);
+        run.Error.ShouldContain(refusal);
+    }
+
+    [Theory]
     [InlineData("digits.csv", "softmax")]
     [InlineData("breast_cancer.csv", "logistic")]
     public void Know_the_loss_by_the_labels(string file, string loss)

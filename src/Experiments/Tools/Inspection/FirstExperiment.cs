@@ -54,6 +54,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
         string loss = asked is PeerMethod ? "torch" : classes.Length > 2 ? "softmax" : classes.Length == 2 ? "logistic" : "least-squares";
         bool isStream = method.IsOfStream;
         bool hasGaps = facts.Columns.Any(column => column is { Role: "feature" or "target", Gaps: > 0 } && !unfit.Contains(column.Name));
+        IEnumerable<string> flaws = facts.Columns.Where(column => unfit.Contains(column.Name)).Select(column => $"{Quoted(column.Name)} {column.Flaw}");
         List<(string Line, string Why)> lines =
         [
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
@@ -65,7 +66,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             DataFile.IsSparse(source.Files[0]) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
             .. asked is PeerMethod ? [] : ((string, string)[])[("  bias: true", "adds an intercept")],
             .. method.OfProblem,
-            .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", "almost every row has another value here")],
+            .. unfit.Length == 0 ? [] : ((string, string)[])[($"  drop: [{string.Join(", ", unfit.Select(Quoted))}]", string.Join("; ", flaws))],
             .. !hasGaps ? [] : ((string, string)[])[method.IsForInference ? ("  missing: drop", "only complete rows, as in R; mean, median or indicator fills gaps") : ("  missing: mean", "fills gaps; or median, indicator, drop")],
             .. source.PerNode || isStream ? [] : ((string, string)[])[("  # split: { kind: dirichlet, alpha: 0.5 }", "gives every node another mix of rows"),
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],

@@ -21,6 +21,9 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
     /// <summary>Whether rows with gaps are kept.</summary>
     private bool KeepsGaps { get; init; }
 
+    /// <inheritdoc cref="RawData.HasOtherMark"/>
+    private bool HasOtherMark { get; init; }
+
     /// <summary>Whether the texts are false and true, which are 0 and 1.</summary>
     public bool IsFlag { get; } = Array.TrueForAll(Texts, text => text.Equals("true", StringComparison.OrdinalIgnoreCase) || text.Equals("false", StringComparison.OrdinalIgnoreCase));
 
@@ -60,14 +63,19 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
             texts.UnionWith(flags.Select(text => $"{SameText.Truth(text)}"));
         }
         bool keepsGaps = options.Missing is not (MissingValues.Refuse or MissingValues.Drop);
-        return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0) { KeepsGaps = keepsGaps };
+        return new(files[0].FeatureOf(places[0]), [.. texts], hasGaps && keepsGaps, options.TextLimit == 0)
+        {
+            KeepsGaps = keepsGaps,
+            HasOtherMark = files[0].HasOtherMark(places[0]) && !options.Factors.Contains(files[0].FeatureOf(places[0])),
+        };
     }
 
     /// <summary>Refuses a column with so many texts that they tell rows apart and not kinds of rows. One that <paramref name="isNeeded"/> cannot be dropped.</summary>
     public void Check(string source, long rows, int? limit, bool isNeeded)
     {
         if (limit is { } most ? Texts.Length > most : !AreKinds(Texts.Length, rows))
-            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; {(isNeeded ? "" : $"problem.drop: {Name} removes the column, ")}" + (DateTexts.IsDate(Texts[0])
+            throw InputException.At(source, $"{Texts.Length} different texts in column {Name}", $"numbers, or fewer texts; {(isNeeded ? "" : $"problem.drop: {Name} removes the column, ")}" + (HasOtherMark
+                ? "but these are numbers with another decimal mark: save the file with one mark, or correct problem.decimal" : DateTexts.IsDate(Texts[0])
                 ? "problem.dates: days makes numbers of dates" : $"problem.categories: {Texts.Length} makes a feature of each text")).In(Name);
     }
 

@@ -17,7 +17,10 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
     private const int Rows = 5, Texts = 5, MostLabels = 100;
 
     /// <summary>Whether it is a feature that says something of new rows: no gaps alone, no names or numbers of rows.</summary>
-    public bool IsUsable { get; private init; } = true;
+    public bool IsUsable => Flaw is null;
+
+    /// <summary>Why it is not usable, as words that follow its name; null if it is.</summary>
+    internal string? Flaw { get; private init; }
 
     /// <summary>All different values, if there are at most a hundred; else null. Of two classes the negative one stands first.</summary>
     [JsonIgnore]
@@ -67,9 +70,18 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
         return new(data.FeatureOf(column), role, mixed is not null ? "mixed" : words is null ? "numbers" : "text", gaps, range,
             [.. Enumerable.Range(0, Math.Min(Rows, data.Rows)).Select(row => Text(values[row * data.Width + column]))])
         {
-            IsUsable = mixed is null && gaps < data.Rows && (words is null ? !Counts(data, values, column) : TextColumn.AreKinds(words.Length, data.Rows)),
+            Flaw = FindFlaw(),
             Labels = words is [var first, var second] && ClassLabels.MeansNo(second) ? [second, first] : words ?? (mixed is null ? Different(data, values, column) : null),
         };
+
+        string? FindFlaw()
+        {
+            if (gaps == data.Rows) return "is empty";
+            if (mixed is null && words is null) return Counts(data, values, column) ? "counts the rows" : null;
+            if (words is not null && TextColumn.AreKinds(words.Length, data.Rows)) return null;
+            if (data.HasOtherMark(column)) return "has another decimal mark: save the file with one mark";
+            return mixed is null ? "has too many different texts" : "has texts among its numbers";
+        }
 
         string Text(double cell) => Cells.TextOf(cell) is { } text ? mixed![text] : double.IsNaN(cell) ? "" : words?[(int)cell] ?? Number(cell);
     }

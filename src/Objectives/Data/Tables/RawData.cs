@@ -142,6 +142,11 @@ internal sealed record RawData(string Source, string[]? Names, int Width, Number
         return first == last ? first : throw InputException.At(Source, $"'{name}' as the name of columns {first + 1} and {last + 1}", "unique column names").In(name);
     }
 
+    /// <summary>Whether all texts of a column are numbers with the decimal mark that the rest of the file does not use.</summary>
+    public bool HasOtherMark(int column) =>
+        (Words.GetValueOrDefault(column) ?? Mixed.GetValueOrDefault(column)) is { } texts
+        && Array.TrueForAll(texts, text => TextNumbers.TryRead(text, !HasComma, out _) && !TextNumbers.TryRead(text, HasComma, out _));
+
     /// <summary>Refuses texts and gaps in a column that has to have numbers.</summary>
     public void RequireNumbers(int column)
     {
