@@ -20,7 +20,7 @@ internal sealed class ExportRoom : IEndpointModule
     /// <summary>Writes the export of a running cluster to a folder, and returns the folder. A download has no exit code, so it is whole or refused.</summary>
     public static async Task<string> OfCluster(ClusterInspector visit, string folder, CancellationToken stop)
     {
-        ClusterStatus status = await visit.LookPastCache(TimeSpan.FromSeconds(1), stop);
+        ClusterStatus status = await visit.LookPastCache(ClusterExport.Apart, stop);
         await ClusterExport.Write(visit, status, null, new(folder), mustBeWhole: true, stop);
         return folder;
     }

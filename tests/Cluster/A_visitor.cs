@@ -32,10 +32,55 @@ public sealed class A_visitor : IDisposable
 
         ClusterStatus exported = await ClusterExport.Write(visit, status, null, new(_lab.Folder), Ended);
         exported.Silent.ShouldBe([lane]);
+        exported.StartedNodes.ShouldBe(6);
+        JsonNode summary = JsonNode.Parse(File.ReadAllText(_lab["summary.json"]))!;
+        summary["problems"]![0]!.GetValue<string>().ShouldBe($"the process at {lane} does not answer");
         RunFailedException refusal = await Should.ThrowAsync<RunFailedException>(() =>
             ClusterExport.Write(visit, status, null, new(_lab.Folder), mustBeWhole: true, Ended)
         );
         refusal.Message.ShouldStartWith($"the process at {lane} does not answer");
+
+        string state = File.ReadAllText(_lab["state.csv"]);
+        first.Signal(Running.Kill);
+        first.Code();
+        refusal = await Should.ThrowAsync<RunFailedException>(() => ClusterExport.Write(visit, exported, null, new(_lab.Folder), Ended));
+        refusal.Message.ShouldStartWith("no process answers any more");
+        File.ReadAllText(_lab["state.csv"]).ShouldBe(state);
+    }
+
+    [FullFact]
+    public async Task Does_not_count_the_nodes_of_a_process_that_restarts_after_the_status_and_has_yet_to_rejoin()
+    {
+        Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");
+        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
+        string[] other = ["node", "lab.yaml", "--nodes", "6-7", "--port", $"{Ports.Reserve()}"];
+        Running second = _lab.Start([.. other, "--seeds", seed]);
+        first.Tells("8 of 8 nodes");
+        await using ClusterInspector visit = await Visit(seed);
+        ClusterStatus status = await visit.Look(TimeSpan.Zero, Ended);
+        status.StartedNodes.ShouldBe(8);
+
+        second.Signal(Running.Kill);
+        second.Code();
+        // Nobody listens at its new seed, so it answers visitors and never rejoins.
+        _lab.Start([.. other, "--seeds", $"127.0.0.1:{Ports.Reserve()}"]).Prints("^{");
+        await Probes.Until(async () => await visit.Ask(allRows: false, Ended) is [_, _]);
+
+        ClusterStatus exported = await ClusterExport.Write(visit, status, null, new(_lab.Folder), Ended);
+        exported.Silent.ShouldBeEmpty();
+        exported.StartedNodes.ShouldBe(6);
+        exported.Healthy.ShouldBeFalse();
+        File.ReadLines(_lab["state.csv"]).Skip(1).Select(line => line.Split(',')[0]).Distinct().Count().ShouldBe(6);
+    }
+
+    [FullFact]
+    public void Exports_nothing_before_the_start_even_with_the_experiment()
+    {
+        string seed = JsonNode.Parse(_lab.Start("node", "lab.yaml", "--nodes", "0-5").Prints("^{"))!["address"]!.GetValue<string>();
+        Running export = _lab.Start("export", "lab.yaml", "--seeds", seed, "--out", "early");
+        export.Code().ShouldBe(1, export.Said);
+        export.Said.ShouldContain("the run has not started");
+        File.Exists(_lab["early/state.csv"]).ShouldBeFalse();
     }
 
     [FullFact]

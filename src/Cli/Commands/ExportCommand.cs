@@ -11,7 +11,6 @@ namespace Gossip.Cli.Commands;
 /// <summary><c>gossip export</c>.</summary>
 internal static class ExportCommand
 {
-    private static readonly TimeSpan Apart = TimeSpan.FromSeconds(1);
     private static readonly Option<string> Out = new("--out") { Description = "The folder to write to; - writes a tar archive to standard output.", HelpName = "DIR", DefaultValueFactory = _ => "export" };
     private static readonly NodeOption Results = new("results", "DIR", "The run's output folder. Once the run has ended, its files are exported instead.");
     private static readonly Option<bool> Serve = new("--serve") { Description = "Keep running, and offer the archive at /api/export of --http." };
@@ -39,7 +38,7 @@ internal static class ExportCommand
         return OutsideOptions.Visit(parsed, experiment, async (visit, stop) =>
         {
             OutsideMeter? meter = OutsideOptions.Meter(experiment, visit);
-            ClusterStatus status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
+            ClusterStatus status = await visit.LookPastCache(ClusterExport.Apart, stop).ConfigureAwait(false);
             if (!status.Processes.IsEmpty)
             {
                 RunFolder folder = new(isArchive ? Directory.CreateTempSubdirectory("gossip-export-").FullName : parsed.GetValue(Out)!);
@@ -54,12 +53,12 @@ internal static class ExportCommand
                 {
                     if (isArchive) Directory.Delete(folder.Path, recursive: true);
                 }
-                (isArchive ? Console.Error : Console.Out).WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : $"{status.NodeList.Length} of {status.Nodes} nodes at time {NumberFormat.Number(status.Time)}: {(isArchive ? "standard output" : folder.Path)}");
+                (isArchive ? Console.Error : Console.Out).WriteLine(parsed.GetValue(OutsideOptions.Json) ? status.ToJson() : $"{status.StartedNodes} of {status.Nodes} nodes at time {NumberFormat.Number(status.Time)}: {(isArchive ? "standard output" : folder.Path)}");
             }
             if (status.Edges.Concat(status.UnusedEdges).CountBy(edge => edge.LatencySeconds > 0).ToDictionary() is { Count: 2 } isTimed)
                 Console.Error.WriteLine($"note: {RunFolder.Links} lacks the links that have not been timed yet ({isTimed[false]})");
-            if (status.Silent.IsEmpty && status.NodeList.Length < status.Nodes)
-                Console.Error.WriteLine("note: the other nodes have left the cluster, so the model is the mean of these alone");
+            if (status.Silent.IsEmpty && status.Server is null && status.StartedNodes < status.Nodes)
+                Console.Error.WriteLine("note: the other nodes have left the cluster or have yet to join it, so the model is the mean of these alone");
             foreach (string lane in status.Silent) Console.Error.WriteLine($"error: the process at {lane} does not answer; its nodes are missing from the export");
             return status.Silent.IsEmpty ? ExitCode.Done : ExitCode.Failed;
         });

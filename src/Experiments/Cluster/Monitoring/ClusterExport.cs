@@ -9,6 +9,10 @@ namespace Gossip.Experiments.Outside;
 public static class ClusterExport
 {
     private const string CureOfGaps = "try again, or take the other nodes' model with 'gossip export --out DIR'";
+    private const int MostAttempts = 5;
+
+    /// <summary>The time between the two looks of an export's status.</summary>
+    internal static TimeSpan Apart { get; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
     /// Writes the model, all rows of all nodes to state.csv, the latest measurement to metrics.csv, the measured links to measured-links.csv, and where the cluster stands to summary.json.
@@ -21,9 +25,10 @@ public static class ClusterExport
     /// <exception cref="Core.RunFailedException">The model must be whole, and nodes are missing.</exception>
     internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {
-        IReadOnlyList<ProcessReport> rows = [.. (await FetchReports(allRows: true).ConfigureAwait(false)).Where(r => r.Epoch != 0)];
-        folder.Write(RunFolder.State, text => WriteState(text, rows));
-        IReadOnlyList<ProcessReport> estimates = await FetchReports(allRows: false).ConfigureAwait(false);
+        (status, IReadOnlyList<ProcessReport> rows, IReadOnlyList<ProcessReport> estimates) = await FetchReports(visit, status, stop).ConfigureAwait(false);
+        if (mustBeWhole) RequireAllNodes(status, estimates);
+        double[] model = Model(estimates) ?? throw new Core.RunFailedException("the run has not started, so it has no model yet; 'gossip status' says what it waits for");
+        folder.Write(RunFolder.State, text => WriteState(text, [.. rows.Where(r => r.Epoch != 0)]));
         // nodes have spent more since the status was taken
         status = status with { Epsilon = estimates.Select(r => r.Epsilon).Append(status.Epsilon).Max() };
         if ((meter is null ? Cluster.Sites.SiteRecord.RowOf(Cluster.Sites.SiteRecord.Latest(estimates)) : meter.Measure(estimates)) is { } point)
@@ -34,24 +39,26 @@ public static class ClusterExport
                 foreach (string line in point.Columns.Lines([status.Epsilon is { } ε && point.Columns.IndexOf("epsilon") >= 0 ? point.With("epsilon", ε) : point])) text.WriteLine(line);
             });
         }
-        if (Model(estimates) is { } model)
-        {
-            if (meter is not null) meter.WriteModel(folder, model, status.Epsilon);
-            else await Fetch(visit, estimates.First(r => r.Epoch != 0), model, status.Epsilon, folder, stop).ConfigureAwait(false);
-        }
-        else if (meter is null) throw new Core.RunFailedException("the run has not started, so it has no model yet; 'gossip status' says what it waits for");
+        if (meter is not null) meter.WriteModel(folder, model, status.Epsilon);
+        else await Fetch(visit, estimates.First(r => r.Epoch != 0), model, status.Epsilon, folder, stop).ConfigureAwait(false);
         EdgeStatus[] links = [.. status.Edges.Concat(status.UnusedEdges).Where(edge => edge.LatencySeconds > 0).OrderBy(edge => (edge.I, edge.J))];
         if (links.Length > 0) folder.Write(RunFolder.Links, text => WriteLinks(text, links));
         folder.Write(RunFolder.Summary, text => text.WriteLine(status.ToJson()));
         return status;
+    }
 
-        // A process may fall silent after the status was taken.
-        async Task<IReadOnlyList<ProcessReport>> FetchReports(bool allRows)
+    /// <summary>All rows and the estimates, with a status that speaks of the same processes. It looks again if one has gone or restarted meanwhile.</summary>
+    private static async Task<(ClusterStatus Status, IReadOnlyList<ProcessReport> Rows, IReadOnlyList<ProcessReport> Estimates)> FetchReports(
+        ClusterInspector visit, ClusterStatus status, CancellationToken stop)
+    {
+        for (int attempt = 1; ; attempt++)
         {
-            IReadOnlyList<ProcessReport> reports = await visit.Ask(allRows, stop).ConfigureAwait(false);
-            status = status with { Silent = [.. status.Silent.Union(visit.SilentIn(reports))] };
-            if (mustBeWhole) RequireAllNodes(status, reports);
-            return reports;
+            IReadOnlyList<ProcessReport> rows = await visit.Ask(allRows: true, stop).ConfigureAwait(false);
+            IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
+            if (estimates.Count == 0) throw new Core.RunFailedException("no process answers any more; if the run has ended, export its folder with --results DIR");
+            if (status.Describes(rows) && status.Describes(estimates)) return (status, rows, estimates);
+            if (attempt == MostAttempts) throw new Core.RunFailedException($"in {MostAttempts} attempts, processes came, went or did not send their rows; 'gossip status' shows their state and their links");
+            status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
         }
     }
 

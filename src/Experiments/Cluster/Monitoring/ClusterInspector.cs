@@ -59,9 +59,6 @@ public sealed class ClusterInspector : IAsyncDisposable
         return [.. reports.OrderBy(r => r.Name, StringComparer.Ordinal)];
     }
 
-    /// <summary>The addresses of the known processes that have given none of these reports.</summary>
-    internal IEnumerable<string> SilentIn(IReadOnlyList<ProcessReport> reports) => ClusterStatus.SilentAmong(_lanes, reports);
-
     /// <summary>The files of a model, which a process writes by its names, as a tar archive; null where the process does not answer.</summary>
     internal Task<byte[]?> FilesOf(double[] model, double? epsilon, PeerAddress process, CancellationToken stop) =>
         RequestChannel.Ask(_visitor, process, Cluster.Sites.ModelExport.Request(model, epsilon), OrderPatience + ClusterClient.TimeFor(model.Length), stop);

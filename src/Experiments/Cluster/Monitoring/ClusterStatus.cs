@@ -160,7 +160,7 @@ public sealed record ClusterStatus
             NodeList = [.. second.SelectMany(r => NodesOf(r).Select(n => new NodeStatus(n.Node, r.Name, n.Gradients, n.Exchanges, n.Resends, n.GradientSeconds, n.Staleness) { Busy = n.Busy })).OrderBy(n => n.Node)],
             Edges = [.. edges.Where(e => e.PlannedRate > 0)],
             UnusedEdges = [.. edges.Where(e => e.PlannedRate == 0)],
-            Silent = [.. SilentAmong(asked, second)],
+            Silent = [.. asked.Except(second.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal)],
             Server = holder is null ? null : new(holder.Name, holder.Server!.TermNumber, holder.Server.Rounds, holder.Server.Updates, Gossip.Experiments.Processes.NodeList.Text(holder.Server.Absent)),
         };
         if (status.IsOfPeers) status = status with { Members = second.Sum(r => r.Peers?.Count ?? 0), Time = second.Max(r => r.Time) };
@@ -170,9 +170,15 @@ public sealed record ClusterStatus
         return status with { Problems = [.. status.Faults(second, isHeld || time > before)], Notes = isHeld ? [second.Any(r => r.Paused == Trust.Ledger.Spent) ? Trust.Ledger.Spent : "its clocks are paused on request", .. ordered] : [.. ordered] };
     }
 
-    /// <summary>The addresses that were asked and have given none of these reports.</summary>
-    internal static IEnumerable<string> SilentAmong(IEnumerable<PeerAddress> asked, IEnumerable<ProcessReport> reports) =>
-        asked.Except(reports.Select(r => r.Lane).OfType<PeerAddress>()).Select(lane => $"{lane}").Order(StringComparer.Ordinal);
+    /// <summary>Whether these reports come from the same processes, with the same nodes, the same of them have started, and a server is still there.</summary>
+    internal bool Describes(IReadOnlyList<ProcessReport> reports) =>
+        Processes.Select(Outline).ToHashSet().SetEquals(reports.Select(r => Outline(Of(r, r.Epoch))))
+        && (Server is null || reports.Any(r => r.Server is not null));
+
+    /// <summary>How many nodes have a state to export. Those of a process that has not started, or has yet to rejoin, have none.</summary>
+    internal int StartedNodes => NodeList.Count(node => Processes.Any(process => process.Name == node.Process && process.HasStarted));
+
+    private static (string Name, string Nodes, bool HasStarted) Outline(ProcessStatus process) => (process.Name, process.Nodes, process.HasStarted);
 
     /// <summary>As one JSON object.</summary>
     public string ToJson() => Renamed.Twice(JsonSerializer.SerializeToNode(this, Options)!).ToJsonString(Options);

@@ -14,4 +14,8 @@ namespace Gossip.Experiments.Outside;
 /// <param name="BytesSent">Bytes sent to other processes' nodes.</param>
 /// <param name="CheckpointAgeSeconds">Seconds since the oldest of its nodes' last checkpoints; NaN where none are kept.</param>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ProcessStatus(string Name, int Pid, string Nodes, [property: JsonPropertyName("membership")] string Epoch, string State, double UnitSeconds, [property: JsonPropertyName("stability_margin")] double Margin, long BytesSent, double CheckpointAgeSeconds);
+public sealed record ProcessStatus(string Name, int Pid, string Nodes, [property: JsonPropertyName("membership")] string Epoch, string State, double UnitSeconds, [property: JsonPropertyName("stability_margin")] double Margin, long BytesSent, double CheckpointAgeSeconds)
+{
+    /// <summary>Whether it is in an epoch.</summary>
+    internal bool HasStarted => Epoch.AsSpan().ContainsAnyExcept('0');
+}
