@@ -62,15 +62,19 @@ public class Secure_sums
     [Fact]
     public void Make_the_model_of_the_counted_clients_through_losses_and_deaths() => Effort.Seeds(40, seed => Storm(seed, null));
 
+    /// <summary>With this seed, a client that has long waited for the others loses several copies of its next model.</summary>
     [Fact]
-    public void Keep_their_pace_where_messages_are_lost()
+    public void Go_on_soon_after_a_lost_model() => Storm(15, null);
+
+    [Fact]
+    public void Keep_their_pace_where_messages_are_lost() => Effort.Seeds(10, seed =>
     {
-        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }), ClientDurations.Spread(5, 80), 5, 1, isSecure: true);
+        using LiveSimulation run = new(FederatedMethod.FedAvg(new() { Rate = 0.05 }), ClientDurations.Spread(5, 80), 5, seed, isSecure: true);
         run.Run(50);
         long first = run.Server!.State.Rounds;
         run.Run(150);
         (run.Server.State.Rounds - first).ShouldBeGreaterThan(Math.Max(20, 3 * first / 2));
-    }
+    });
 
     [Fact]
     public void So_do_medians_whose_open_round_moves_with_the_server() => Effort.Seeds(100, seed => Storm(seed, new Median { Liars = 1 }));

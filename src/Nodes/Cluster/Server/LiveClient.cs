@@ -11,7 +11,7 @@ namespace Gossip.Nodes.Federated.Live;
 /// </summary>
 internal sealed class LiveClient
 {
-    private const double LongestSilence = 4;
+    private const double FirstSilence = 0.25, LongestSilence = 4;
     private readonly LiveFederation _all;
     private readonly ServerMessageWriter _mail;
     private readonly Action<int, long, double[]> _compute;
@@ -21,7 +21,7 @@ internal sealed class LiveClient
     private ulong _term;
     private int _server = -1;
     private long _round = -1, _base;
-    private double _due, _deliveredAt, _sentAt = double.NegativeInfinity, _silence = 0.25;
+    private double _due, _deliveredAt, _sentAt = double.NegativeInfinity, _silence = FirstSilence;
     private RoundTrip _trip = new(0.1, 0.05);
     private bool _isRepeated;
 
@@ -71,7 +71,7 @@ internal sealed class LiveClient
         // whatever the last one was told has to be told again
         (_sentAt, _isRepeated) = (double.NegativeInfinity, true);
         _trip.Answered();
-        _silence = 0.25;
+        _silence = FirstSilence;
         Beat(now);
     }
 
@@ -83,7 +83,9 @@ internal sealed class LiveClient
         if (header.Sequence < _round || _stage == Stage.Computing) return;
         if (header.Kind == EdgeMessageKind.SecureQuestion)
         {
-            if (_stage == Stage.Delivering && header.Sequence == _round) Secure?.Answer(header, vector, _slot.AsSpan(0, Padding.Of(_all.Federation.Dimension)));
+            if (_stage != Stage.Delivering || header.Sequence != _round) return;
+            _silence = FirstSilence;
+            Secure?.Answer(header, vector, _slot.AsSpan(0, Padding.Of(_all.Federation.Dimension)));
         }
         else if (header.Kind == EdgeMessageKind.Done)
         {
@@ -121,6 +123,16 @@ internal sealed class LiveClient
         if (_server < 0) return;
         switch (_stage)
         {
+            // A secure sum waits for all clients, so its end times no round trip. Its offer has no vector, and is cheap to repeat.
+            case Stage.Delivering when Secure is not null:
+                if (now < _sentAt + _silence) break;
+                if (double.IsFinite(_sentAt))
+                {
+                    _silence = Math.Min(LongestSilence, 2 * _silence);
+                    Resends++;
+                }
+                Send(EdgeMessageKind.Update, [], now);
+                break;
             case Stage.Delivering when now >= _sentAt + _trip.Deadline:
                 if (double.IsFinite(_sentAt))
                 {
@@ -128,7 +140,7 @@ internal sealed class LiveClient
                     Resends++;
                 }
                 _isRepeated |= double.IsFinite(_sentAt);
-                Send(EdgeMessageKind.Update, _control is not null ? _control.Update() : _slot.AsSpan(0, Secure is null ? _all.Federation.Dimension : 0), now);
+                Send(EdgeMessageKind.Update, _control is not null ? _control.Update() : _slot.AsSpan(0, _all.Federation.Dimension), now);
                 break;
             case Stage.Lost when now >= _due && now >= _sentAt + _trip.Deadline:
                 Send(EdgeMessageKind.Ready, [], now);
@@ -163,14 +175,12 @@ internal sealed class LiveClient
     {
         if (_stage == Stage.Delivering)
         {
-            if (double.IsFinite(_sentAt)) _trip.Take(now - _sentAt, _isRepeated);
-            // a secure sum answers late on any link
-            if (Secure is not null) _trip.Answered();
+            if (Secure is null && double.IsFinite(_sentAt)) _trip.Take(now - _sentAt, _isRepeated);
             // a measured round includes its resends
             SettleSeconds = _all.IsMeasured ? SettleSeconds + (now - _deliveredAt - SettleSeconds) / 8 : _trip.Measured;
             Settled?.Invoke(Id, _round);
         }
-        (_sentAt, _silence) = (now, 0.25);
+        (_sentAt, _silence) = (now, FirstSilence);
     }
 
     private void Send(EdgeMessageKind kind, ReadOnlySpan<double> vector, double now)
