@@ -43,8 +43,8 @@ public sealed class A_job(TestCluster cluster)
     {
         using Operator user = new(cluster.Real, "story");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
-        // The run needs at least 40 s, and stands still while a pod is missing: it cannot end before it is scaled.
-        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 0.1));
+        // At this pace the run needs 20 minutes, so it does not end during the following steps.
+        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 3));
         user.Follow("Your experiment and data");
         user.Until(() => user.Logs("study-gossip-1").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
 
@@ -57,6 +57,10 @@ public sealed class A_job(TestCluster cluster)
         user.Logs("study-gossip-1")[1].ShouldContain("node 3 resumes from its checkpoint");
 
         user.Follow("Suspend a run");
+        // The faster job needs 40 s, and the very next command replaces it.
+        user.Files.Write("my.yaml", Experiment("{ time: 400 }", unit: 0.1));
+        user.Run("kubectl delete job study-gossip --cascade=foreground");
+        user.Run("helm upgrade study deploy/helm/gossip --reuse-values --set-file experiment=my.yaml");
         user.Follow("Scale a job");
         string scaled = user.Logs("study-gossip-0")[^1] + user.Logs("study-gossip-1")[^1];
         foreach (int node in Enumerable.Range(0, Lab.Nodes))
