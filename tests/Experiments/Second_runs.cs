@@ -111,7 +111,8 @@ public sealed class Second_runs : IDisposable
         }
         (second.Failure is null).ShouldBe(fresh.Failure is null, $"{second.Failure} {fresh.Failure}");
         bool isStored = second.Says("stored result");
-        bool continues = second.Says("checkpoint") || (way, first) is (Way.Simulation, First.Interrupted);
+        bool resumes = second.Says("resumes from its checkpoint") || second.Says("found a checkpoint of the server");
+        bool continues = resumes || (way, first) is (Way.Simulation, First.Interrupted);
         if (first == First.Failed || !KeepsIdentity(change))
             (isStored || continues).ShouldBeFalse("it must train anew");
         else if (way != Way.Simulation && change is Nothing or Later)
