@@ -43,6 +43,17 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         _shell.Inside("list", "--plugin", "Lazy.cs", "--plugin", _shell.Write("Copies.cs", Copies() + Misfit)).ShouldSatisfyAllConditions(done => done.Code.ShouldBe(0, done.Error), done => done.Error.ShouldBe("compiling Lazy.cs\ncompiling Copies.cs\n"));
     }
 
+    /// <summary>The manual's list of exceptions has no file too many.</summary>
+    [LongFact]
+    public void Cannot_copy_the_files_that_the_manual_excepts()
+    {
+        foreach (string name in ClosedFiles())
+        {
+            string copy = Renamed(File.ReadAllText(Sources().Single(file => Path.GetFileName(file) == name)));
+            _shell.Inside("list", "--plugin", _shell.Write(name, copy)).Error.ShouldMatch($"error: .*{name}:[0-9]+: .*accessible");
+        }
+    }
+
     /// <summary>The program's own files, compiled as one plug-in under other names, give the same bits: nothing that they use is closed to others.</summary>
     [Theory]
     [InlineData("a2cid2", "graph: ring:4\nmethod: NAME")]
@@ -216,12 +227,21 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
     /// <summary>The library that the program makes of Lazy.cs.</summary>
     private byte[] Compiled() => Directory.GetFiles(Path.Combine(_shell.Cache, "plugins")).Select(File.ReadAllBytes).First(made => made.AsSpan().IndexOf("LazySgd"u8) >= 0);
 
+    private static IEnumerable<string> Sources() => new[] { "Methods", "Objectives" }
+        .SelectMany(room => Directory.EnumerateFiles(Repository.PathOf($"src/{room}"), "*.cs", SearchOption.AllDirectories)).Order(StringComparer.Ordinal);
+
+    /// <summary>The files of which the manual says that a plug-in cannot copy them.</summary>
+    private static string[] ClosedFiles() => [.. File.ReadLines(Repository.PathOf("docs/how-to/plug-ins.md"))
+        .Single(line => line.Contains("a plug-in cannot copy", StringComparison.Ordinal)).Split('`').Where(word => word.EndsWith(".cs", StringComparison.Ordinal))];
+
     /// <summary>The files of the program that have one choice each, as one file: those that are run, or all.</summary>
-    private static string Copies() => string.Concat(new[] { "Methods", "Objectives" }
-        .SelectMany(room => Directory.EnumerateFiles(Repository.PathOf($"src/{room}"), "*.cs", SearchOption.AllDirectories)).Order(StringComparer.Ordinal)
+    private static string Copies() => string.Concat(Sources().Where(file => !ClosedFiles().Contains(Path.GetFileName(file)))
         .Select(File.ReadAllText)
         .Where(text => ChoiceName().Count(text) == 1 && (Effort.IsLong || s_run.Contains(ChoiceName().Match(text).Groups[1].Value)))
-        .Select(text => FileNamespace().Replace(ChoiceName().Replace(text, "[Choice(\"z-$1\""), "").Insert(0, $"namespace {FileNamespace().Match(text).Groups[1]}\n{{\n") + "}\n"));
+        .Select(Renamed));
+
+    private static string Renamed(string text) =>
+        FileNamespace().Replace(ChoiceName().Replace(text, "[Choice(\"z-$1\""), "").Insert(0, $"namespace {FileNamespace().Match(text).Groups[1]}\n{{\n") + "}\n";
 
     [GeneratedRegex("^\\[Choice\\(\"([^\"]+)\"(?=.*\\npublic sealed)", RegexOptions.Multiline)]
     private static partial Regex ChoiceName();
