@@ -116,7 +116,7 @@ public sealed class Defaults_never_diverge
         double Steep(double value) => scale * value * value * (1 + 0.1 * scale * value * value);
     }
 
-    private static int[] Diverging(Func<int, StopReason> run, int? many = null) => [.. Enumerable.Range(0, many ?? s_many).Where(seed => run(seed) == StopReason.Diverged)];
+    private static int[] Diverging(Func<int, StopReason> run, int? many = null) => [.. Enumerable.Range(0, many ?? s_many).AsParallel().AsOrdered().Where(seed => run(seed) == StopReason.Diverged)];
 
     private static StopReason OnGraph(string method, int seed, params string[] forExactGradients) => OnGraph(method, seed, null, forExactGradients);
 
