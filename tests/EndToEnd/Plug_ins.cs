@@ -47,7 +47,7 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
     [LongFact]
     public void Cannot_copy_the_files_that_the_manual_excepts()
     {
-        foreach (string name in ClosedFiles())
+        foreach (string name in s_closedFiles)
         {
             string copy = Renamed(File.ReadAllText(Sources().Single(file => Path.GetFileName(file) == name)));
             _shell.Inside("list", "--plugin", _shell.Write(name, copy)).Error.ShouldMatch($"error: .*{name}:[0-9]+: .*accessible");
@@ -231,11 +231,11 @@ public sealed partial class Plug_ins : IClassFixture<Shell>
         .SelectMany(room => Directory.EnumerateFiles(Repository.PathOf($"src/{room}"), "*.cs", SearchOption.AllDirectories)).Order(StringComparer.Ordinal);
 
     /// <summary>The files of which the manual says that a plug-in cannot copy them.</summary>
-    private static string[] ClosedFiles() => [.. File.ReadLines(Repository.PathOf("docs/how-to/plug-ins.md"))
+    private static readonly string[] s_closedFiles = [.. File.ReadLines(Repository.PathOf("docs/how-to/plug-ins.md"))
         .Single(line => line.Contains("a plug-in cannot copy", StringComparison.Ordinal)).Split('`').Where(word => word.EndsWith(".cs", StringComparison.Ordinal))];
 
     /// <summary>The files of the program that have one choice each, as one file: those that are run, or all.</summary>
-    private static string Copies() => string.Concat(Sources().Where(file => !ClosedFiles().Contains(Path.GetFileName(file)))
+    private static string Copies() => string.Concat(Sources().Where(file => !s_closedFiles.Contains(Path.GetFileName(file)))
         .Select(File.ReadAllText)
         .Where(text => ChoiceName().Count(text) == 1 && (Effort.IsLong || s_run.Contains(ChoiceName().Match(text).Groups[1].Value)))
         .Select(Renamed));
