@@ -62,7 +62,7 @@ public class Secure_sums
     [Fact]
     public void Make_the_model_of_the_counted_clients_through_losses_and_deaths() => Effort.Seeds(40, seed => Storm(seed, null));
 
-    /// <summary>With this seed, a client that has long waited for the others loses several copies of its next model.</summary>
+    /// <summary>This seed stalls if the wait for other clients lengthens the time until a client asks again for a lost model.</summary>
     [Fact]
     public void Go_on_soon_after_a_lost_model() => Storm(15, null);
 
