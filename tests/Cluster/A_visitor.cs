@@ -80,6 +80,27 @@ public sealed class A_visitor : IDisposable
         File.Exists(_lab["early/state.csv"]).ShouldBeFalse();
     }
 
+    /// <summary>One of two processes is no majority, so the one that is left never takes the server.</summary>
+    [FullFact]
+    public void Exports_nothing_while_nobody_holds_the_server()
+    {
+        string[] federated = ["--set", "graph=null", "--set", "method={ name: fedavg, local: { step-size: 0.05 } }"];
+        Running first = _lab.Start(["node", "lab.yaml", "--nodes", "0-5", .. federated]);
+        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
+        Running second = _lab.Start(["node", "lab.yaml", "--nodes", "6-7", "--seeds", seed, .. federated]);
+        string other = JsonNode.Parse(second.Prints("^{"))!["address"]!.GetValue<string>();
+        first.Tells("hosts the server");
+        _lab.Start("export", "--seeds", other, "--out", "before").Code().ShouldBe(0);
+
+        first.Signal(Running.Kill);
+        first.Code();
+
+        Running export = _lab.Start("export", "--seeds", other, "--out", "after");
+        export.Code().ShouldBe(1, export.Said);
+        export.Said.ShouldContain("no process that answers holds the server");
+        File.Exists(_lab["after/state.csv"]).ShouldBeFalse();
+    }
+
     [FullFact]
     public async Task Finds_a_converged_cluster_healthy_between_two_of_its_rare_ticks()
     {

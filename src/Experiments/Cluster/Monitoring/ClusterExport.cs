@@ -26,6 +26,7 @@ public static class ClusterExport
     internal static async Task<ClusterStatus> Write(ClusterInspector visit, ClusterStatus status, OutsideMeter? meter, RunFolder folder, bool mustBeWhole, CancellationToken stop)
     {
         (status, IReadOnlyList<ProcessReport> rows, IReadOnlyList<ProcessReport> estimates) = await FetchReports(visit, status, stop).ConfigureAwait(false);
+        if (LacksServer(rows)) throw new Core.RunFailedException("no process that answers holds the server, which has the model; try again when 'gossip status' names one");
         if (mustBeWhole) RequireAllNodes(status, estimates);
         double[] model = Model(estimates) ?? throw new Core.RunFailedException("the run has not started, so it has no model yet; 'gossip status' says what it waits for");
         folder.Write(RunFolder.State, text => WriteState(text, [.. rows.Where(r => r.Epoch != 0)]));
@@ -56,7 +57,7 @@ public static class ClusterExport
             IReadOnlyList<ProcessReport> rows = await visit.Ask(allRows: true, stop).ConfigureAwait(false);
             IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
             if (estimates.Count == 0) throw new Core.RunFailedException("no process answers any more; if the run has ended, export its folder with --results DIR");
-            if (status.Describes(rows) && status.Describes(estimates)) return (status, rows, estimates);
+            if (status.Describes(rows) && status.Describes(estimates) && Holder(rows)?.Name == Holder(estimates)?.Name) return (status, rows, estimates);
             if (attempt == MostAttempts) throw new Core.RunFailedException($"in {MostAttempts} attempts, processes came, went or did not send their rows; 'gossip status' shows their state and their links");
             status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
         }
@@ -107,6 +108,10 @@ public static class ClusterExport
 
     /// <summary>The server's model, or the mean of the nodes' estimates.</summary>
     private static double[]? Model(IReadOnlyList<ProcessReport> reports) => Holder(reports) is { } holder ? Server(holder).Rows[..holder.Dimension] : ProcessReport.Mean(reports);
+
+    /// <summary>Whether only clients have answered the question for all rows. They have none.</summary>
+    private static bool LacksServer(IReadOnlyList<ProcessReport> reports) =>
+        reports.Where(r => r.Epoch != 0).SelectMany(r => r.Nodes).ToArray() is [_, ..] nodes && nodes.All(node => node.Rows is []);
 
     private static ProcessReport? Holder(IReadOnlyList<ProcessReport> reports) => reports.Where(r => r.Server is not null).MaxBy(r => r.Server!.Term);
 
