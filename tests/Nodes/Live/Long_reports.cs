@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Gossip.Core;
@@ -98,6 +99,7 @@ public class Long_reports
     public async Task Cross_a_slow_link_without_repeating_a_whole_block()
     {
         const string Behind = "127.0.0.2";
+        const int BytesPerMillisecond = 50;
         CancellationToken stop = TestContext.Current.CancellationToken;
         ProcessReport sent = Report(ReportMessages.FirstBlock + ReportMessages.Block + 1);
         using TcpListener link = new(IPAddress.Loopback, 0);
@@ -123,12 +125,15 @@ public class Long_reports
         // Until the first packet arrives, the question is repeated, and with it the short first block.
         long mostBytes = sizeof(double) * (ReportMessages.Numbers(sent) + ReportMessages.Block / 2);
         long carried = 0;
+        Stopwatch clock = new();
         while (await process.GetStream().ReadAsync(piece, stop) is > 0 and var count && !asked.IsCompleted)
         {
             await asker.GetStream().WriteAsync(piece.AsMemory(0, count), stop);
             carried += count;
             carried.ShouldBeLessThan(mostBytes);
-            await Task.Delay(100, stop);
+            // The link catches up after a late wake-up. Below 30 kB/s, the asker would take the pause between two packets for a loss.
+            clock.Start();
+            await Task.Delay((int)Math.Max(0, carried / BytesPerMillisecond - clock.ElapsedMilliseconds), stop);
         }
 
         ShouldHaveTheRowsOf(await asked, sent);
