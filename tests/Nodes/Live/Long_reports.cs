@@ -131,7 +131,7 @@ public class Long_reports
             await asker.GetStream().WriteAsync(piece.AsMemory(0, count), stop);
             carried += count;
             carried.ShouldBeLessThan(mostBytes);
-            // The link catches up after a late wake-up. Below 30 kB/s, the asker would take the pause between two packets for a loss.
+            // The link catches up after a late wake-up. Below 30 kB/s, the asker takes the pause between two packets for a loss.
             clock.Start();
             await Task.Delay((int)Math.Max(0, carried / BytesPerMillisecond - clock.ElapsedMilliseconds), stop);
         }

@@ -70,6 +70,30 @@ public class One_sum_over_the_members
         received.ShouldAllBe(each => each.SequenceEqual(message));
     }
 
+    /// <summary>Each packet takes more than one beat, and the next message waits behind copies of the last one.</summary>
+    [Fact]
+    public void Nothing_is_requested_again_while_repeated_parts_fill_a_slow_link()
+    {
+        List<SumPacket> parts = [];
+        new Courier((_, part) => parts.Add(part)).Send(0, 0, new byte[5 * Courier.Part]);
+        int requests = 0;
+        Courier receiver = new((_, _) => requests++);
+        parts.ForEach(part => receiver.Receive(0, part));
+        receiver.ForgetBefore(1);
+        _ = receiver.Fetch(0, 1, []);
+
+        foreach (SumPacket repeated in parts)
+        {
+            receiver.Beat();
+            receiver.Receive(0, repeated);
+        }
+        requests.ShouldBe(1);
+
+        receiver.Beat();
+        receiver.Beat();
+        requests.ShouldBe(2);
+    }
+
     [Fact]
     public void Sums_travel_on_the_edges_of_the_graph()
     {

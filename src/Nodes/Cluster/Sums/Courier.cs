@@ -81,6 +81,12 @@ internal sealed class Courier(Action<int, SumPacket> send)
 
     private void Take(int peer, SumPacket packet)
     {
+        // On a slow link, a message may wait for many beats behind copies of earlier packets.
+        foreach (((int sender, long number), Arrival waiting) in _arrivals)
+        {
+            if (sender == peer && number >= packet.Number)
+                waiting.SilentBeats = 0;
+        }
         if (packet.Number < _oldest)
             return;
         Arrival arrival = ArrivalOf(peer, packet.Number);
@@ -91,7 +97,6 @@ internal sealed class Courier(Action<int, SumPacket> send)
             return;
         packet.Bytes.CopyTo(arrival.Bytes.AsMemory(arrival.Count));
         arrival.Count += packet.Bytes.Length;
-        arrival.SilentBeats = 0;
         if (arrival.Count == packet.Length)
             arrival.Whole.SetResult(arrival.Bytes);
         else if (arrival.Count % Window == 0)
