@@ -62,7 +62,8 @@ public class A_cluster_in_one_process
         await hosts.Crash("p0");
         await Start(0);
         await hosts.Reach(1e-9, All);
-        hosts.Story.ShouldNotContain("joining the larger part of the cluster");
+        // At the first start, a seed and p3 may both begin, and then merge.
+        hosts.Notices.SkipWhile(line => !line.EndsWith("p0: crashes")).ShouldNotContain(line => line.Contains("joining the larger part of the cluster"), hosts.Story);
 
         Task Start(int p) => hosts.Start($"p{p}", [2 * p, 2 * p + 1], seeds, o => p < 3 ? o with { Port = seeds[p].Port } : o);
     }
