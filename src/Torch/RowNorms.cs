@@ -19,7 +19,8 @@ internal sealed class RowNorms : IDisposable
             {
                 // a sequence of layers frees what lies between them
                 _seen.Add((name, layer, input.alias().DetachFromDisposeScope(), output.alias().DetachFromDisposeScope()));
-                return output;
+                // a ReLU in place would change the kept output, and its slope
+                return output.clone();
             }).remove);
     }
 
