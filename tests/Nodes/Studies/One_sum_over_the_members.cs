@@ -70,28 +70,32 @@ public class One_sum_over_the_members
         received.ShouldAllBe(each => each.SequenceEqual(message));
     }
 
-    /// <summary>Each packet takes more than one beat, and the next message waits behind copies of the last one.</summary>
-    [Fact]
-    public void Nothing_is_requested_again_while_repeated_parts_fill_a_slow_link()
+    /// <summary>The next message waits behind copies of the last one. Requests end as soon as the patience exceeds the time of a part.</summary>
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, 1)]
+    [InlineData(7, 2)]
+    public void Repeated_parts_on_a_slow_link_do_not_multiply(int beatsOfPart, int repeatedRequests)
     {
         List<SumPacket> parts = [];
-        new Courier((_, part) => parts.Add(part)).Send(0, 0, new byte[5 * Courier.Part]);
+        new Courier((_, part) => parts.Add(part)).Send(0, 0, new byte[20 * Courier.Part]);
         int requests = 0;
         Courier receiver = new((_, _) => requests++);
         parts.ForEach(part => receiver.Receive(0, part));
         receiver.ForgetBefore(1);
-        _ = receiver.Fetch(0, 1, []);
+        _ = receiver.From(0, 1);
 
         foreach (SumPacket repeated in parts)
         {
-            receiver.Beat();
+            for (int beat = 0; beat < beatsOfPart; beat++)
+                receiver.Beat();
             receiver.Receive(0, repeated);
         }
-        requests.ShouldBe(1);
+        requests.ShouldBe(repeatedRequests);
 
-        receiver.Beat();
-        receiver.Beat();
-        requests.ShouldBe(2);
+        for (int beat = 0; beat < 2 << repeatedRequests; beat++)
+            receiver.Beat();
+        requests.ShouldBe(repeatedRequests + 1);
     }
 
     [Fact]

@@ -16,6 +16,8 @@ internal sealed class Courier(Action<int, SumPacket> send)
     /// <summary>Requests follow after 2, 4, 8 … silent beats, and then at this interval, so that a slow link is not flooded.</summary>
     private const int LongestSilence = 16;
 
+    private const int FirstPatience = 2;
+
     private readonly Dictionary<(int Peer, long Number), byte[]> _sent = [];
     private readonly Dictionary<(int Peer, long Number), Arrival> _arrivals = [];
     private long _oldest;
@@ -62,9 +64,10 @@ internal sealed class Courier(Action<int, SumPacket> send)
     {
         foreach (((int peer, long number), Arrival arrival) in _arrivals.Where(each => each.Value.IsMissed).ToArray())
         {
-            int silence = ++arrival.SilentBeats;
-            if (silence > 1 && (int.IsPow2(silence) || silence % LongestSilence == 0))
-                Request(peer, number, arrival);
+            if (++arrival.SilentBeats < arrival.Patience)
+                continue;
+            arrival.Patience += Math.Min(arrival.Patience, LongestSilence);
+            Request(peer, number, arrival);
         }
     }
 
@@ -97,6 +100,7 @@ internal sealed class Courier(Action<int, SumPacket> send)
             return;
         packet.Bytes.CopyTo(arrival.Bytes.AsMemory(arrival.Count));
         arrival.Count += packet.Bytes.Length;
+        arrival.Patience = FirstPatience;
         if (arrival.Count == packet.Length)
             arrival.Whole.SetResult(arrival.Bytes);
         else if (arrival.Count % Window == 0)
@@ -125,6 +129,9 @@ internal sealed class Courier(Action<int, SumPacket> send)
         public byte[] Spare { get; set; } = [];
         public int Count { get; set; }
         public int SilentBeats { get; set; }
+
+        /// <summary>The silent beats after which the next request follows. Only a new part lowers it.</summary>
+        public int Patience { get; set; } = FirstPatience;
         public bool IsAwaited { get; set; }
         public bool IsMissed => IsAwaited && !Whole.Task.IsCompleted;
     }
