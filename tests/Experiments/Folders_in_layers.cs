@@ -129,6 +129,8 @@ public partial class Folders_in_layers
         "Minibatch: PrivateGradient",
         // An edge knows its remote end without an interface call in the loop of events.
         "EdgeEnd: RemoteEdge",
+        // The platform makes the parts that a simulation replaces.
+        "Platform: ClockThread IPort TcpPort Ticker",
         // The options of a table carry the sums of all sites.
         "AllSums: FeatureMap RowSums",
     ];
@@ -209,10 +211,10 @@ public partial class Folders_in_layers
         from used in parts[1].Split(' ')
         select (parts[0], used);
 
-    private static string NameOf(Type type) => type.Name.Split('`')[0];
+    internal static string NameOf(Type type) => type.Name.Split('`')[0];
 
     /// <summary>The folder of each type by its full name, without the forwarders of earlier names.</summary>
-    private static Dictionary<string, string> FoldersOfTypes(string project)
+    internal static Dictionary<string, string> FoldersOfTypes(string project)
     {
         string root = Path.Combine(Repository.Root, "src", project);
         Dictionary<string, string> folders = [];

@@ -46,6 +46,12 @@ internal static class TypeUses
             .Select(method => Outermost(method.DeclaringType!))
             .Distinct();
 
+    /// <summary>All pairs of a type and a method or constructor that its code calls.</summary>
+    public static IEnumerable<(Type User, MethodBase Called)> Calls(Assembly assembly) =>
+        from method in assembly.GetTypes().SelectMany(Methods)
+        from called in Operands(method).Select(operand => operand.Member).OfType<MethodBase>()
+        select (Outermost(method.DeclaringType!), called);
+
     private static Type Outermost(Type type) => type.DeclaringType is { } outer ? Outermost(outer) : type;
 
     private static IEnumerable<MethodBase> Methods(Type type) => [.. type.GetMethods(Declared), .. type.GetConstructors(Declared)];

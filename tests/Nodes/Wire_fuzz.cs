@@ -125,7 +125,7 @@ public class Wire_fuzz
         await HandshakeFrame.WriteAsync(whole, GreetingType.Hello, hello, HandshakeFrame.ThisVersion, CancellationToken.None);
         byte[] good = whole.ToArray(), damaged = new byte[4096];
         Draws draws = new CounterStream(3, RandomStreamId.Start).From();
-        Handshake handshake = new(new HandshakePayload(new PeerAddress("127.0.0.1", 8), "b", 1, new byte[32], []));
+        Handshake handshake = new(new HandshakePayload(new PeerAddress("127.0.0.1", 8), "b", 1, new byte[32], []), TimeProvider.System);
         for (int k = 0; k < 5_000; k++)
         {
             int length = Damage(good, damaged, ref draws);

@@ -135,7 +135,7 @@ public class Wire_refusals
         byte[] request = Encoding.UTF8.GetBytes($"{Service.Lane} {hello.Address} ");
         await HandshakeFrame.WriteAsync(stream, GreetingType.Request, request, HandshakeFrame.ThisVersion, CancellationToken.None);
         await Handshake.Expect(stream, GreetingType.Welcome, HandshakeFrame.ThisVersion, CancellationToken.None);
-        await new Handshake(hello).DialAsync(stream, to.Address, CancellationToken.None);
+        await new Handshake(hello, TimeProvider.System).DialAsync(stream, to.Address, CancellationToken.None);
     }
 
     private static async Task BothTell(Inbox dialler, Inbox answerer, RefusalCause cause, string line)

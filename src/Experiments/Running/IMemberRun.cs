@@ -1,8 +1,10 @@
 using System.Text.Json;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Running;
@@ -31,6 +33,9 @@ internal interface IMemberContext
 
     /// <summary>The host of the nodes, for methods that have one; known before the training.</summary>
     ProcessHost Host { get; }
+
+    /// <summary>The machine, with its clock.</summary>
+    Platform Platform { get; }
 
     /// <summary>Whether the member wants a result; else it runs beyond <c>stop</c>.</summary>
     bool Ends { get; }

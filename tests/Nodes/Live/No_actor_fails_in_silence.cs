@@ -2,6 +2,7 @@ using Akka.Actor;
 using Akka.Event;
 using Gossip.Nodes.Actors;
 using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Objectives;
 
@@ -54,7 +55,7 @@ public sealed class No_actor_fails_in_silence : IDisposable
     public async Task An_actor_that_cannot_start_and_an_error_of_Akka_are_told()
     {
         using Switchboard board = new(new() { Identity = "own" });
-        using ActorSystem system = ClusterHost.StartSystem(new() { Name = "own", Nodes = [0] }, new([0], 1), board);
+        using ActorSystem system = new AkkaCluster(new() { Name = "own", Nodes = [0] }, new([0], 1), board).System;
         TaskCompletionSource<ActorFailure> failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
         TaskCompletionSource<string> told = new(TaskCreationOptions.RunContinuationsAsynchronously);
         Supervision.Of(system)!.ReportTo(failure => failed.TrySetResult(failure), line => told.TrySetResult(line));

@@ -28,7 +28,7 @@ public class Roles_hold
             Seeds = [bern.Address],
         };
         await using RelayHost hub = await RelayHost.Start(Certified(ofRelay), new byte[32]);
-        await Inbox.Until(() => bern.Board.Connections.IsMember(hub.Address), () => hosts.Story, 60);
+        await Inbox.Until(() => ((TcpPort)bern.Port).Board.Connections.IsMember(hub.Address), () => hosts.Story, 60);
 
         await using ClusterClient visitor = new(new() { Identity = "export", Certificate = s_authority.Member("hub") });
         (await visitor.AskAll([bern.Lane], true, TimeSpan.FromSeconds(1), Stop)).ShouldBeEmpty();
@@ -45,10 +45,10 @@ public class Roles_hold
         async Task Order(ClusterHost sender)
         {
             const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
-            var system = (ActorSystem)typeof(ClusterHost).GetField("_system", Private)!.GetValue(sender)!;
-            Address to = bern.Address.Of("akka.ssl.tcp", system.Name);
-            NodeLine.Send(system, to, pause.ToLine(), system.DeadLetters);
-            await system.ActorSelection($"{to}/user/member").Ask<string>("gossip-1 where", Effort.Patience(30), Stop);
+            var cluster = (AkkaCluster)typeof(ClusterHost).GetField("_cluster", Private)!.GetValue(sender)!;
+            Address to = bern.Address.Of("akka.ssl.tcp", cluster.System.Name);
+            NodeLine.Send(cluster, to, pause.ToLine());
+            await cluster.System.ActorSelection($"{to}/user/member").Ask<string>("gossip-1 where", Effort.Patience(30), Stop);
         }
     }
 

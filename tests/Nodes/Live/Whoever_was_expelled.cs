@@ -1,6 +1,6 @@
 using System.Reflection;
-using Akka.Actor;
 using Akka.Remote;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Membership = Akka.Cluster.Cluster;
 
@@ -68,5 +68,5 @@ public class Whoever_was_expelled
         ((IRemoteActorRefProvider)Of(by).System.Provider).Quarantine(Of(whom).SelfAddress, Of(whom).SelfUniqueAddress.Uid);
 
     private static Membership Of(LiveHost host) =>
-        Membership.Get((ActorSystem)typeof(ClusterHost).GetField("_system", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(host)!);
+        Membership.Get(((AkkaCluster)typeof(ClusterHost).GetField("_cluster", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(host)!).System);
 }

@@ -3,6 +3,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -39,7 +40,7 @@ internal static class FinishedMembers
             : host.Ended is { IsCompletedSuccessfully: true, Result.Code: 0 } ? false
             : null;
         if (all.IsCompleted)
-            await Task.Delay(s_linger);
+            await Task.Delay(s_linger, options.Platform);
         await host.Stop(withAll: all.IsCompleted);
         return isConfirmed;
     }
@@ -54,7 +55,7 @@ internal static class FinishedMembers
             {
                 if (isComplete)
                     return (await round.Union(result)).All(other => other == result);
-                await Task.Delay(Timeout.Infinite, round.Over);
+                await Background.Never.WaitAsync(round.Over);
             }
             catch (OperationCanceledException) when (round.Over.IsCancellationRequested) { }
         }

@@ -2,6 +2,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Process;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Cluster.Hosting;
@@ -16,7 +17,7 @@ internal interface IProcessRole
     bool Trains { get; }
 
     /// <summary>Done when the work beside the host has ended by itself.</summary>
-    Task Ended => Task.Delay(Timeout.Infinite);
+    Task Ended => Background.Never;
 
     /// <summary>Builds the nodes on the calling thread.</summary>
     NodeSetup Build(NodeSetup.OwnOf ownOf, SetupOptions options);

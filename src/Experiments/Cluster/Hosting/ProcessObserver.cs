@@ -1,6 +1,7 @@
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Inputs;
 using Gossip.Experiments.Processes;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Vitals;
 
@@ -13,7 +14,7 @@ namespace Gossip.Experiments.Cluster.Hosting;
 internal class ProcessObserver(Action<string>? tell = null)
 {
     /// <summary>Done when a parent ends the run, and with it all processes at once.</summary>
-    public virtual Task Parent { get; } = Task.Delay(Timeout.Infinite);
+    public virtual Task Parent { get; } = Background.Never;
 
     /// <summary>Whether the operating system's process ends with the run, so that nobody needs to wait for threads and ports to be freed.</summary>
     public virtual bool EndsProcess => false;

@@ -51,7 +51,8 @@ internal sealed class ProcessStages(
 
     private readonly Experiment _experiment = plan.Experiment;
     private readonly GossipNodeOptions _asked = plan.Options;
-    private readonly Task _stopped = Task.WhenAny(observer.Parent, Task.Delay(Timeout.Infinite, stop));
+    private readonly Task _stopped = Task.WhenAny(observer.Parent, Background.Never.WaitAsync(stop));
+    private readonly Platform _platform = Platform.Of(plan.Options.TimeProvider);
     private readonly FileHashes _hashes = new();
     private bool _isAnnounced;
     private bool _isIntroduced;
@@ -91,7 +92,7 @@ internal sealed class ProcessStages(
         using CancellationTokenSource building = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Lobby lobby = new(options, health, Announce);
         using Member? member = role.IsMember ? new(_experiment, RequestOf(options, earlier, lobby, building.Token)) : null;
-        Task<Built> built = OnOwnThread(() => observer.Show(progress => Build(options.Layout, member, progress, building.Token)));
+        Task<Built> built = _platform.OnOwnThread(() => observer.Show(progress => Build(options.Layout, member, progress, building.Token)));
         ClusterHost? host = null;
         try
         {
@@ -227,7 +228,7 @@ internal sealed class ProcessStages(
         catch (InputException mistake) when (member is { WasOver: false } && gate?.Disclose(mistake) is { } trouble)
         {
             progress("telling the other sites why this one cannot take part");
-            member.Withdraw(trouble).Wait(s_withdrawalPatience, building);
+            _platform.Wait(Task.WhenAny(member.Withdraw(trouble), Task.Delay(s_withdrawalPatience, _platform, building)));
             throw;
         }
         finally
@@ -248,7 +249,7 @@ internal sealed class ProcessStages(
         {
             observer.Progress("asking the other members whether their inputs are the same");
             double seconds = _experiment.Cluster.WaitToStart ?? (_asked.NeedsAll || history.Reopens ? 3600 : FinishedMembers.UsualPatience);
-            Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), stop));
+            Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), _platform, stop));
             isSame = await FinishedMembers.Confirm(options, member, Listen, patience);
             if (isSame == false)
                 return (history.Abandon("the inputs of another member have changed"), "");
@@ -405,10 +406,7 @@ internal sealed class ProcessStages(
 
     private static HostExit? FailureIn(HostExit? end) => end is { Code: not 0 } ? end : null;
 
-    private static Task EndOf(Member? member) => member?.Ended ?? Task.Delay(Timeout.Infinite);
-
-    private static Task<T> OnOwnThread<T>(Func<T> work) =>
-        Task.Factory.StartNew(work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+    private static Task EndOf(Member? member) => member?.Ended ?? Background.Never;
 
     /// <summary>The nodes of the process; null where the verdict on its stored run makes it start again.</summary>
     private sealed record Built(NodeSetup? Nodes, Verdict Verdict);
@@ -430,7 +428,7 @@ internal sealed class ProcessStages(
         public LobbyHost Enter(Member member, IReadOnlyList<int> nodes, int all)
         {
             HostOptions waiting = options.For(all, Math.Max(1, nodes.Count), 0) with { Nodes = nodes, Member = member.State };
-            LobbyHost host = LobbyHost.Start(waiting, all, member.Digest).GetAwaiter().GetResult();
+            LobbyHost host = options.Platform.Wait(LobbyHost.Start(waiting, all, member.Digest));
             health.StandBy("it is setting the run up with the other processes");
             announce(host);
             _entered.SetResult(host);

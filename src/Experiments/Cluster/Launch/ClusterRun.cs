@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Federated;
@@ -24,7 +23,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly StopRule _rule = new(setup.Experiment);
     private readonly RoundingFloor? _floor = RoundingFloor.Of(setup.Experiment, setup.Data);
     private readonly RunCounters _counters = new();
-    private long _movedAt = Stopwatch.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
+    private long _movedAt = client.Platform.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
     private double _movedTo, _unseen;
     private bool _isPaused, _hasPaused;
 
@@ -37,7 +36,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Action<Row> _record = _ => { };
 
     /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
-    private double Seconds => _ranFrom == 0 ? 0 : _unseen + Stopwatch.GetElapsedTime(_ranFrom).TotalSeconds;
+    private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;
 
     private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
 
@@ -67,10 +66,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 client.LastSnapshot = _points[^1].Time;
                 foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
                 reason = Look(watch, states);
-                if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick).ConfigureAwait(false);
+                if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick, client.Platform).ConfigureAwait(false);
             }
             Task<Outcome> ending = Finish(reason.Value, watch);
-            await Waits.Explain(ending, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
+            await Waits.Explain(ending, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
             return await ending.ConfigureAwait(false);
         }
     }
@@ -155,8 +154,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             _reachedAt = 0;
             return false;
         }
-        if (_reachedAt == 0) _reachedAt = Stopwatch.GetTimestamp();
-        return supervisor.Expected.Except(_excluded).All(reading.Members.Contains) || Stopwatch.GetElapsedTime(_reachedAt) > ReturnPatience;
+        if (_reachedAt == 0) _reachedAt = client.Platform.GetTimestamp();
+        return supervisor.Expected.Except(_excluded).All(reading.Members.Contains) || client.Platform.GetElapsedTime(_reachedAt) > ReturnPatience;
     }
 
     private Row Accounted(Row point) => setup.Account?.Count(node => meter.Releases(node, _counters)).AddTo(point) ?? point;
@@ -167,7 +166,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         _points.Add(point);
         _record(point);
-        _addedAt = Stopwatch.GetTimestamp();
+        _addedAt = client.Platform.GetTimestamp();
     }
 
     /// <summary>The nodes that do not take part.</summary>
@@ -217,7 +216,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
         if (now is not null)
         {
-            if (_ranFrom == 0) (_ranFrom, _before) = (Stopwatch.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
+            if (_ranFrom == 0) (_ranFrom, _before) = (client.Platform.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
             _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
             _reading = now;
             Tell(now);
@@ -250,11 +249,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         ProcessReport[] members = [.. answers.Where(answer => answer.Epoch == now.Epoch && !answer.Nodes.IsEmpty)];
         IEnumerable<Snapshot> fresh = members.SelectMany(member => member.Snapshots ?? []).Where(snapshot => snapshot.Time > _points[^1].Time);
         Snapshot[][] common = [.. fresh.GroupBy(snapshot => snapshot.Time).Select(all => all.ToArray()).Where(all => now.IsWhole && all.Length == members.Length)];
-        (double seconds, long began) = (Seconds, Stopwatch.GetTimestamp());
+        (double seconds, long began) = (Seconds, client.Platform.GetTimestamp());
         foreach (Snapshot[] snapshots in common)
         {
             // dear measurements must not fall ever further behind the run
-            if (snapshots != common[^1] && Stopwatch.GetElapsedTime(began) > Fresh) continue;
+            if (snapshots != common[^1] && client.Platform.GetElapsedTime(began) > Fresh) continue;
             RunCounters counts = _counters.At(snapshots);
             ProcessReport[] then = [.. members.Zip(snapshots, Snapshots.Select), .. answers.Except(members).Select(other => other with { Epoch = 0 })];
             // a process that has lived through the whole run without a pause knows its seconds
@@ -273,7 +272,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         double reached = now.IsWhole ? times.Min() : _points[^1].Time, furthest = Math.Max(times.Max(), _counters.Time);
         if (reached >= _agenda.End) return false;
         if (members[0].Snapshots is null) return furthest >= _agenda.End;
-        return furthest >= _agenda.SparseAfter(reached) || Stopwatch.GetElapsedTime(_addedAt).TotalSeconds < 1;
+        return furthest >= _agenda.SparseAfter(reached) || client.Platform.GetElapsedTime(_addedAt).TotalSeconds < 1;
     }
 
     /// <summary>Whether an exception has ended a process for good. The others run the same code, so their result cannot be trusted.</summary>
@@ -289,8 +288,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     private void Show(ClusterPoller watch, IReadOnlyList<ProcessReport> reports, Measurement? reading, bool isDue)
     {
-        if (launch.Seen is null || (!isDue && Stopwatch.GetElapsedTime(_shownAt) < ShowEvery)) return;
-        _shownAt = Stopwatch.GetTimestamp();
+        if (launch.Seen is null || (!isDue && client.Platform.GetElapsedTime(_shownAt) < ShowEvery)) return;
+        _shownAt = client.Platform.GetTimestamp();
         launch.Seen(Sight(watch, reports) with { Point = reading?.Point, IsOnAgenda = isDue && reading is not null });
     }
 
@@ -300,9 +299,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private string? Stuck(IReadOnlyList<ProcessReport> reports)
     {
         if (!supervisor.HasHope && reports.Count == 0) return "all processes have ended";
-        if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, Stopwatch.GetTimestamp());
+        if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
-        if (Stopwatch.GetElapsedTime(_movedAt) < patience) return null;
+        if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
     }

@@ -109,7 +109,7 @@ internal sealed class MemberCluster(Setup setup, ClusterLaunch launch, ClusterSe
             RequireEnough(supervisor);
             if (IsOfPeers)
                 await Watch(supervisor, poller).ConfigureAwait(false);
-            await Task.Delay(Glance, IsOfPeers ? default : options.Stop).ConfigureAwait(false);
+            await Task.Delay(Glance, client.Platform, IsOfPeers ? default : options.Stop).ConfigureAwait(false);
         }
     }
 

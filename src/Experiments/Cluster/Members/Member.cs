@@ -5,6 +5,7 @@ using Gossip.Experiments.Processes;
 using Gossip.Experiments.Results;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Cluster.Agreements;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Cluster.Sums;
@@ -250,7 +251,7 @@ internal sealed class Member : IMember, IDisposable
             throw new OperationCanceledException();
         Seat seat = Join();
         Task<Decision> asked = seat.Lane.Run(() => seat.Agreement.Ask(question with { Sending = Sending }));
-        return asked.WaitAsync(Request.Stop).GetAwaiter().GetResult();
+        return Request.Platform.Wait(asked.WaitAsync(Request.Stop));
 
         void Sending(SumRound round, Quorum quorum)
         {

@@ -1,3 +1,5 @@
+using Gossip.Nodes.Cluster.Wire;
+
 namespace Gossip.Experiments.Cluster.Members;
 
 /// <summary>What is asked of a process as a member.</summary>
@@ -38,6 +40,9 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
 
     /// <summary>The clock of the member's patience.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
+
+    /// <summary>The machine that the member runs on.</summary>
+    public Platform Platform => Platform.Of(Wall);
 
     /// <summary>Ends the waiting for the others while the nodes are built.</summary>
     public CancellationToken Stop { get; init; }

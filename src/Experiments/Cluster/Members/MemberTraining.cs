@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Measures;
@@ -26,7 +25,7 @@ internal sealed class MemberTraining : IMemberRun
     private readonly MemberMeter _meter;
     private readonly MemberRecord _record;
     private readonly Ledger? _ledger;
-    private readonly Timer _limiter;
+    private readonly ITimer _limiter;
     private readonly StopRule _rule;
     private readonly RoundingFloor? _floor;
     private double _startLoss = double.NaN;
@@ -48,7 +47,7 @@ internal sealed class MemberTraining : IMemberRun
             (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0));
         _rule = new(Experiment);
         _floor = RoundingFloor.Of(Experiment, model.Problem);
-        _limiter = new(_ => StopAtLimit());
+        _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     public IEnumerable<string> MustMatch =>
@@ -66,6 +65,8 @@ internal sealed class MemberTraining : IMemberRun
 
     private ProcessHost Host => _site.Host;
 
+    private Platform Wall => _site.Platform;
+
     private Row Start => _record.Columns.Row(("loss", _startLoss));
 
     public void Pause(string why)
@@ -82,13 +83,13 @@ internal sealed class MemberTraining : IMemberRun
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
         Pulse? before = null;
         _hasStalled = false;
-        for (long began = Stopwatch.GetTimestamp(); ; )
+        for (long began = Wall.GetTimestamp(); ; )
         {
             ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, round);
             Pulse pulse = await TakePulse(round, report);
             _time = ends ? _time + (before is null ? 0 : Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time))) : pulse.Clock;
-            _seconds += Stopwatch.GetElapsedTime(began).TotalSeconds;
-            (before, began) = (pulse, Stopwatch.GetTimestamp());
+            _seconds += Wall.GetElapsedTime(began).TotalSeconds;
+            (before, began) = (pulse, Wall.GetTimestamp());
             Row now = Counted(pulse);
             StopReason? reason = ends ? ByCounts(now, pulse) : null;
             if (reason is not null || measurements == 0 || _time >= agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse))
@@ -161,12 +162,12 @@ internal sealed class MemberTraining : IMemberRun
     {
         if (reason is not null)
             Pause(AtEnd);
-        long began = Stopwatch.GetTimestamp();
+        long began = Wall.GetTimestamp();
         if (await Average(round, pulse) is not { } common)
             return null;
         MemberMeasurement measured = await _meter.Measure(round, common, origin, isLast: reason is not null);
         Row row = RowOf(measured, pulse);
-        _measuringSeconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+        _measuringSeconds = Wall.GetElapsedTime(began).TotalSeconds;
         if (row.Time == 0)
             _startLoss = row["loss"];
         StopReason? verdict = ends ? Judge(row, measured.Model, reason) : null;
@@ -252,10 +253,10 @@ internal sealed class MemberTraining : IMemberRun
         Host.TakeUp(_time + ahead);
         if (end is not null)
             _limiter.Change(s_glance, s_glance);
-        long began = Stopwatch.GetTimestamp();
+        long began = Wall.GetTimestamp();
         // Where units are long, as at rest, frequent looks would be most of what the process does.
-        do await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Host.Clock.Unit / 4, s_glance.TotalSeconds, 0.25)), round.Over);
-        while (Host.Pacer.Time < Math.Min(next + ahead, _limit) && Stopwatch.GetElapsedTime(began).TotalSeconds < seconds);
+        do await Task.Delay(TimeSpan.FromSeconds(Math.Clamp(Host.Clock.Unit / 4, s_glance.TotalSeconds, 0.25)), Wall, round.Over);
+        while (Host.Pacer.Time < Math.Min(next + ahead, _limit) && Wall.GetElapsedTime(began).TotalSeconds < seconds);
     }
 
     /// <summary>Called by a timer, so that the clocks also stop while a sum waits for a member that has crashed.</summary>

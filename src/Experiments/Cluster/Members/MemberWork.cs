@@ -1,8 +1,10 @@
 using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
 using Gossip.Nodes.Cluster.Reports;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Objectives.Models;
 
@@ -52,6 +54,8 @@ internal sealed class MemberWork : IMemberContext
     public SumLane Lane => _member.Lane;
 
     public ProcessHost Host => _host!;
+
+    public Platform Platform => _request.Platform;
 
     public RunFolder? Folder => _member.Folder;
 

@@ -105,7 +105,7 @@ internal sealed class SetupExchange(
 
     private int Seat()
     {
-        Share arrival = new(request.Name, -1, JsonSerializer.SerializeToElement(DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
+        Share arrival = new(request.Name, -1, JsonSerializer.SerializeToElement(request.Platform.GetUtcNow().ToUnixTimeMilliseconds()));
         Decision sites = ask(new(Decision.Sites, [arrival], Surplus));
         Seats = Roster.Of(sites.Members, plan.NodeNames, plan.Nodes);
         if (!Seats.TryGetValue(request.Name, out int node))

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using Gossip.Core;
 using Gossip.Experiments.Cluster.Monitoring;
 using Gossip.Experiments.Processes;
@@ -43,11 +42,12 @@ public sealed class ClusterInspector : IAsyncDisposable
     public event Action<string>? Waits;
 
     /// <summary>Looks for a process at the addresses that processes give each other as seeds; null where none answers in time.</summary>
-    public static async Task<ClusterInspector?> Begin(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, TimeSpan patience, CancellationToken stop = default)
-    {
-        HostOptions options = new() { Name = who, Nodes = [], Seeds = seeds, Secret = security.Secret, SecondSecret = security.SecondSecret, Certificate = security.Certificate };
-        return await ClusterDiscovery.Find(options, patience, stop).ConfigureAwait(false) is { } found ? new(found.Client, found.Digest, found.Lanes, options) : null;
-    }
+    public static Task<ClusterInspector?> Begin(string who, IReadOnlyList<PeerAddress> seeds, ClusterSecurity security, TimeSpan patience, CancellationToken stop = default) =>
+        Begin(new() { Name = who, Nodes = [], Seeds = seeds, Secret = security.Secret, SecondSecret = security.SecondSecret, Certificate = security.Certificate }, patience, stop);
+
+    /// <summary>The same with the name, the seeds, the secrets and the clock of some options.</summary>
+    internal static async Task<ClusterInspector?> Begin(HostOptions options, TimeSpan patience, CancellationToken stop) =>
+        await ClusterDiscovery.Find(options, patience, stop).ConfigureAwait(false) is { } found ? new(found.Client, found.Digest, found.Lanes, options) : null;
 
     /// <summary>The cluster as a member sees it, through its own lane.</summary>
     internal static ClusterInspector Through(ClusterClient client, PeerAddress lane, HostOptions member) => new(client, "", [lane], member);
@@ -76,15 +76,15 @@ public sealed class ClusterInspector : IAsyncDisposable
         EdgeRates rates = new(2);
         IReadOnlyList<ProcessReport> first = await Ask(Detail.Counts, stop).ConfigureAwait(false);
         foreach (ProcessReport report in first) rates.Take(report);
-        long began = Stopwatch.GetTimestamp();
+        long began = _wall.GetTimestamp();
         for (TimeSpan pause = apart; ; pause = Pause)
         {
-            await Task.Delay(pause, stop).ConfigureAwait(false);
+            await Task.Delay(pause, _wall, stop).ConfigureAwait(false);
             IReadOnlyList<ProcessReport> second = await Ask(SmallRun.DetailAfter(first), stop).ConfigureAwait(false);
             foreach (ProcessReport report in second) rates.Take(report);
             ClusterStatus status = ClusterStatus.Of(first, second, rates, _lanes);
             double patience = Math.Min(UnitsWithoutTick * status.UnitSeconds, MostSecondsWithoutTick);
-            bool mayBeBetweenTicks = status.Problems.Contains(ClusterStatus.NoProgress) && Stopwatch.GetElapsedTime(began).TotalSeconds < patience;
+            bool mayBeBetweenTicks = status.Problems.Contains(ClusterStatus.NoProgress) && _wall.GetElapsedTime(began).TotalSeconds < patience;
             if (!mayBeBetweenTicks) return status;
         }
     }
@@ -92,10 +92,10 @@ public sealed class ClusterInspector : IAsyncDisposable
     /// <summary>Looks as <see cref="Look"/> does, and again while a silent process may only be hidden by a stale DNS cache.</summary>
     internal async Task<ClusterStatus> LookPastCache(TimeSpan apart, CancellationToken stop)
     {
-        long began = Stopwatch.GetTimestamp();
+        long began = _wall.GetTimestamp();
         for (bool isFirst = true; ; isFirst = false)
         {
-            bool isLast = Stopwatch.GetElapsedTime(began) > DnsCache.Lifetime;
+            bool isLast = _wall.GetElapsedTime(began) > DnsCache.Lifetime;
             ClusterStatus status = await Look(apart, stop).ConfigureAwait(false);
             string[] named = [.. _lanes.Where(DnsCache.MayHold).Select(lane => $"{lane}").Intersect(status.Silent)];
             if (isLast || named.Length == 0) return status;
@@ -121,7 +121,7 @@ public sealed class ClusterInspector : IAsyncDisposable
     {
         if (!await Tell(OperatorCommand.Rate(RateOrder.OfLinks(links, "links")), stop).ConfigureAwait(false)) return false;
         HashSet<(Edge, double)> ordered = [.. links.Graph.Edges.Zip(links.Rates).Where(link => link.Second > 0)];
-        for (long began = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(began) < EndPatience; await Task.Delay(Pause, stop).ConfigureAwait(false))
+        for (long began = _wall.GetTimestamp(); _wall.GetElapsedTime(began) < EndPatience; await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
         {
             IReadOnlyList<ProcessReport> reports = await Ask(Detail.Counts, stop).ConfigureAwait(false);
             if (reports.DistinctBy(r => r.Epoch).Count() == 1
@@ -135,12 +135,12 @@ public sealed class ClusterInspector : IAsyncDisposable
     {
         if (!await _client.ShareMean(await Ask(allRows: false, stop).ConfigureAwait(false), OrderPatience, stop).ConfigureAwait(false)) Waits?.Invoke(ClusterRun.WithoutMean);
         bool isTold = await Tell(OperatorCommand.Stop, stop).ConfigureAwait(false);
-        for (long began = Stopwatch.GetTimestamp(), heard = began; ; await Task.Delay(Pause, stop).ConfigureAwait(false))
+        for (long began = _wall.GetTimestamp(), heard = began; ; await Task.Delay(Pause, _wall, stop).ConfigureAwait(false))
         {
             (PeerAddress Lane, ProcessReport? Report)[] all = await Task.WhenAll(_lanes.Select(async lane => (lane, await _client.Ask(lane, Detail.Counts, AskPatience, stop).ConfigureAwait(false)))).ConfigureAwait(false);
-            if (all.Any(one => one.Report is not null)) heard = Stopwatch.GetTimestamp();
+            if (all.Any(one => one.Report is not null)) heard = _wall.GetTimestamp();
             string[] left = [.. all.Where(one => one.Report is not null || !_client.HasEnded(one.Lane)).Select(one => _names.GetValueOrDefault(one.Lane, $"{one.Lane}")).Order(StringComparer.Ordinal)];
-            if (left.Length == 0 || !isTold || Stopwatch.GetElapsedTime(heard) > SilencePatience || Stopwatch.GetElapsedTime(began) > EndPatience) return left;
+            if (left.Length == 0 || !isTold || _wall.GetElapsedTime(heard) > SilencePatience || _wall.GetElapsedTime(began) > EndPatience) return left;
         }
     }
 

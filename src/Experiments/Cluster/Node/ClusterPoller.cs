@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -31,7 +30,7 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
 
     /// <summary>The last answers, as far as they are fresh, in order of names. Long answers come less often, and stay fresh for longer.</summary>
     public IReadOnlyList<ProcessReport> Latest(TimeSpan age) =>
-        [.. _posts.Values.Select(p => p.Last).Where(l => l is not null && l.IsFresh(age)).Select(l => l!.Report).OrderBy(r => r.Name, StringComparer.Ordinal)];
+        [.. _posts.Values.Select(p => p.Last).Where(l => l is not null && IsFresh(l, age)).Select(l => l!.Report).OrderBy(r => r.Name, StringComparer.Ordinal)];
 
     /// <summary>Gives an order through the first process that takes it; false where none does in time.</summary>
     public async Task<bool> Tell(OperatorCommand order, CancellationToken stop)
@@ -45,7 +44,7 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     /// <summary>All rows of all nodes, from as many processes as answer. The model depends on them, so a silent process is asked again.</summary>
     public async Task<IReadOnlyList<ProcessReport>> Rows()
     {
-        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last?.IsFresh(2 * Patience) == true).Select(p => p.Key)];
+        PeerAddress[] fresh = [.. _posts.Where(p => p.Value.Last is { } last && IsFresh(last, 2 * Patience)).Select(p => p.Key)];
         ProcessReport?[] all = await Task.WhenAll(fresh.Select(RowsOf)).ConfigureAwait(false);
         return [.. all.OfType<ProcessReport>()];
     }
@@ -70,14 +69,14 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
         {
             while (true)
             {
-                long began = Stopwatch.GetTimestamp();
+                long began = client.Platform.GetTimestamp();
                 if (await client.Ask(lane, Detail, Patience + (post.Last?.Slack ?? FirstSlack), _stop.Token).ConfigureAwait(false) is { } report)
                 {
-                    post.Last = new(report, Stopwatch.GetTimestamp());
+                    post.Last = new(report, client.Platform.GetTimestamp());
                     foreach (PeerAddress other in report.Others) Follow(other);
                 }
                 // long answers, such as large networks have, are asked for less often
-                TimeSpan rest = 4 * Stopwatch.GetElapsedTime(began), longest = Longest + (post.Last?.Slack ?? TimeSpan.Zero) / 2;
+                TimeSpan rest = 4 * client.Platform.GetElapsedTime(began), longest = Longest + (post.Last?.Slack ?? TimeSpan.Zero) / 2;
                 await Pause(rest < longest ? rest : longest).ConfigureAwait(false);
             }
         }
@@ -89,9 +88,11 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     /// <summary>At least so long, and as long as <see cref="Every"/>, which may become shorter meanwhile.</summary>
     private async Task Pause(TimeSpan least)
     {
-        for (long from = Stopwatch.GetTimestamp(); (Every > least ? Every : least) - Stopwatch.GetElapsedTime(from) is var left && left > TimeSpan.Zero;)
-            await Task.Delay(left < Glance ? left : Glance, _stop.Token).ConfigureAwait(false);
+        for (long from = client.Platform.GetTimestamp(); (Every > least ? Every : least) - client.Platform.GetElapsedTime(from) is var left && left > TimeSpan.Zero;)
+            await Task.Delay(left < Glance ? left : Glance, client.Platform, _stop.Token).ConfigureAwait(false);
     }
+
+    private bool IsFresh(Answer answer, TimeSpan age) => client.Platform.GetElapsedTime(answer.At) <= age + 2 * answer.Slack;
 
     private sealed class Post
     {
@@ -103,7 +104,5 @@ internal sealed class ClusterPoller(ClusterClient client) : IAsyncDisposable
     private sealed record Answer(ProcessReport Report, long At)
     {
         public TimeSpan Slack { get; } = ClusterClient.TimeFor(Report.Nodes.Sum(node => (long)node.Rows.Length));
-
-        public bool IsFresh(TimeSpan age) => Stopwatch.GetElapsedTime(At) <= age + 2 * Slack;
     }
 }

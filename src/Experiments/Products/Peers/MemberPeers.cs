@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Gossip.Core;
 using Gossip.Experiments.Running;
@@ -17,7 +16,8 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
     private static readonly TimeSpan s_pause = TimeSpan.FromMilliseconds(200);
 
     private readonly PeerLog _log = new(setup);
-    private readonly Stopwatch _watch = new();
+    private long? _began;
+    private double? _seconds;
     private PeerModel[]? _models;
     private PeerGroup? _group;
     private FinalMean? _mean;
@@ -38,8 +38,8 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
         if (!pulse.HasAnyEnded)
             Start(quorum, member.Lane);
         for (; !pulse.HasAnyEnded || pulse.IsAnyRunning; pulse = await TakePulse(round))
-            await Task.Delay(s_pause, round.Over);
-        _watch.Stop();
+            await Task.Delay(s_pause, member.Platform, round.Over);
+        _seconds ??= _began is { } began ? member.Platform.GetElapsedTime(began).TotalSeconds : null;
         _group?.Dispose();
         _mean = FinalMean.Parse(await round.Fold(OwnMean()?.ToBytes() ?? [], FinalMean.OfMoreNodes));
         if (_mean is not null)
@@ -55,7 +55,7 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
     {
         if (_group is null)
         {
-            long since = DateTimeOffset.UtcNow.ToUnixTimeMilliseconds();
+            long since = member.Platform.GetUtcNow().ToUnixTimeMilliseconds();
             IEnumerable<(int, PeerSettings, IPeerModel)> own = setup.Own.Select(
                 (node, k) => (node, PeerSettings.OnGraph(setup.Rated, node, quorum.NameOf(node), since), (IPeerModel)Models[k])
             );
@@ -63,7 +63,7 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
             _group = new(lane.Wire, own, setup.Experiment.Stop.Time!.Value, member.Notice);
             member.State.Describe = report => PeerProgress.Describe(report, [.. _group.Loops.Select(loop => loop.Progress)], setup.Nodes);
             member.State.Finish = () => _isStopping = true;
-            _watch.Start();
+            _began = member.Platform.GetTimestamp();
         }
         _group.See(
             quorum
@@ -111,7 +111,7 @@ internal sealed class MemberPeers(PeerSetup setup, IMemberContext member) : IMem
             ? StopReason.Diverged
             : new StopRule(setup.Experiment).Verdict(new(setup.Columns, rows[0]), new(setup.Columns, rows[^1]), () => 0, planned)!.Value;
         IEnumerable<int> lacking = _mean is null ? [] : Enumerable.Range(0, setup.Nodes).Except(_mean.Nodes);
-        return new(reason, rows, [.. lacking.Select(quorum.NameOf)], _watch.Elapsed.TotalSeconds)
+        return new(reason, rows, [.. lacking.Select(quorum.NameOf)], _seconds ?? 0)
         {
             Model = reason == StopReason.Diverged ? [] : _mean!.Model,
             Confusion = score?.Confusion,

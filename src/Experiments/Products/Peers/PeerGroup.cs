@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -15,15 +14,15 @@ internal sealed class PeerGroup : IDisposable
 {
     private static readonly TimeSpan s_beat = TimeSpan.FromMilliseconds(250);
 
-    private readonly ITransport _lane;
+    private readonly Transport _lane;
     private readonly Dictionary<int, HostedLoop> _loops;
     private readonly ConcurrentDictionary<int, PeerAddress> _lanes = [];
     private readonly BlockingCollection<(HostedLoop Loop, Action<PeerNode> Call)> _calls = [];
     private readonly CancellationTokenSource _stop = new();
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began;
     private readonly Task[] _running;
     private readonly Task _calling;
-    private readonly Timer _beats;
+    private readonly ITimer _beats;
     private volatile bool _isFinishing;
 
     /// <param name="lane">The lane of the process.</param>
@@ -31,18 +30,18 @@ internal sealed class PeerGroup : IDisposable
     /// <param name="end">The common count of steps at which the loops end.</param>
     /// <param name="notice">Told what a person should know.</param>
     public PeerGroup(
-        ITransport lane,
+        Transport lane,
         IEnumerable<(int Node, PeerSettings Settings, IPeerModel Model)> own,
         double end,
         Action<string> notice
     )
     {
-        (_lane, Notice) = (lane, notice);
+        (_lane, Notice, _began) = (lane, notice, lane.Platform.GetTimestamp());
         _loops = own.ToDictionary(each => each.Node, each => new HostedLoop(this, each.Node, each.Settings, each.Model));
         _lane.Received = Receive;
         _running = [.. Loops.Select(loop => OwnThread.Run(() => loop.Run(end, _stop.Token)))];
         _calling = OwnThread.Run(CallNodes);
-        _beats = new(_ => PostAll((_, node) => node.Beat()), null, s_beat, s_beat);
+        _beats = lane.Platform.CreateTimer(_ => PostAll((_, node) => node.Beat()), null, s_beat, s_beat);
     }
 
     public IReadOnlyCollection<HostedLoop> Loops => _loops.Values;
@@ -130,7 +129,7 @@ internal sealed class PeerGroup : IDisposable
         while (!_stop.IsCancellationRequested)
         {
             if (_calls.TryTake(out (HostedLoop Loop, Action<PeerNode> Call) next, s_beat))
-                next.Loop.Call(next.Call, Stopwatch.GetElapsedTime(_began).TotalSeconds);
+                next.Loop.Call(next.Call, _lane.Platform.GetElapsedTime(_began).TotalSeconds);
         }
     }
 

@@ -1,6 +1,4 @@
-using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Membership;
@@ -16,23 +14,22 @@ namespace Gossip.Experiments.Products.Peers;
 internal sealed class PeerHost : ClusterHost, IPeerLinks
 {
     private readonly Lock _gate = new();
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began;
     private readonly PeerNode _node;
     private readonly PeerSettings _settings;
-    private readonly Timer _beats;
+    private readonly ITimer _beats;
 
     private PeerHost(HostOptions options, PeerSettings settings, Fragments fragments, ReadOnlyMemory<byte> digest, IPeerDriver driver)
-        : base(options, [], digest, Fragments.Longest / 2, ProcessHost.IncarnationAfter(0), waitingBytes: CodesOfAll(fragments))
+        : base(options, [], digest, Fragments.Longest / 2, IncarnationAfter(0, options), waitingBytes: CodesOfAll(fragments))
     {
         (_settings, _node) = (settings, new(Lane.ToString(), settings, fragments, driver, this));
+        _began = Platform.GetTimestamp();
         Wire.Received = Receive;
         _ = new ReportHandler(Wire, Report, Stop, Obey);
-        _beats = new(_ => Do(node => node.Beat()), null, TimeSpan.Zero, EntranceActor.Period);
+        _beats = Platform.CreateTimer(_ => Do(node => node.Beat()), null, TimeSpan.Zero, ClusterListener.Period);
     }
 
     internal override int AllNodes => _settings.Peers;
-
-    private protected override bool TakesLeave => true;
 
     /// <summary>Starts a peer of the models with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
     public static Task<PeerHost> Start(
@@ -76,11 +73,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
     private protected override string Difference(string digest) =>
         "has another model; all peers need the same names, shapes and frozen weights";
 
-    private protected override Props Populate(ActorSystem system) => Props.Create(() => new PeerActor(this));
-
-    private protected override bool ComesBack(string why) => true;
-
-    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
+    private protected override ClusterListener Populate(ICluster cluster) => new PeerListener(this, cluster);
 
     private protected override Task Finish()
     {
@@ -90,14 +83,12 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
 
     private protected override void DisposeClocks() => _beats.Dispose();
 
-    private protected override void DisposeNodes() { }
-
     /// <summary>On a fast link, one step can send the codes of all fragments to one partner.</summary>
     private static long CodesOfAll(Fragments fragments) => (long)fragments.Count * GridCode.Bytes(Fragments.Longest);
 
     private PeerNode NodeNow()
     {
-        _node.Now = Stopwatch.GetElapsedTime(_began).TotalSeconds;
+        _node.Now = Platform.GetElapsedTime(_began).TotalSeconds;
         return _node;
     }
 
@@ -117,7 +108,7 @@ internal sealed class PeerHost : ClusterHost, IPeerLinks
 }
 
 /// <summary>Finds a <see cref="PeerHost"/> its way into the cluster, and tells its node of the members.</summary>
-internal sealed class PeerActor(PeerHost host) : EntranceActor(host)
+internal sealed class PeerListener(PeerHost host, ICluster cluster) : ClusterListener(host, cluster)
 {
     /// <summary>A member that still joins counts too, since the cluster admits nobody while a dead member is not expelled yet.</summary>
     protected override void FollowMembers()

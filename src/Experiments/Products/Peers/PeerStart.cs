@@ -6,6 +6,7 @@ using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Processes;
 using Gossip.Experiments.Products.Studies;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -25,7 +26,7 @@ internal static class PeerStart
         if (fragments.Mixed == 0)
             throw InputException.At("model", "no trainable weights", "a parameter that requires gradients");
         PeerOptions options = given.Completed();
-        PeerSettings settings = new(options.Name!, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds())
+        PeerSettings settings = new(options.Name!, Platform.Real.GetUtcNow().ToUnixTimeMilliseconds())
         {
             Peers = options.Peers ?? 1,
             Every = options.Every ?? PeerSettings.UsualEvery,

@@ -26,7 +26,7 @@ internal sealed class ServiceHost : ProcessHost
     private long _memberships;
 
     private ServiceHost(ServiceLoop loop, ReadOnlyMemory<byte> digest, HostOptions options)
-        : base(options, options.Nodes, digest, LongestVector, IncarnationAfter(0), checkSeconds: 1)
+        : base(options, options.Nodes, digest, LongestVector, IncarnationAfter(0, options), checkSeconds: 1)
     {
         (_loop, Checkpoints, Pacer) = (loop, loop.Checkpoints, new SteadyPacer(Clock));
         loop.Send = Send;
@@ -93,7 +93,7 @@ internal sealed class ServiceHost : ProcessHost
     }
 
     /// <summary>Tells the nodes who the members are, and what was ordered.</summary>
-    public void FollowMembers(Akka.Cluster.Cluster cluster)
+    public void FollowMembers(ICluster cluster)
     {
         Options.Member?.Watcher?.Invoke(cluster);
         Resume();
@@ -121,11 +121,9 @@ internal sealed class ServiceHost : ProcessHost
     private protected override void Try(RateOrder rates) =>
         throw InputException.At("order", "rates", "none: a service sends weights whenever they change");
 
-    private protected override Props Populate(ActorSystem system) => Props.Create(() => new ServiceMemberActor(this));
+    private protected override ClusterListener Populate(ICluster cluster) => new ServiceListener(this, cluster);
 
     private protected override void ReturnNodes() { }
-
-    private protected override void DisposeNodes() { }
 
     /// <summary>A node that is no member keeps its address for as long as it is heard from, since the membership may be forming anew.</summary>
     private void SetAddresses(Dictionary<int, PeerAddress> addresses)
@@ -168,8 +166,8 @@ internal sealed class ServiceHost : ProcessHost
     }
 }
 
-/// <summary>The membership actor of a <see cref="ServiceHost"/>. It also spreads the operator's orders.</summary>
-internal sealed class ServiceMemberActor : EntranceActor
+/// <summary>The listener of a <see cref="ServiceHost"/>. It also spreads the operator's orders.</summary>
+internal sealed class ServiceListener : ClusterListener
 {
     /// <summary>A member that has crashed counts as reachable for about five seconds. One with our node is a rival after so many beats.</summary>
     private const int BeatsOfRival = 40;
@@ -178,8 +176,8 @@ internal sealed class ServiceMemberActor : EntranceActor
     private readonly ControlReplicator _orders;
     private int _beatsWithRival;
 
-    public ServiceMemberActor(ServiceHost host)
-        : base(host) => (_host, _orders) = (host, new(host, Cluster, Context.System, Self));
+    public ServiceListener(ServiceHost host, ICluster cluster)
+        : base(host, cluster) => (_host, _orders) = (host, new(host, cluster));
 
     protected override void FollowMembers()
     {
@@ -192,11 +190,5 @@ internal sealed class ServiceMemberActor : EntranceActor
             _host.Fail(2, MemberRoles.Claimed(_host.Name, rival!));
     }
 
-    protected override void OnReceive(object message)
-    {
-        if (message is string text && NodeLine.In(text) is { } line)
-            _orders.Heard(line);
-        else
-            base.OnReceive(message);
-    }
+    protected override void HearNodes(string line, Address sender) => _orders.Heard(line);
 }

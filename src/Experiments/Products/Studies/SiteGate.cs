@@ -6,6 +6,7 @@ using Gossip.Experiments.Cluster.Hosting;
 using Gossip.Experiments.Cluster.Members;
 using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Objectives;
 using Gossip.Objectives.Shares;
 
@@ -72,7 +73,15 @@ internal sealed class SiteGate(ProcessPlan plan) : IGate
         // Sites repeat a step several times a second while one of them mends its table.
         if (_last?.Sent == sent && _last.With.SequenceEqual(others))
             return;
-        _last = new(DateTime.UtcNow, plan.Experiment.Name, plan.Invitation![..16], plan.Name, plan.Data, others, sent);
+        _last = new(
+            Platform.Of(plan.Options.TimeProvider).GetUtcNow().UtcDateTime,
+            plan.Experiment.Name,
+            plan.Invitation![..16],
+            plan.Name,
+            plan.Data,
+            others,
+            sent
+        );
         string path = Path.Combine(plan.Options.Folder!, FileName);
         try
         {

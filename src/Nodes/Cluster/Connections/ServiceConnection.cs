@@ -114,7 +114,7 @@ internal sealed class ServiceConnection(Socket socket, string remote, ushort ver
     public void Welcome(string reply = "") => Say(GreetingType.Welcome, reply);
 
     public void Refuse(WireException why, CancellationToken stop) =>
-        Handshake.RefuseAsync(Stream, why, version, stop).GetAwaiter().GetResult();
+        Handshake.RefuseAsync(Stream, why, version, TimeProvider.System, stop).GetAwaiter().GetResult();
 
     /// <summary>Closes the socket from any thread. Whoever reads or writes fails, and disposes of the rest.</summary>
     public void Cut() => socket.Dispose();

@@ -1,5 +1,4 @@
 using System.ComponentModel;
-using System.Diagnostics;
 using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Vitals;
@@ -17,12 +16,12 @@ public sealed class StatusSampler : IDisposable
     private readonly EdgeRates _rates = new(Looks);
     private readonly Lock _gate = new();
     private ProcessReport? _last;
-    private long _at = Stopwatch.GetTimestamp();
+    private long _at;
 
     /// <summary>Begins to feel the pulse of a process.</summary>
     public StatusSampler(ProcessHost host)
     {
-        Host = host;
+        (Host, _at) = (host, host.Platform.GetTimestamp());
         Cluster.Wire.Background.Start("asking the nodes for their health", Feel(_stop.Token), host.Notice);
     }
 
@@ -40,7 +39,7 @@ public sealed class StatusSampler : IDisposable
     {
         get
         {
-            lock (_gate) return Stopwatch.GetElapsedTime(_at).TotalSeconds;
+            lock (_gate) return Host.Platform.GetElapsedTime(_at).TotalSeconds;
         }
     }
 
@@ -61,7 +60,7 @@ public sealed class StatusSampler : IDisposable
 
     private async Task Feel(CancellationToken stop)
     {
-        using PeriodicTimer timer = new(Period);
+        using PeriodicTimer timer = new(Period, Host.Platform);
         try
         {
             do
@@ -71,7 +70,7 @@ public sealed class StatusSampler : IDisposable
                     ProcessReport report = await Host.Report(Detail.Counts).ConfigureAwait(false);
                     lock (_gate)
                     {
-                        (_last, _at) = (report, Stopwatch.GetTimestamp());
+                        (_last, _at) = (report, Host.Platform.GetTimestamp());
                         _rates.Take(report);
                     }
                 }

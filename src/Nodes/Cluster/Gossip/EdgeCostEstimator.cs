@@ -12,7 +12,7 @@ namespace Gossip.Nodes.Live;
 /// that together and asks the <see cref="PlanChooser"/>. It tells all a new table, from which every process plans the same rates.
 /// Times and tables are told again and again, so a line that is lost comes later.
 /// </summary>
-internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class EdgeCostEstimator(LiveHost host, ClusterListener listener)
 {
     private const string Word = "trips";
 
@@ -22,6 +22,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
     /// <summary>A process looks at its edges once in so many seconds for each member, so the leader hears fifty lines a second at most.</summary>
     private const double PerMember = 0.02;
 
+    private readonly ICluster _cluster = listener.Cluster;
     private readonly Graph _graph = host.Planner.Graph;
     private readonly PlanChooser _chooser = new(host.Planner, host.Pacer);
     private readonly char[] _known = CostTable.Blank(host.Planner.Graph.Edges.Length);
@@ -38,23 +39,23 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
     /// <summary>Called several times a second, with the graph in use.</summary>
     public void Beat(Graph used)
     {
-        if (MemberRoles.Leader(cluster) is not { } leader)
+        if (MemberRoles.Leader(_cluster) is not { } leader)
             return;
         if (Now >= _sharedAt + Again)
             Share(leader);
-        if (_isMeasuring || used.Edges.IsEmpty || Now < _measuredAt + PerMember * cluster.State.Members.Count)
+        if (_isMeasuring || used.Edges.IsEmpty || Now < _measuredAt + PerMember * _cluster.State.Members.Count)
             return;
         (_isMeasuring, _measuredAt) = (true, Now);
-        (char[]? known, CostTable table) = (leader == cluster.SelfAddress ? [.. _known] : null, Table);
-        Task.Run(() => Measure(known, table)).PipeTo(self);
+        (char[]? known, CostTable table) = (leader == _cluster.SelfAddress ? [.. _known] : null, Table);
+        listener.RunBeside(() => Measure(known, table), Take);
     }
 
     /// <summary>This process has measured its edges. It tells the leader, or as the leader tells all its choice.</summary>
-    public void Take(Measured own)
+    private void Take(Measured own)
     {
         _isMeasuring = false;
         CostTable.Merge(_known, own.Levels);
-        if (MemberRoles.Leader(cluster) is not { } leader)
+        if (MemberRoles.Leader(_cluster) is not { } leader)
             return;
         if (own.Choice is { } choice)
         {
@@ -64,7 +65,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
         bool isNews = leader != _told.Leader || Now >= _told.At + Again || !CostTable.AreNear(own.Levels, _told.Levels, default);
         // The edges of a process lie together, so its line does not grow with the cluster.
         string fromFirst = own.Levels.TrimStart(CostTable.Unknown);
-        if (leader == cluster.SelfAddress || !isNews || fromFirst.Length == 0)
+        if (leader == _cluster.SelfAddress || !isNews || fromFirst.Length == 0)
             return;
         _told = (own.Levels, leader, Now);
         Send(
@@ -89,7 +90,7 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
         return true;
     }
 
-    /// <summary>Runs beside the actor, since a choice may take long. <paramref name="known"/> is null unless this process leads.</summary>
+    /// <summary>Runs beside the listener, since a choice may take long. <paramref name="known"/> is null unless this process leads.</summary>
     private async Task<Measured> Measure(char[]? known, CostTable table)
     {
         string levels;
@@ -114,9 +115,9 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
         if (Table.Version == 0)
             return;
         string line = Table.ToLine();
-        foreach (Member member in cluster.State.Members.Where(member => member.UniqueAddress != cluster.SelfUniqueAddress))
+        foreach (Member member in _cluster.State.Members.Where(member => member.UniqueAddress != _cluster.SelfUniqueAddress))
         {
-            if (leader == cluster.SelfAddress || leader == member.Address)
+            if (leader == _cluster.SelfAddress || leader == member.Address)
                 Send(member.Address, line);
         }
     }
@@ -130,8 +131,8 @@ internal sealed class EdgeCostEstimator(LiveHost host, Akka.Cluster.Cluster clus
         Table = table;
     }
 
-    private void Send(Address to, string line) => NodeLine.Send(system, to, line, self);
+    private void Send(Address to, string line) => NodeLine.Send(_cluster, to, line);
 
     /// <summary>What this process has measured of its own edges, and the table that it has chosen as the leader, if any.</summary>
-    internal sealed record Measured(string Levels, CostTable? Choice);
+    private sealed record Measured(string Levels, CostTable? Choice);
 }

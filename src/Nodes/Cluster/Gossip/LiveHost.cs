@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Globalization;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Core.Messages;
@@ -38,7 +37,7 @@ public sealed class LiveHost : ProcessHost
     private double _expectedSeconds;
 
     private LiveHost(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options, NodeCheckpoint?[] checkpoints)
-        : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0)))
+        : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0), options))
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
         Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod, Seed = definition.Seed };
@@ -102,7 +101,7 @@ public sealed class LiveHost : ProcessHost
         LiveHost host = new(definition, own, options.For(definition.Graph.Nodes, own.Count, definition.Dimension / NumbersPerSecond), checkpoints);
         LiveRows first = host._nodes[0].Rows;
         first.AimAt(first.Time);
-        host._expectedSeconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count, () => first.Differentiate(0, Pooling.None));
+        host._expectedSeconds = GradientSeconds(Composite.SmoothOf(own[0].Objective), own.Count, options.Platform, () => first.Differentiate(0, Pooling.None));
         foreach ((int place, int node) in host.OwnNodes.Index()) host.Pacer.Learn(node, new(Math.Max(GradientSpans.Cheap, host.ExpectedSeconds(place))));
         return Started(host);
     }
@@ -132,7 +131,7 @@ public sealed class LiveHost : ProcessHost
         Member[] awaited = _epoch is null ? [.. neighbours.Select(node => owners[node]!).Distinct().Where(owner => MemberRoles.LaneOf(owner) != Lane)] : [];
         foreach (Member owner in awaited) Wire.Connect(MemberRoles.LaneOf(owner));
         if (_nodes[0].Rows.Store is HostRows) HostRows.Compile(epoch.Kernel.OfStage(0));
-        for (int looks = 0; looks < 200 && !awaited.All(IsThere); looks++) await Task.Delay(5).ConfigureAwait(false);
+        for (int looks = 0; looks < 200 && !awaited.All(IsThere); looks++) await Task.Delay(TimeSpan.FromMilliseconds(5), Platform).ConfigureAwait(false);
         return epoch;
 
         bool IsThere(Member owner) => Wire.Connect(MemberRoles.LaneOf(owner)) && Pacer.Paces.HasHeard(owner.Address);
@@ -168,10 +167,10 @@ public sealed class LiveHost : ProcessHost
         if (rates.IsPlan) _definition.Rate(rates.LinksOn(_definition.Graph), default, rates);
     }
 
-    private protected override Props Populate(ActorSystem system)
+    private protected override ClusterListener Populate(ICluster cluster)
     {
-        Spawn(system, _nodes.Select(PlanOf));
-        return Props.Create(() => new MemberActor(this));
+        Spawn(cluster, _nodes.Select(PlanOf));
+        return new GossipListener(this, cluster);
     }
 
     private ActorPlan PlanOf(LiveNode node, int place)
@@ -220,7 +219,7 @@ public sealed class LiveHost : ProcessHost
         Action<LiveNode, Link?>? told = options.Record is null ? null : Record;
         if (options.Traces is { } traces) told += (node, link) =>
         {
-            if (link is not null) traces.Applied(node, link);
+            if (link is not null) traces.Applied(node, link, options.Wall);
         };
         return told;
     }

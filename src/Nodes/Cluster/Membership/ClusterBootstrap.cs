@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using System.Net;
 using Akka.Actor;
 using Akka.Cluster;
@@ -23,12 +22,10 @@ internal sealed class ClusterBootstrap : IMembership
     private const double RelayPatience = 8;
 
     private readonly ICandidate _host;
-    private readonly Akka.Cluster.Cluster _cluster;
-    private readonly ActorSystem _system;
-    private readonly IActorRef _self;
+    private readonly ICluster _cluster;
     private readonly Admission _admission;
     private readonly ConcurrentDictionary<PeerAddress, int> _suspects = [];
-    private readonly long _began = Stopwatch.GetTimestamp();
+    private readonly long _began;
     private readonly ConcurrentDictionary<PeerAddress, bool> _asking = [];
     private ClusterEvent.CurrentClusterState? _met;
     private bool _hasComplained, _hasLostRelays;
@@ -38,11 +35,11 @@ internal sealed class ClusterBootstrap : IMembership
     private int _isUntried;
     private volatile bool _isHiding;
 
-    public ClusterBootstrap(ICandidate host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
+    public ClusterBootstrap(ICandidate host, ICluster cluster)
     {
-        (_host, _cluster, _system, _self) = (host, cluster, system, self);
+        (_host, _cluster, _began) = (host, cluster, host.Options.Platform.GetTimestamp());
         // Names, such as those of pods, may be found only by and by.
-        _isUntried = host.Board.MayBeShutOff && !host.WasMember && host.Options.Layout is null && !IsNamed() && !host.Options.Seeds.Any(IsSelf) ? 1 : 0;
+        _isUntried = host.Port.MayBeShutOff && !host.WasMember && host.Options.Layout is null && !IsNamed() && !host.Options.Seeds.Any(IsSelf) ? 1 : 0;
         _admission = new(Address, host.Digest, [.. host.Options.Seeds.Select(AddressOf)], [.. host.Seeds.Select(AddressOf)], host.WasMember, this)
         {
             StableAfter = host.Options.StableAfter ?? ClusterConfig.LeastStableAfter,
@@ -53,7 +50,7 @@ internal sealed class ClusterBootstrap : IMembership
 
     private string Address => _cluster.SelfAddress.ToString();
 
-    private double Now => Stopwatch.GetElapsedTime(_began).TotalSeconds;
+    private double Now => _host.Options.Platform.GetElapsedTime(_began).TotalSeconds;
 
     bool IMembership.IsMember => IsMember;
 
@@ -73,7 +70,7 @@ internal sealed class ClusterBootstrap : IMembership
 
     void IMembership.Begin() => _cluster.Join(_cluster.SelfAddress);
 
-    void IMembership.Join(string address) => _cluster.JoinSeedNodes([Akka.Actor.Address.Parse(address)]);
+    void IMembership.Join(string address) => _cluster.Join(Akka.Actor.Address.Parse(address));
 
     void IMembership.Rejoin(string why) => _host.Rejoin(why);
 
@@ -81,7 +78,7 @@ internal sealed class ClusterBootstrap : IMembership
     public void Beat()
     {
         TellSwitchboard();
-        if (_host.Board.Reservations.Refusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
+        if (_host.Port.RelayRefusal is { } refusal) _host.Fail(2, $"{_host.Name}: {refusal}");
         if (_isHiding || !_admission.Beat(Now)) return;
         Background.Start("asking for the way into the cluster", Ask(), _host.Notice);
         ExplainLostRelays();
@@ -95,7 +92,7 @@ internal sealed class ClusterBootstrap : IMembership
         ClusterEvent.CurrentClusterState state = _cluster.State;
         if (ReferenceEquals(state, _met)) return;
         _met = state;
-        _host.Board.Meet([.. state.Members.Select(member => new KnownMember(MemberRoles.LaneOf(member), MemberRoles.Of(member)?.Process ?? "")
+        _host.Port.Meet([.. state.Members.Select(member => new KnownMember(MemberRoles.LaneOf(member), MemberRoles.Of(member)?.Process ?? "")
         {
             IsReachable = !state.Unreachable.Contains(member),
             OnlyRelays = MemberRoles.IsRelay(member),
@@ -107,14 +104,14 @@ internal sealed class ClusterBootstrap : IMembership
         foreach (PeerAddress seed in _host.Options.Seeds)
             if (!IPAddress.TryParse(seed.Host, out _) && (await Names(seed.Host).ConfigureAwait(false)).Count() == 1) _host.Notice($"cannot resolve '{seed.Host}', the name of a seed; retrying");
         // whoever was a member has the right secret
-        string doubt = _host.WasMember ? "" : $" (do they run, and {(_host.Board.IsSecured ? "use the same" : "require a")} secret or certificate?)";
+        string doubt = _host.WasMember ? "" : $" (do they run, and {(_host.Port.IsSecured ? "use the same" : "require a")} secret or certificate?)";
         _host.Notice($"no answer from the seeds {string.Join(", ", _host.Options.Seeds)}{doubt}; retrying");
     }
 
     /// <summary>A member without a port that has lost all its relays cannot tell whether the other members are still there.</summary>
     private void ExplainLostRelays()
     {
-        if (!_host.Board.Address.IsHidden || _host.Board.Reservations.Any) (_relayedAt, _hasLostRelays) = (Now, false);
+        if (!_host.Port.Address.IsHidden || _host.Port.HasRelay) (_relayedAt, _hasLostRelays) = (Now, false);
         else if (!_hasLostRelays && Now > _relayedAt + RelayPatience && (IsMember || _host.WasMember))
         {
             (_hasLostRelays, _hasComplained) = (true, true);
@@ -123,21 +120,21 @@ internal sealed class ClusterBootstrap : IMembership
     }
 
     /// <summary>A line has come from another process.</summary>
-    public void Heard(string line, IActorRef sender)
+    public void Heard(string line, Address sender, Action<string> answer)
     {
         if (line == DiscoveryResponse.Question)
         {
-            sender.Tell(new DiscoveryResponse(_host.Digest, _host.Board.Address).ToString(), _self);
+            answer(new DiscoveryResponse(_host.Digest, _host.Port.Address).ToString());
             return;
         }
         if (JoinProbe.Parse(line, out string version) is not { } greeting)
         {
             // It cannot read the answer, and so tells its user that the versions differ.
-            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) sender.Tell(_admission.Introduce(isQuestion: false).ToString(), _self);
-            if (_suspects.TryAdd(new(sender.Path.Address.Host ?? "", sender.Path.Address.Port ?? 0), 0)) _host.Notice($"{sender.Path.Address}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
+            if (line.StartsWith(JoinProbe.EarlierQuestion, StringComparison.Ordinal)) answer(_admission.Introduce(isQuestion: false).ToString());
+            if (_suspects.TryAdd(new(sender.Host ?? "", sender.Port ?? 0), 0)) _host.Notice($"{sender}: speaks '{version[..Math.Min(20, version.Length)]}', which this version does not support");
             return;
         }
-        if (greeting.IsQuestion) sender.Tell(_admission.Introduce(isQuestion: false).ToString(), _self);
+        if (greeting.IsQuestion) answer(_admission.Introduce(isQuestion: false).ToString());
         if (greeting.Self == Address) return;
         if (greeting.Digest != _host.Digest)
         {
@@ -165,7 +162,7 @@ internal sealed class ClusterBootstrap : IMembership
         if (!_asking.TryAdd(seed, true)) return;
         try
         {
-            foreach (string name in IsNamed() || !_host.Board.Address.Listens || !seed.Listens ? [seed.Host] : await Names(seed.Host).ConfigureAwait(false))
+            foreach (string name in IsNamed() || !_host.Port.Address.Listens || !seed.Listens ? [seed.Host] : await Names(seed.Host).ConfigureAwait(false))
                 await Ask(seed, new(name, seed.Port), question).ConfigureAwait(false);
         }
         finally
@@ -178,7 +175,7 @@ internal sealed class ClusterBootstrap : IMembership
     {
         Address address = At(at.Host, at.Port);
         if (!_admission.Asks(address.ToString())) return;
-        Probe probe = await Probe.At(at, _host.Board).ConfigureAwait(false);
+        Probe probe = await _host.Port.Look(at).ConfigureAwait(false);
         if (probe.State == PeerProbe.Other) Suspect(seed, probe.Refusal);
         if (probe.State == PeerProbe.Earlier && _suspects.AddOrUpdate(seed, 1, (_, times) => times + 1) == Persistent) _host.Notice($"the process at {seed} {Probe.OfEarlierRelease}");
         if (probe.Found is not { } found || !await CanBeCalled(at, found).ConfigureAwait(false)) return;
@@ -186,19 +183,19 @@ internal sealed class ClusterBootstrap : IMembership
         Address own = At(found.Address.Host, found.Address.Port);
         if (!_admission.Asks(own.ToString())) return;
         _admission.Sees(own.ToString(), Now);
-        _system.ActorSelection(new RootActorPath(own) / "user" / "member").Tell(question, _self);
+        _cluster.Send(own, question);
     }
 
     /// <summary>Whether the members could call this process. If the first one that it meets cannot dial its port, it does without one.</summary>
     private async Task<bool> CanBeCalled(PeerAddress seed, PeerInfo found)
     {
-        Switchboard board = _host.Board;
-        if (board.Address.IsHidden) return !_isHiding && board.Reservations.Any;
-        if (Volatile.Read(ref _isUntried) == 0 || found.Instance == board.Instance || Own is not null) return !_isHiding;
-        if (await Probe.IsReachedBy(seed, board).ConfigureAwait(false) is not { } isReached) return false;
+        IPort port = _host.Port;
+        if (port.Address.IsHidden) return !_isHiding && port.HasRelay;
+        if (Volatile.Read(ref _isUntried) == 0 || found.Instance == port.Instance || Own is not null) return !_isHiding;
+        if (await port.IsReachedBy(seed).ConfigureAwait(false) is not { } isReached) return false;
         if (Interlocked.Exchange(ref _isUntried, 0) == 0 || isReached || Own is not null) return !_isHiding;
         _isHiding = true;
-        _host.Hide($"{seed} cannot reach this process at {board.Address}; it goes on without a port, as with --outbound-only");
+        _host.Hide($"{seed} cannot reach this process at {port.Address}; it goes on without a port, as with --outbound-only");
         return false;
     }
 
@@ -208,7 +205,7 @@ internal sealed class ClusterBootstrap : IMembership
     /// </summary>
     private bool IsNamed() => _host.Options.PublicHost is { } name && !IPAddress.TryParse(name, out _);
 
-    private Address At(string name, int port) => new PeerAddress(name, port).Of(_cluster.SelfAddress.Protocol, _system.Name);
+    private Address At(string name, int port) => new PeerAddress(name, port).Of(_cluster.SelfAddress.Protocol, ClusterConfig.SystemName);
 
     /// <summary>
     /// A seed would not get through: the fault is here if no seed does. The ports of members that died may be anybody's by now, and whoever

@@ -24,14 +24,14 @@ public static class ClusterDiscovery
     /// <param name="stop">Ends it.</param>
     public static async Task<(ClusterClient Client, string Digest, IReadOnlyList<PeerAddress> Lanes)?> Find(HostOptions options, TimeSpan patience, CancellationToken stop = default)
     {
-        using Switchboard board = new(options.Visitor(options.Name));
+        using IPort port = options.Platform.Open(options.Visitor(options.Name));
         WireException? ofProxy = null;
-        board.Refused += (why, _) => ofProxy = why;
+        port.Refused += (why, _) => ofProxy = why;
         long began = options.Wall.GetTimestamp();
         bool isAlwaysRefused = true;
         while (true)
         {
-            Probe[] probes = await LookAtSeeds(options.Seeds, board).WaitAsync(stop).ConfigureAwait(false);
+            Probe[] probes = await LookAtSeeds(options, port).WaitAsync(stop).ConfigureAwait(false);
             TimeSpan waited = options.Wall.GetElapsedTime(began);
             isAlwaysRefused &= probes.All(probe => probe.State == PeerProbe.Refused);
             if (isAlwaysRefused && (waited > RefusalPatience || waited > patience))
@@ -52,20 +52,20 @@ public static class ClusterDiscovery
     }
 
     /// <summary>What stands at the seeds. Once one of them has answered, the others get a moment only.</summary>
-    private static async Task<Probe[]> LookAtSeeds(IReadOnlyList<PeerAddress> seeds, Switchboard board)
+    private static async Task<Probe[]> LookAtSeeds(HostOptions options, IPort port)
     {
-        Task<Probe[]>[] looks = [.. seeds.Select(seed => LookAt(seed, board))];
+        Task<Probe[]>[] looks = [.. options.Seeds.Select(seed => LookAt(seed, port))];
         await foreach (Task<Probe[]> look in Task.WhenEach(looks).ConfigureAwait(false))
             if ((await look.ConfigureAwait(false)).Any(probe => probe.Found is { Entries.Count: > 0 })) break;
-        await Task.WhenAny(Task.WhenAll(looks), Task.Delay(Pause)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(looks), Task.Delay(Pause, options.Platform)).ConfigureAwait(false);
         return [.. looks.Where(look => look.IsCompletedSuccessfully).SelectMany(look => look.Result)];
     }
 
     /// <summary>A name may stand for several processes.</summary>
-    private static async Task<Probe[]> LookAt(PeerAddress seed, Switchboard board)
+    private static async Task<Probe[]> LookAt(PeerAddress seed, IPort port)
     {
         IEnumerable<string> names = await ClusterBootstrap.Names(seed.Host).ConfigureAwait(false);
-        Probe[] probes = await Task.WhenAll(names.Select(name => Probe.At(new(name, seed.Port), board))).ConfigureAwait(false);
+        Probe[] probes = await Task.WhenAll(names.Select(name => port.Look(new(name, seed.Port)))).ConfigureAwait(false);
         return probes.FirstOrDefault(probe => probe.State == PeerProbe.Other) is { } other
             ? throw InputException.At($"{seed}", other.Refusal is { } refusal ? $"a process that {refusal}" : "a process with another secret or certificate, or none", "the secret or certificate of the cluster")
             : probes;

@@ -1,11 +1,9 @@
 using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
@@ -25,8 +23,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     private readonly CancellationTokenSource _stopped = new();
     private readonly string _digest;
     private ImmutableHashSet<PeerAddress> _seeds;
-    private ActorSystem? _system, _yielded;
-    private IActorRef? _member;
+    private ICluster? _cluster, _yielded;
     private Task _terminated = Task.CompletedTask;
     private bool _wasMember, _isDisposed;
 
@@ -38,7 +35,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         _wasMember = options.Known.Count > 0;
         if (options.Handover is { } place)
         {
-            (Board, Wire, Roles, _digest, _seeds) = (place.Board, place.Wire, place.Roles, place.Digest, place.Known);
+            (Port, Wire, Roles, _digest, _seeds) = (place.Port, place.Wire, place.Roles, place.Digest, place.Known);
             return;
         }
         TransportOptions lane = new()
@@ -56,6 +53,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             Incarnation = incarnation,
             Experiment = digest,
             Notice = Notice,
+            Platform = Platform,
             Secret = options.Secret,
             SecondSecret = options.SecondSecret,
             Certificate = options.Certificate,
@@ -65,8 +63,8 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             MaxQueuedMessages = waiting,
             MaxQueuedBytes = Math.Max(waitingBytes, TransportOptions.UsualMaxQueuedBytes),
         };
-        Board = new(lane);
-        Wire = TcpTransport.Over(Board, lane);
+        Port = Platform.Open(lane);
+        Wire = Port.OpenLane();
         Roles = new([.. nodes], incarnation) { Layout = options.Layout, Process = options.Name, IsInSums = options.Member is not null, OnlyRelays = options.OnlyRelays };
         if (SecretKey.IsChosen(options.Secret)) Notice("warning: a secret that a person chose can be guessed offline by anybody who reaches a port; 'gossip secret' makes a safe one");
         bool isOffGraph = options.SiteNames.Count > 0 && !options.SiteNames.Contains(options.Name);
@@ -100,7 +98,9 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Nodes of the experiment.</summary>
     internal abstract int AllNodes { get; }
 
-    internal Switchboard Board { get; }
+    internal Platform Platform => Options.Platform;
+
+    internal IPort Port { get; }
 
     internal Transport Wire { get; }
 
@@ -125,7 +125,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
 
     string ICandidate.Difference(string digest) => Difference(digest);
 
-    Switchboard ICandidate.Board => Board;
+    IPort ICandidate.Port => Port;
 
     int ICandidate.UnansweredLives { get; set; }
 
@@ -144,7 +144,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     void ICandidate.Hide(string why)
     {
         Notice(why);
-        BeginAnew(Board.Hide);
+        BeginAnew(Port.Hide);
     }
 
     /// <summary>Where this process and its nodes stand.</summary>
@@ -162,10 +162,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         try
         {
             await Finish().ConfigureAwait(false);
-            if (withAll || Interlocked.Exchange(ref _system, null) is not { } system) return;
-            if (TakesLeave) await Waits.Explain(Leave(Akka.Cluster.Cluster.Get(system)), () => Notice("leaving; waiting for the other processes to confirm")).ConfigureAwait(false);
+            if (withAll || Interlocked.Exchange(ref _cluster, null) is not { } cluster) return;
+            if (TakesLeave) await Waits.Explain(Leave(cluster), Platform, () => Notice("leaving; waiting for the other processes to confirm")).ConfigureAwait(false);
             // a gradient that takes long keeps nobody waiting
-            await Task.WhenAny(_terminated = system.Terminate(), Task.Delay(EndPatience)).ConfigureAwait(false);
+            await Task.WhenAny(_terminated = cluster.Terminate(), Task.Delay(EndPatience, Platform)).ConfigureAwait(false);
         }
         finally
         {
@@ -182,7 +182,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         await Stop().ConfigureAwait(false);
         // who else has begun to stop it or to bring it back comes to an end first
         await _turn.WaitAsync().ConfigureAwait(false);
-        await ((Interlocked.Exchange(ref _system, null) ?? _yielded)?.Terminate() ?? _terminated).ConfigureAwait(false);
+        await ((Interlocked.Exchange(ref _cluster, null) ?? _yielded)?.Terminate() ?? _terminated).ConfigureAwait(false);
         DisposeClocks();
         await Wire.DisposeAsync().ConfigureAwait(false);
         DisposeNodes();
@@ -192,7 +192,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     }
 
     /// <summary>What a member says of itself; null where its name is not that of a site, whatever it says.</summary>
-    internal MemberRoles? AdmittedRolesOf(Member member) => MemberRoles.Of(member) is { } roles && Board.Connections.MayBeSite(roles.Process) ? roles : null;
+    internal MemberRoles? AdmittedRolesOf(Member member) => MemberRoles.Of(member) is { } roles && Port.MayBeSite(roles.Process) ? roles : null;
 
     /// <summary>The same, with the node that the roster gives a site.</summary>
     internal MemberRoles? RolesOf(Member member) =>
@@ -206,10 +206,10 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         try
         {
             await _stopped.CancelAsync().ConfigureAwait(false);
-            ActorSystem system = Interlocked.Exchange(ref _system, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
-            _yielded = system;
-            await _member!.GracefulStop(LeavePatience).ConfigureAwait(false);
-            return new(Board, Wire, system, Roles, _digest, _seeds);
+            ICluster cluster = Interlocked.Exchange(ref _cluster, null) ?? throw new RunFailedException($"{Name}: has left the cluster");
+            _yielded = cluster;
+            await cluster.Unfollow().ConfigureAwait(false);
+            return new(Port, Wire, cluster, Roles, _digest, _seeds);
         }
         finally
         {
@@ -220,11 +220,14 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
     /// <summary>Where it stands, in more or less detail.</summary>
     internal abstract Task<ProcessReport> Report(Detail detail);
 
+    /// <summary>An incarnation that is later than <paramref name="last"/>, and than whatever began before now.</summary>
+    internal static uint IncarnationAfter(uint last, HostOptions options) => Math.Max((uint)options.Platform.GetUtcNow().ToUnixTimeSeconds(), last + 1);
+
     /// <summary>Ends without a word to the others, as a process that is killed does.</summary>
     internal async Task Crash()
     {
         await _stopped.CancelAsync().ConfigureAwait(false);
-        if (Interlocked.Exchange(ref _system, null) is { } system) await system.Terminate().ConfigureAwait(false);
+        if (Interlocked.Exchange(ref _cluster, null) is { } cluster) await cluster.Terminate().ConfigureAwait(false);
         await DisposeAsync().ConfigureAwait(false);
     }
 
@@ -267,7 +270,7 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
             try
             {
                 if (_stopped.IsCancellationRequested) return;
-                if (Interlocked.Exchange(ref _system, null) is { } old) await old.Terminate().ConfigureAwait(false);
+                if (Interlocked.Exchange(ref _cluster, null) is { } old) await old.Terminate().ConfigureAwait(false);
                 change();
                 Return();
                 await Begin().ConfigureAwait(false);
@@ -285,9 +288,6 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         }), Notice);
     }
 
-    internal static ActorSystem StartSystem(HostOptions options, MemberRoles roles, Switchboard board) =>
-        ActorSystem.Create(ClusterConfig.SystemName, BootstrapSetup.Create().WithConfig(ClusterConfig.Of(options, roles)).And(new SwitchboardTransport.Wiring(board)).And(new Supervision()));
-
     /// <summary>Starts a host, or disposes of it where it cannot start.</summary>
     private protected static async Task<THost> Started<THost>(THost host) where THost : ClusterHost
     {
@@ -303,80 +303,69 @@ public abstract class ClusterHost : ICandidate, IAsyncDisposable
         }
     }
 
-    /// <summary>Makes the nodes' actors in a new actor system, and returns the props of the actor that follows the membership.</summary>
-    private protected abstract Props Populate(ActorSystem system);
+    /// <summary>Makes the nodes' actors for a new life in the cluster, and returns what follows the membership.</summary>
+    private protected abstract ClusterListener Populate(ICluster cluster);
 
     /// <summary>Whether the process may come back when the cluster has gone on without it, for the reason given.</summary>
-    private protected abstract bool ComesBack(string why);
+    private protected virtual bool ComesBack(string why) => true;
 
     /// <summary>Its nodes are no members any more, and are to be once again.</summary>
-    private protected abstract void Return();
+    private protected virtual void Return() => Roles = Roles with { Incarnation = IncarnationAfter(Roles.Incarnation, Options) };
 
     /// <summary>Brings what the nodes do to its end, before the process leaves.</summary>
     private protected virtual Task Finish() => Task.CompletedTask;
 
     /// <summary>Whether the others are told that it leaves.</summary>
-    private protected abstract bool TakesLeave { get; }
+    private protected virtual bool TakesLeave => true;
 
     private protected virtual void DisposeClocks()
     {
     }
 
-    private protected abstract void DisposeNodes();
+    private protected virtual void DisposeNodes()
+    {
+    }
 
     /// <summary>The lanes of the other members, without mere relays; replicas in the order of their numbers.</summary>
-    private protected ImmutableArray<PeerAddress> Others() => _system is not { } system ? []
-        : [.. Akka.Cluster.Cluster.Get(system).State.Members.Where(m => m.UniqueAddress != Akka.Cluster.Cluster.Get(system).SelfUniqueAddress && !MemberRoles.IsRelay(m)).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.LaneOf(m))];
+    private protected ImmutableArray<PeerAddress> Others() => _cluster is not { } cluster ? []
+        : [.. cluster.State.Members.Where(m => m.UniqueAddress != cluster.SelfUniqueAddress && !MemberRoles.IsRelay(m)).OrderBy(m => MemberRoles.Of(m)?.Layout?.Replica).Select(m => MemberRoles.LaneOf(m))];
 
-    private async Task Begin()
+    private Task Begin()
     {
-        ActorSystem system = Address.Port == 0 && Options.Handover is { } place ? place.System : StartSystem(Options, Roles, Board);
-        Akka.Cluster.Cluster cluster = Akka.Cluster.Cluster.Get(system);
+        ICluster cluster = Address.Port == 0 && Options.Handover is { } place ? place.Cluster : Port.Enter(Options, Roles);
         Address = PeerAddress.Of(cluster.SelfAddress);
-        _system = system;
-        Supervision.Of(system)!.ReportTo(cause => Fault(system, cause), line =>
+        _cluster = cluster;
+        cluster.ReportTo(cause => Fault(cluster, cause), Tell, Removed);
+        return cluster.Follow(Populate(cluster));
+
+        void Tell(string line)
         {
-            if (_system == system) Notice(line);
-        });
-        _member = await Watch(system, Populate(system)).ConfigureAwait(false);
-        // also called when the system is terminated on purpose, and then it is not ours any more
-        cluster.RegisterOnMemberRemoved(() =>
+            if (_cluster == cluster) Notice(line);
+        }
+
+        // also called when the life is ended on purpose, and then it is not ours any more
+        void Removed()
         {
-            if (_system == system) Rejoin("this process has lost touch with the others; rejoining");
-        });
+            if (_cluster == cluster) Rejoin("this process has lost touch with the others; rejoining");
+        }
     }
 
     /// <summary>An actor has thrown. One of a system that has been given up may have lost what it worked with, and does not count.</summary>
-    private void Fault(ActorSystem system, ActorFailure failure)
+    private void Fault(ICluster cluster, ActorFailure failure)
     {
-        if (_system != system) return;
+        if (_cluster != cluster) return;
         HasFault = true;
         _ended.TrySetResult(new(1, failure.Line) { IsFault = !failure.IsExpected, Cause = failure.Cause });
     }
 
-    /// <summary>Starts the actor that other processes address. After a handover, its name is free a moment later than the earlier actor has ended.</summary>
-    private static async Task<IActorRef> Watch(ActorSystem system, Props member)
-    {
-        for (long began = Stopwatch.GetTimestamp(); ; await Task.Delay(Glance).ConfigureAwait(false))
-        {
-            try
-            {
-                return system.ActorOf(member, "member");
-            }
-            catch (InvalidActorNameException) when (Stopwatch.GetElapsedTime(began) < LeavePatience)
-            {
-            }
-        }
-    }
-
     /// <summary>Until the others have let this process go, as long as one of them stays and can hear of it.</summary>
-    private static async Task Leave(Akka.Cluster.Cluster cluster)
+    private async Task Leave(ICluster cluster)
     {
-        Task left = cluster.LeaveAsync();
-        for (long began = Stopwatch.GetTimestamp(); SomebodyStays(cluster) && Stopwatch.GetElapsedTime(began) < LeavePatience;)
-            if (await Task.WhenAny(left, Task.Delay(Glance)).ConfigureAwait(false) == left) return;
+        Task left = cluster.Leave();
+        for (long began = Platform.GetTimestamp(); SomebodyStays(cluster) && Platform.GetElapsedTime(began) < LeavePatience;)
+            if (await Task.WhenAny(left, Task.Delay(Glance, Platform)).ConfigureAwait(false) == left) return;
     }
 
-    private static bool SomebodyStays(Akka.Cluster.Cluster cluster) =>
+    private static bool SomebodyStays(ICluster cluster) =>
         cluster.State.Members.Except(cluster.State.Unreachable).Any(m => m.UniqueAddress != cluster.SelfUniqueAddress && m.Status is MemberStatus.Joining or MemberStatus.WeaklyUp or MemberStatus.Up);
 }

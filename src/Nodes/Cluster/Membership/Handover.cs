@@ -1,22 +1,20 @@
 using System.Collections.Immutable;
-using Akka.Actor;
-using Gossip.Nodes.Cluster.Connections;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>A place in a cluster that one host passes to the next, so that the process stays a member when its nodes begin.</summary>
-/// <param name="Board">The connections.</param>
+/// <param name="Port">The connections.</param>
 /// <param name="Wire">The lane.</param>
-/// <param name="System">The actor system, without an actor that watches the members.</param>
+/// <param name="Cluster">Its life in the cluster, without a listener.</param>
 /// <param name="Roles">What the member says of itself.</param>
 /// <param name="Digest">The digest by which the members know each other, in hexadecimal digits.</param>
 /// <param name="Known">The addresses of all processes that the member has met.</param>
 internal sealed record Handover(
-    Switchboard Board,
+    IPort Port,
     Transport Wire,
-    ActorSystem System,
+    ICluster Cluster,
     MemberRoles Roles,
     string Digest,
     ImmutableHashSet<PeerAddress> Known

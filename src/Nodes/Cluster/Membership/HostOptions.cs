@@ -108,6 +108,9 @@ public sealed record HostOptions
     /// <summary>The clock of the limits of speed, the checkpoints and the waits of a host of nodes.</summary>
     internal TimeProvider Wall { get; init; } = TimeProvider.System;
 
+    /// <summary>The machine, with the clock of connections and of the membership.</summary>
+    internal Platform Platform => Platform.Of(Wall);
+
     /// <summary>Told every gradient of this process's nodes, and every exchange that they accept; by several threads. Null records nothing.</summary>
     public Action<RecordedEvent>? Record { get; init; }
 
@@ -134,7 +137,7 @@ public sealed record HostOptions
 
     /// <summary>The options of somebody who asks the cluster with this process's secret and certificate, and takes no part.</summary>
     internal TransportOptions Visitor(string identity) =>
-        new() { Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate, Reach = Reach.Visitor, Relays = Seeds, Notice = Notice };
+        new() { Identity = identity, Secret = Secret, SecondSecret = SecondSecret, Certificate = Certificate, Reach = Reach.Visitor, Relays = Seeds, Notice = Notice, Platform = Platform };
 
     /// <summary>The same for a process with some of all nodes, whose work needs a unit of so many seconds. The others are taken to have as many nodes.</summary>
     internal HostOptions For(int allNodes, int ownNodes, double unit) =>

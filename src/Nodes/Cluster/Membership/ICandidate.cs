@@ -1,5 +1,5 @@
 using Akka.Actor;
-using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -20,7 +20,7 @@ internal interface ICandidate
     string Difference(string digest);
 
     /// <summary>Its connections.</summary>
-    Switchboard Board { get; }
+    IPort Port { get; }
 
     /// <inheritdoc cref="IMembership.UnansweredLives"/>
     int UnansweredLives { get; set; }

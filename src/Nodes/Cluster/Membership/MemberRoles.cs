@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text;
 using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -76,7 +77,7 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
     }
 
     /// <summary>The members that are up and can be reached, the oldest first.</summary>
-    public static IEnumerable<Member> Present(Akka.Cluster.Cluster cluster) =>
+    public static IEnumerable<Member> Present(ICluster cluster) =>
         cluster.State.Members.Except(cluster.State.Unreachable).Where(member => member.Status == MemberStatus.Up).Order(ByAge);
 
     /// <summary>Whose each of n nodes is; of two members that claim one, all nodes of the younger are nobody's; null where it is nobody's.</summary>
@@ -104,7 +105,7 @@ internal sealed record MemberRoles(ImmutableArray<int> Nodes, uint Incarnation)
     public static bool IsRelay(Member member) => member.HasRole(Relays);
 
     /// <summary>The member that speaks for all: Akka's leader, or the first other member where that one only relays.</summary>
-    public static Address? Leader(Akka.Cluster.Cluster cluster) =>
+    public static Address? Leader(ICluster cluster) =>
         cluster.State.Members.Any(member => member.Address == cluster.State.Leader && IsRelay(member))
             ? Present(cluster).FirstOrDefault(member => !IsRelay(member))?.Address
             : cluster.State.Leader;

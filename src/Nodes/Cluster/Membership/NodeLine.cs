@@ -13,8 +13,7 @@ internal static class NodeLine
 
     private static readonly byte[] s_mark = Encoding.UTF8.GetBytes(Mark);
 
-    public static void Send(ActorSystem system, Address member, string line, IActorRef self) =>
-        system.ActorSelection(new RootActorPath(member) / "user" / "member").Tell(Mark + line, self);
+    public static void Send(ICluster cluster, Address member, string line) => cluster.Send(member, Mark + line);
 
     /// <summary>The line in a message; null for another kind of message.</summary>
     public static string? In(string message) => message.StartsWith(Mark, StringComparison.Ordinal) ? message[Mark.Length..] : null;

@@ -19,11 +19,11 @@ public sealed class ExchangeTraces(double share)
     private static readonly ActivitySource Source = new(Name);
 
     /// <summary>Told every exchange that was applied at a node's end.</summary>
-    internal void Applied(LiveNode node, Link link)
+    internal void Applied(LiveNode node, Link link, TimeProvider wall)
     {
         if (!Source.HasListeners() || Context(node, link) is not { } context) return;
-        DateTimeOffset end = DateTimeOffset.UtcNow;
-        double seconds = link.Initiates ? Stopwatch.GetTimestamp() / (double)Stopwatch.Frequency - link.SentAt : 0;
+        DateTimeOffset end = wall.GetUtcNow();
+        double seconds = link.Initiates ? wall.GetTimestamp() / (double)wall.TimestampFrequency - link.SentAt : 0;
         using Activity? span = Source.StartActivity(link.Initiates ? "exchange" : "answer", link.Initiates ? ActivityKind.Client : ActivityKind.Server, context, startTime: end.AddSeconds(-Math.Max(0, seconds)));
         if (span is null) return;
         (int i, int j) = Ends(link);

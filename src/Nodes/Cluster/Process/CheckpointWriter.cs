@@ -67,7 +67,7 @@ internal sealed class CheckpointWriter(string folder, Action<string> notice, Tim
             (copy.Write, copy.Version, copy.IsWritten) = (take(copy.Buffer), version, false);
         }
         if (!copy.Writing.IsCompleted) return;
-        lock (_queuing) _last = copy.Writing = _last.ContinueWith(_ => WriteCopy(), CancellationToken.None, TaskContinuationOptions.LongRunning, TaskScheduler.Default);
+        lock (_queuing) _last = copy.Writing = _last.ContinueWith(_ => WriteCopy(), CancellationToken.None, TaskContinuationOptions.LongRunning, Platform.Of(wall).Threads);
         Background.Start("writing a checkpoint", copy.Writing, notice);
 
         void WriteCopy()

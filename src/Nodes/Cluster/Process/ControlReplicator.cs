@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
@@ -10,13 +8,13 @@ namespace Gossip.Nodes.Live;
 /// Spreads orders among the processes of a cluster. Who hears something new tells every member once, and whoever comes later when it
 /// comes; the leader tells all again and again, and is told by all, so one that is lost comes later.
 /// </summary>
-internal sealed class ControlReplicator(ProcessHost host, Akka.Cluster.Cluster cluster, ActorSystem system, IActorRef self)
+internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
 {
     private static readonly TimeSpan Again = TimeSpan.FromSeconds(3);
     private readonly HashSet<UniqueAddress> _told = [];
-    private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, host, cluster, system, self) : null;
+    private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, host, cluster) : null;
     private ControlState _news = ControlState.None;
-    private long _toldAt = Stopwatch.GetTimestamp();
+    private long _toldAt = host.Platform.GetTimestamp();
 
     /// <summary>Called several times a second.</summary>
     public void Beat()
@@ -26,15 +24,15 @@ internal sealed class ControlReplicator(ProcessHost host, Akka.Cluster.Cluster c
         if (orders == ControlState.None) return;
         if (orders != _news) _told.Clear();
         _news = orders;
-        bool isAgain = Stopwatch.GetElapsedTime(_toldAt) > Again, isLeader = MemberRoles.Leader(cluster) == cluster.SelfAddress;
-        if (isAgain) _toldAt = Stopwatch.GetTimestamp();
+        bool isAgain = host.Platform.GetElapsedTime(_toldAt) > Again, isLeader = MemberRoles.Leader(cluster) == cluster.SelfAddress;
+        if (isAgain) _toldAt = host.Platform.GetTimestamp();
         string line = orders.ToLine();
         foreach (Member member in cluster.State.Members)
         {
             if (member.UniqueAddress == cluster.SelfUniqueAddress) continue;
             bool isNews = member.Status == MemberStatus.Up && _told.Add(member.UniqueAddress);
             if (isNews || (isAgain && (isLeader || member.Address == MemberRoles.Leader(cluster))))
-                NodeLine.Send(system, member.Address, line, self);
+                NodeLine.Send(cluster, member.Address, line);
         }
     }
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Membership;
@@ -17,15 +16,13 @@ internal sealed class LobbyHost : ClusterHost
     private const int LongestVector = int.MaxValue / sizeof(double);
 
     private LobbyHost(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest)
-        : base(options, options.Nodes, digest, LongestVector, ProcessHost.IncarnationAfter(0))
+        : base(options, options.Nodes, digest, LongestVector, IncarnationAfter(0, options))
     {
         AllNodes = allNodes;
         _ = new ReportHandler(Wire, Report, Stop, Obey);
     }
 
     internal override int AllNodes { get; }
-
-    private protected override bool TakesLeave => true;
 
     /// <summary>Starts a member of the run with this digest. A port that is taken is an <see cref="InputException"/>.</summary>
     public static Task<LobbyHost> Start(HostOptions options, int allNodes, ReadOnlyMemory<byte> digest) =>
@@ -44,13 +41,7 @@ internal sealed class LobbyHost : ClusterHost
         return Task.FromResult(state.Describe?.Invoke(report) ?? report);
     }
 
-    private protected override Props Populate(ActorSystem system) => Props.Create(() => new LobbyActor(this));
-
-    private protected override bool ComesBack(string why) => true;
-
-    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
-
-    private protected override void DisposeNodes() { }
+    private protected override ClusterListener Populate(ICluster cluster) => new LobbyListener(this, cluster);
 
     private void Obey(OperatorCommand order)
     {
@@ -62,8 +53,8 @@ internal sealed class LobbyHost : ClusterHost
     }
 }
 
-/// <summary>The membership actor of a <see cref="LobbyHost"/>: it joins the cluster, and passes the members on to the sums.</summary>
-internal sealed class LobbyActor(LobbyHost host) : EntranceActor(host)
+/// <summary>The listener of a <see cref="LobbyHost"/>: it joins the cluster, and passes the members on to the sums.</summary>
+internal sealed class LobbyListener(LobbyHost host, ICluster cluster) : ClusterListener(host, cluster)
 {
     protected override void FollowMembers()
     {

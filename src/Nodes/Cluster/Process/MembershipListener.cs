@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
@@ -11,68 +10,36 @@ namespace Gossip.Nodes.Live;
 /// A process's eye on the cluster in real time: finds the way in, and watches who is there. Every process has one and none is
 /// special. What a lasting change leads to is said by who derives from it.
 /// </summary>
-internal abstract class MembershipListener : UntypedActor, IWithTimers
+internal abstract class MembershipListener : ClusterListener
 {
-    private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250), Calm = TimeSpan.FromMilliseconds(600);
+    private static readonly TimeSpan Calm = TimeSpan.FromMilliseconds(600);
     private readonly ProcessHost _host;
-    private readonly ClusterBootstrap _entrance;
     private readonly ControlReplicator _orders;
-    private long _changedAt = Stopwatch.GetTimestamp();
+    private long _changedAt;
     private bool _hasStarted;
     private long _doubleSince;
     private string _waitingFor = "";
 
-    protected MembershipListener(ProcessHost host)
+    protected MembershipListener(ProcessHost host, ICluster cluster) : base(host, cluster) =>
+        (_host, _orders, _changedAt) = (host, new(host, cluster), host.Platform.GetTimestamp());
+
+    public override void Change()
     {
-        _host = host;
-        Cluster = Akka.Cluster.Cluster.Get(Context.System);
-        _entrance = new(host, Cluster, Context.System, Self);
-        _orders = new(host, Cluster, Context.System, Self);
+        _changedAt = _host.Platform.GetTimestamp();
+        Look();
     }
 
-    public ITimerScheduler Timers { get; set; } = null!;
-
-    protected Akka.Cluster.Cluster Cluster { get; }
-
-    protected override void PreStart()
+    protected override void FollowMembers()
     {
-        Cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, typeof(ClusterEvent.IMemberEvent), typeof(ClusterEvent.IReachabilityEvent));
-        Timers.StartPeriodicTimer("beat", "beat", TimeSpan.Zero, Period);
+        _orders.Beat();
+        _host.Options.Member?.Watcher?.Invoke(Cluster);
+        Look();
     }
 
-    protected override void PostStop() => Cluster.Unsubscribe(Self);
-
-    protected override void OnReceive(object message)
+    protected override void HearNodes(string line, Address sender)
     {
-        switch (message)
-        {
-            case "beat":
-                _entrance.Beat();
-                _orders.Beat();
-                _host.Options.Member?.Watcher?.Invoke(Cluster);
-                Beat();
-                Look();
-                break;
-            case string text when NodeLine.In(text) is { } line:
-                if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(Sender.Path.Address, pace);
-                else if (!_orders.Heard(line)) _ = Heard(line);
-                break;
-            case string line:
-                _entrance.Heard(line, Sender);
-                break;
-            case ClusterEvent.MemberUp or ClusterEvent.MemberRemoved or ClusterEvent.IReachabilityEvent:
-                _changedAt = Stopwatch.GetTimestamp();
-                Look();
-                break;
-            case Status.Failure failure:
-                _host.Fail(1, failure.Cause.Message);
-                break;
-        }
-    }
-
-    /// <summary>Several times a second.</summary>
-    protected virtual void Beat()
-    {
+        if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(sender, pace);
+        else if (!_orders.Heard(line)) _ = Heard(line);
     }
 
     /// <summary>Takes a line of another process; false if it is about the way in.</summary>
@@ -94,9 +61,8 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
 
     private void SharePace()
     {
-        (ActorSystem system, IActorRef self) = (Context.System, Self);
         UniqueAddress[] others = [.. Cluster.State.Members.Except(Cluster.State.Unreachable).Where(m => m.Status == MemberStatus.Up).Select(m => m.UniqueAddress).Except([Cluster.SelfUniqueAddress])];
-        _host.Pacer.Paces.See(others, (to, line) => NodeLine.Send(system, to, line, self));
+        _host.Pacer.Paces.See(others, (to, line) => NodeLine.Send(Cluster, to, line));
     }
 
     private void Look()
@@ -106,7 +72,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
         Member?[] owners = Owners();
         // where all are there nobody else is to be waited for
         bool isWhole = Cluster.State.Unreachable.IsEmpty && !owners.Contains(null);
-        if (!isWhole && Stopwatch.GetElapsedTime(_changedAt) < Calm) return;
+        if (!isWhole && _host.Platform.GetElapsedTime(_changedAt) < Calm) return;
         if (_host.PausedBecause?.Length == 0) _host.Standing = "it has joined and waits for the start";
         ClusterEvent.CurrentClusterState state = Cluster.State;
         foreach (Member member in state.Members) _host.Remember(member.Address);
@@ -160,7 +126,7 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
         if (_hasStarted) return true;
         int[] missing = [.. Enumerable.Range(0, owners.Length).Where(i => owners[i] is null)];
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
-        if (missing.Length == 0 || (most && Stopwatch.GetElapsedTime(_changedAt) > _host.Patience)) return _hasStarted = true;
+        if (missing.Length == 0 || (most && _host.Platform.GetElapsedTime(_changedAt) > _host.Patience)) return _hasStarted = true;
         string waiting = MemberRoles.WaitingFor(missing);
         if (waiting != _waitingFor) _host.Notice(NoticeKind.Membership, _waitingFor = waiting);
         _host.Standing = waiting;
@@ -169,8 +135,8 @@ internal abstract class MembershipListener : UntypedActor, IWithTimers
 
     private bool IsLasting()
     {
-        if (_doubleSince == 0) _doubleSince = Stopwatch.GetTimestamp();
-        return Stopwatch.GetElapsedTime(_doubleSince).TotalSeconds > 3;
+        if (_doubleSince == 0) _doubleSince = _host.Platform.GetTimestamp();
+        return _host.Platform.GetElapsedTime(_doubleSince).TotalSeconds > 3;
     }
 
     /// <summary>Another member that has a node of ours and can be reached.</summary>

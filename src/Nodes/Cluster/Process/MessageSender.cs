@@ -10,13 +10,13 @@ namespace Gossip.Nodes.Live;
 internal sealed class MessageSender(Transport lane, bool rounds) : IMessageSender
 {
     private ImmutableArray<PeerAddress?> _lanes = [];
-    private ImmutableDictionary<int, (IActorRef Node, Inbox Inbox)> _own = ImmutableDictionary<int, (IActorRef, Inbox)>.Empty;
+    private ImmutableDictionary<int, (ICanTell Node, Inbox Inbox)> _own = ImmutableDictionary<int, (ICanTell, Inbox)>.Empty;
 
     /// <summary>Says where the other nodes are.</summary>
     public void Know(ImmutableArray<PeerAddress?> lanes) => ImmutableInterlocked.InterlockedExchange(ref _lanes, lanes);
 
     /// <summary>Says which nodes are here.</summary>
-    public void Know(ImmutableDictionary<int, (IActorRef Node, Inbox Inbox)> own) => Volatile.Write(ref _own, own);
+    public void Know(ImmutableDictionary<int, (ICanTell Node, Inbox Inbox)> own) => Volatile.Write(ref _own, own);
 
     public bool IsSingle => rounds;
 
@@ -38,7 +38,7 @@ internal sealed class MessageSender(Transport lane, bool rounds) : IMessageSende
     /// <summary>Hands a message to its node, where that is here; true even where its mailbox is full and it is dropped.</summary>
     public bool Deliver(in EdgeHeader header, MessageBuffer numbers)
     {
-        if (!Volatile.Read(ref _own).TryGetValue(header.To, out (IActorRef Node, Inbox Inbox) place)) return false;
+        if (!Volatile.Read(ref _own).TryGetValue(header.To, out (ICanTell Node, Inbox Inbox) place)) return false;
         if (place.Inbox.Admits()) place.Node.Tell(new Arrival(header, numbers.Retain()), ActorRefs.NoSender);
         return true;
     }

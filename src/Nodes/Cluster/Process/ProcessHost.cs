@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.ComponentModel;
-using System.Diagnostics;
 using Akka.Actor;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
@@ -22,8 +21,8 @@ public abstract class ProcessHost : ClusterHost
     private static readonly TimeSpan CertificateWarning = TimeSpan.FromDays(3), QuitAfter = TimeSpan.FromSeconds(2), ShowDivergenceFor = TimeSpan.FromSeconds(5);
     private readonly Lock _ordering = new();
     private readonly ConcurrentDictionary<int, string> _suspects = new();
-    private readonly ClockThread _clockThread;
-    private ImmutableArray<IActorRef> _actors = [];
+    private readonly IDisposable _clockThread;
+    private ImmutableArray<ICanTell> _actors = [];
     private volatile string? _heldBecause, _divergence;
 
     private protected ProcessHost(HostOptions options, IReadOnlyList<int> nodes, ReadOnlyMemory<byte> digest, int numbers, uint incarnation, double checkSeconds = 0.01)
@@ -33,12 +32,12 @@ public abstract class ProcessHost : ClusterHost
         Post = new(Wire, options.Float32);
         Clock = new(options.Unit, options.Wall);
         Clocks = new(Clock, checkSeconds);
-        _clockThread = new(Clocks);
+        _clockThread = Platform.Drive(Clocks);
         Mean = new(options.Wall);
     }
 
     /// <summary>The actors of its nodes, in the present actor system.</summary>
-    private protected ImmutableArray<IActorRef> Actors => _actors;
+    private protected ImmutableArray<ICanTell> Actors => _actors;
 
     /// <summary>The mean of all models, for hosts whose nodes may save it in the place of their own.</summary>
     private protected SharedMean Mean { get; }
@@ -117,7 +116,7 @@ public abstract class ProcessHost : ClusterHost
         if (!OperatorCommand.Words.Contains(order.Word)) throw InputException.At("order", $"'{order.Word}'", string.Join(", ", OperatorCommand.Words));
         if (order.Word == "rates") Try(RateOrder.Parse(order.Rates));
         if (order.Word == "exclude" && !MayExclude(order.Nodes)) throw InputException.At("exclude", $"nodes {string.Join(',', order.Nodes ?? [])}", $"fewer than half of the nodes 0 to {AllNodes - 1}, with those excluded before");
-        lock (_ordering) Adopt(Orders.After(order, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
+        lock (_ordering) Adopt(Orders.After(order, Platform.GetUtcNow().ToUnixTimeMilliseconds()));
     }
 
     /// <summary>Orders that another process has heard, if they are later than those in force.</summary>
@@ -191,9 +190,9 @@ public abstract class ProcessHost : ClusterHost
     /// About how long gradients take when all nodes here want one, after the first, which compiles. A unit that began shorter would lose
     /// gradients until it has grown. Only gradients that are functions of the point and the draw are tried; a program has been timed at its start.
     /// </summary>
-    private protected static double GradientSeconds(IObjective objective, int nodes, Action? differentiate = null)
+    private protected static double GradientSeconds(IObjective objective, int nodes, TimeProvider clock, Action? differentiate = null)
     {
-        if (objective is Objectives.Privacy.PrivateGradient { Plain: var plain }) return 3 * GradientSeconds(plain, nodes);
+        if (objective is Objectives.Privacy.PrivateGradient { Plain: var plain }) return 3 * GradientSeconds(plain, nodes, clock);
         double together = Math.Max(1, (double)nodes / Environment.ProcessorCount);
         if (objective is not (Minibatch or IFiniteSum)) return together * ObjectiveProgram.GradientSecondsOf(objective);
         double[] x = new double[differentiate is null ? Padding.Of(objective.Dimension) : 0], gradient = new double[x.Length];
@@ -201,24 +200,21 @@ public abstract class ProcessHost : ClusterHost
         double seconds = 0;
         for (int turn = 0; turn < 2; turn++)
         {
-            long began = Stopwatch.GetTimestamp();
+            long began = clock.GetTimestamp();
             differentiate();
-            seconds = Stopwatch.GetElapsedTime(began).TotalSeconds;
+            seconds = clock.GetElapsedTime(began).TotalSeconds;
         }
         return seconds * together;
     }
 
-    /// <summary>An incarnation that is later than this one, and than whatever began before now.</summary>
-    internal static uint IncarnationAfter(uint last) => Math.Max((uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds(), last + 1);
-
     /// <summary>Starts the actors of its nodes, in the place of those of an earlier actor system.</summary>
-    private protected void Spawn(ActorSystem system, IEnumerable<ActorPlan> plans)
+    private protected void Spawn(ICluster cluster, IEnumerable<ActorPlan> plans)
     {
-        Dictionary<int, (IActorRef, Inbox)> places = [];
-        List<IActorRef> actors = [];
+        Dictionary<int, (ICanTell, Inbox)> places = [];
+        List<ICanTell> actors = [];
         foreach (ActorPlan plan in plans)
         {
-            actors.Add(system.ActorOf(Props.Create(() => new GossipActor(plan, Options.Wall)).WithDispatcher(plan.IsSmall ? ActorPlan.SharedThread : Akka.Dispatch.Dispatchers.DefaultDispatcherId), plan.Name));
+            actors.Add(cluster.Spawn(plan));
             foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
         }
         _actors = [.. actors];
@@ -228,7 +224,7 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>Sends a message to the actors of all its nodes.</summary>
     private protected void Tell(object message)
     {
-        foreach (IActorRef actor in _actors) actor.Tell(message, ActorRefs.NoSender);
+        foreach (ICanTell actor in _actors) actor.Tell(message, ActorRefs.NoSender);
     }
 
     /// <summary>What each actor says of its nodes, whose models have so many numbers. One that is too busy to answer is a <see cref="TimeoutException"/>.</summary>
@@ -246,8 +242,6 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>The nodes are no members any more, and are to come back as the next incarnation.</summary>
     private protected abstract void ReturnNodes();
 
-    private protected override bool TakesLeave => true;
-
     private protected override bool ComesBack(string why)
     {
         Pause(why);
@@ -259,7 +253,7 @@ public abstract class ProcessHost : ClusterHost
     private protected override void Return()
     {
         Options.Spending?.Host(OwnNodes, AllNodes);
-        Roles = Roles with { Incarnation = IncarnationAfter(Roles.Incarnation) };
+        base.Return();
         ReturnNodes();
     }
 
@@ -267,7 +261,7 @@ public abstract class ProcessHost : ClusterHost
     {
         Clock.Pause();
         if (IsSpoilt) return;
-        await Waits.Explain(SaveAll(), () => Notice("leaving; waiting for the nodes' checkpoints")).ConfigureAwait(false);
+        await Waits.Explain(SaveAll(), Platform, () => Notice("leaving; waiting for the nodes' checkpoints")).ConfigureAwait(false);
         if (HandOver is not null && !Orders.IsStopping) await HandOver(Others()).ConfigureAwait(false);
     }
 

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Gossip.Core.Texts;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
@@ -9,11 +8,9 @@ namespace Gossip.Nodes.Cluster.Process;
 internal sealed class RelayHost : ClusterHost
 {
     private RelayHost(HostOptions options, ReadOnlyMemory<byte> digest)
-        : base(options with { OnlyRelays = true }, [], digest, numbers: 1, ProcessHost.IncarnationAfter(0)) { }
+        : base(options with { OnlyRelays = true }, [], digest, numbers: 1, IncarnationAfter(0, options)) { }
 
     internal override int AllNodes => 0;
-
-    private protected override bool TakesLeave => true;
 
     /// <summary>Starts a relay for the study with this digest. A port that is taken is an <see cref="Core.InputException"/>.</summary>
     public static Task<RelayHost> Start(HostOptions options, ReadOnlyMemory<byte> digest) => Started(new RelayHost(options, digest));
@@ -21,17 +18,11 @@ internal sealed class RelayHost : ClusterHost
     internal override Task<ProcessReport> Report(Detail detail) =>
         Task.FromResult(new ProcessReport(Name, Environment.ProcessId, 0, 0, "", 0, 0, double.NaN, 0, Others(), []) { Lane = Lane });
 
-    private protected override Props Populate(ActorSystem system) => Props.Create(() => new RelayActor(this));
-
-    private protected override bool ComesBack(string why) => true;
-
-    private protected override void Return() => Roles = Roles with { Incarnation = ProcessHost.IncarnationAfter(Roles.Incarnation) };
-
-    private protected override void DisposeNodes() { }
+    private protected override ClusterListener Populate(ICluster cluster) => new RelayListener(this, cluster);
 }
 
 /// <summary>Finds a <see cref="RelayHost"/> its way into the cluster, and says who is there.</summary>
-internal sealed class RelayActor(RelayHost host) : EntranceActor(host)
+internal sealed class RelayListener(RelayHost host, ICluster cluster) : ClusterListener(host, cluster)
 {
     private string _present = "";
 

@@ -49,7 +49,7 @@ internal static class RequestChannel
                 await Task.WhenAny(answering).ConfigureAwait(false);
                 conversation.Say(answering.IsCompletedSuccessfully ? await answering.ConfigureAwait(false) : []);
             }
-            do await Task.Delay(s_memory).ConfigureAwait(false);
+            do await Task.Delay(s_memory, host.Platform).ConfigureAwait(false);
             while (conversation.Silence < s_memory);
             lock (conversations)
                 conversations.Remove((conversation.Peer, conversation.Id));
@@ -67,16 +67,10 @@ internal static class RequestChannel
     )
     {
         // A process refuses two visitors of one name.
-        Transport wire = TcpTransport.Start(
-            visitor with
-            {
-                Identity = $"{visitor.Identity} {Guid.NewGuid():N}",
-            },
-            HandshakeFrame.ThisVersion
-        );
+        Transport wire = visitor.Platform.Connect(visitor with { Identity = $"{visitor.Identity} {Guid.NewGuid():N}" });
         await using (wire.ConfigureAwait(false))
         {
-            Conversation conversation = new(wire, channel, process, Environment.TickCount64);
+            Conversation conversation = new(wire, channel, process, wire.Platform.Milliseconds);
             wire.Refused += _ => conversation.Refuse();
             wire.Listen(channel, (_, bytes) =>
             {
@@ -93,7 +87,7 @@ internal static class RequestChannel
     {
         private readonly Lock _gate = new();
         private readonly Courier _courier = new((_, packet) => wire.TrySend(channel, peer, (packet with { Query = id }).ToBytes()));
-        private long _heardAt = Environment.TickCount64;
+        private long _heardAt = wire.Platform.Milliseconds;
         private volatile bool _hasHeard;
         private volatile bool _isRefused;
 
@@ -101,7 +95,7 @@ internal static class RequestChannel
 
         public long Id => id;
 
-        public TimeSpan Silence => TimeSpan.FromMilliseconds(Environment.TickCount64 - Volatile.Read(ref _heardAt));
+        public TimeSpan Silence => TimeSpan.FromMilliseconds(wire.Platform.Milliseconds - Volatile.Read(ref _heardAt));
 
         public void Say(byte[] message)
         {
@@ -115,7 +109,7 @@ internal static class RequestChannel
         public void Receive(SumPacket packet)
         {
             _hasHeard = true;
-            Volatile.Write(ref _heardAt, Environment.TickCount64);
+            Volatile.Write(ref _heardAt, wire.Platform.Milliseconds);
             lock (_gate)
                 _courier.Receive(0, packet);
         }
@@ -125,7 +119,7 @@ internal static class RequestChannel
             Task<byte[]> message;
             lock (_gate)
                 message = _courier.From(0, 0);
-            while (await Task.WhenAny(message, Task.Delay(s_beat, stop)).ConfigureAwait(false) != message)
+            while (await Task.WhenAny(message, Task.Delay(s_beat, wire.Platform, stop)).ConfigureAwait(false) != message)
             {
                 stop.ThrowIfCancellationRequested();
                 if (Silence > patience || (_isRefused && !_hasHeard))

@@ -1,4 +1,3 @@
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
@@ -6,13 +5,7 @@ using Gossip.Nodes.Live;
 namespace Gossip.Nodes.Cluster.Process;
 
 /// <summary>Connects a process's <see cref="SharedSpending"/> to Akka's membership.</summary>
-internal sealed class SpendingReplicator(
-    SharedSpending spending,
-    ProcessHost host,
-    Akka.Cluster.Cluster cluster,
-    ActorSystem system,
-    IActorRef self
-)
+internal sealed class SpendingReplicator(SharedSpending spending, ProcessHost host, ICluster cluster)
 {
     /// <summary>Called several times a second. Joining members count too: they may be about to take a node over.</summary>
     public void Beat()
@@ -39,6 +32,6 @@ internal sealed class SpendingReplicator(
     private void Send(string life, string line)
     {
         if (cluster.State.Members.FirstOrDefault(member => LifeOf(member.UniqueAddress) == life) is { } member)
-            NodeLine.Send(system, member.Address, line, self);
+            NodeLine.Send(cluster, member.Address, line);
     }
 }

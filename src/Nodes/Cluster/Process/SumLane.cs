@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Sums;
 using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Live;
@@ -27,7 +28,7 @@ internal sealed class SumLane : IDisposable
     private readonly Transport _wire;
     private readonly Action<string> _notice;
     private readonly Func<Member, MemberRoles?> _rolesOf;
-    private readonly Timer _timer;
+    private readonly ITimer _timer;
     private int _unconnected;
 
     /// <summary>Sums on the lane of a host that has started.</summary>
@@ -40,7 +41,7 @@ internal sealed class SumLane : IDisposable
         Sums = new(new(host.Name, 0, [.. host.OwnNodes]), attempt, Send);
         _wire.Listen(ControlChannel.Sums, Take);
         host.Options.Member!.Watcher = See;
-        _timer = new(_ => Post(Beat), null, s_beat, s_beat);
+        _timer = host.Platform.CreateTimer(_ => Post(Beat), null, s_beat, s_beat);
     }
 
     public MemberSums Sums { get; }
@@ -49,7 +50,7 @@ internal sealed class SumLane : IDisposable
     public long BytesSent { get; private set; }
 
     /// <summary>The lane of this process.</summary>
-    public ITransport Wire => _wire;
+    public Transport Wire => _wire;
 
     /// <summary>The lane of a member of some round, by its name.</summary>
     public PeerAddress LaneOf(string member) => _lanes.GetValueOrDefault(member, _wire.Address);
@@ -69,7 +70,7 @@ internal sealed class SumLane : IDisposable
 
     private void Post(Action work) => Background.Start("a sum over the members", _turns.StartNew(work), _notice);
 
-    private void See(Akka.Cluster.Cluster cluster)
+    private void See(ICluster cluster)
     {
         if (MemberOf(cluster.SelfMember) is not { } self)
             return;

@@ -28,7 +28,8 @@ public sealed class ClusterClient : IAsyncDisposable
     {
         options = options with { Reach = Reach.Visitor };
         // the mean that it shares is as long as the model, which a client need not know in advance
-        _lane = TcpTransport.Start(options.MaxVector == TransportOptions.UsualMaxVector ? options with { MaxVector = Array.MaxLength - 1 } : options, HandshakeFrame.ThisVersion);
+        if (options.MaxVector == TransportOptions.UsualMaxVector) options = options with { MaxVector = Array.MaxLength - 1 };
+        _lane = options.Platform.Connect(options);
         _lane.Refused += refusal =>
         {
             if (refusal is { Cause: RefusalCause.Lost, Peer: { } closed } && _calls.TryRemove(closed, out TaskCompletionSource? call)) call.TrySetResult();
@@ -58,6 +59,9 @@ public sealed class ClusterClient : IAsyncDisposable
 
     /// <inheritdoc cref="ReportWire.LastSnapshot"/>
     internal double? LastSnapshot { get; set; }
+
+    /// <summary>The machine that it runs on.</summary>
+    internal Platform Platform => _lane.Platform;
 
     /// <summary>Why a process has refused this client for its role; null where none has.</summary>
     internal string? Forbidden { get; private set; }
@@ -145,7 +149,7 @@ public sealed class ClusterClient : IAsyncDisposable
             long query = Interlocked.Increment(ref _query);
             Task taken = (_orders[query] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
             _lane.TrySend(process, new(EdgeMessageKind.Model, -1, -1, 0, 0, query, 0, 0), mean);
-            await Task.WhenAny(taken, Task.Delay(patience + TimeFor(mean.Length), stop)).ConfigureAwait(false);
+            await Task.WhenAny(taken, Task.Delay(patience + TimeFor(mean.Length), Platform, stop)).ConfigureAwait(false);
             _orders.TryRemove(query, out _);
             return taken.IsCompleted;
         })).ConfigureAwait(false)).All(isTaken => isTaken) && reports.Sum(report => report.Nodes.Length) >= reports.Max(report => report.Members);
@@ -157,16 +161,16 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>Asks every second until there is an answer; false where there is none in time, or nobody listens. A report that is on its way renews the patience.</summary>
     private async Task<bool> Repeat(PeerAddress process, ReportWire question, Task answer, TimeSpan patience, CancellationToken stop, Download? report = null)
     {
-        long deadline = Environment.TickCount64 + (long)patience.TotalMilliseconds, signs = 0;
+        long deadline = Platform.Milliseconds + (long)patience.TotalMilliseconds, signs = 0;
         bool isArriving = false;
-        for (bool isFirst = true; Environment.TickCount64 < deadline; isFirst = false)
+        for (bool isFirst = true; Platform.Milliseconds < deadline; isFirst = false)
         {
             _closed[process] = false;
             Task closed = _calls.GetOrAdd(process, _ => new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
             if (isArriving) _lane.TrySendControl(process, ReportWire.Header, (question with { Ask = "keep" }).ToBytes());
             else if (report is { HasBegun: true }) report.CountSilentSecond();
             else _lane.TrySendControl(process, ReportWire.Header, question.ToBytes());
-            if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, stop)).ConfigureAwait(false) == answer) return true;
+            if (await Task.WhenAny(answer, closed, Task.Delay(isFirst ? Unexplained : Again, Platform, stop)).ConfigureAwait(false) == answer) return true;
             stop.ThrowIfCancellationRequested();
             if (closed.IsCompleted)
             {
@@ -175,7 +179,7 @@ public sealed class ClusterClient : IAsyncDisposable
                 return false;
             }
             isArriving = report?.Signs > signs;
-            if (isArriving) (signs, deadline) = (report!.Signs, Environment.TickCount64 + (long)(patience + Again + TimeFor(report.Numbers)).TotalMilliseconds);
+            if (isArriving) (signs, deadline) = (report!.Signs, Platform.Milliseconds + (long)(patience + Again + TimeFor(report.Numbers)).TotalMilliseconds);
             if (isFirst) Waits?.Invoke(process);
         }
         return false;

@@ -64,7 +64,7 @@ internal sealed class ReportHandler
             try
             {
                 await MakeReport(key, question).ConfigureAwait(false);
-                while (_held.GetValueOrDefault(key)?.Silence < AbandonedAfter) await Task.Delay(AbandonedAfter / 4).ConfigureAwait(false);
+                while (_held.GetValueOrDefault(key)?.Silence < AbandonedAfter) await Task.Delay(AbandonedAfter / 4, _lane.Platform).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {
@@ -123,10 +123,10 @@ internal sealed class ReportHandler
 
         public bool IsLate { get; set; }
 
-        public TimeSpan Silence => TimeSpan.FromMilliseconds(Environment.TickCount64 - _askedAt);
+        public TimeSpan Silence => TimeSpan.FromMilliseconds(lane.Platform.Milliseconds - _askedAt);
 
         /// <summary>The asker still needs the report. On a slow link, its requests for blocks may be minutes apart.</summary>
-        public void Keep() => _askedAt = Environment.TickCount64;
+        public void Keep() => _askedAt = lane.Platform.Milliseconds;
 
         public void Begin(ProcessReport report)
         {

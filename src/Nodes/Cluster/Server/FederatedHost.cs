@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Globalization;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
@@ -28,7 +27,7 @@ public sealed class FederatedHost : ProcessHost
 
     /// <summary>Opens the port. <see cref="Start"/> also makes the actors and joins the cluster.</summary>
     internal FederatedHost(LiveFederation all, IReadOnlyList<int> clients, HostOptions options, FederatedRecording? recording)
-        : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0), CheckSeconds)
+        : base(options, clients, all.Digest, Math.Max(ReplicatedServerState.Size(all.Federation), all.Secure is null ? 0 : Parcel.MostWords(all.Federation.Clients)), IncarnationAfter(0, options), CheckSeconds)
     {
         All = all;
         Rounds = new(all.Federation, clients);
@@ -76,7 +75,7 @@ public sealed class FederatedHost : ProcessHost
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: replicas of a server's state keep every bit");
         Federation f = all.Federation;
         f.RequireRoomForTable();
-        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
+        double seconds = 2 * f.Method.Local.Steps * GradientSeconds(f.Objectives[clients[0]], clients.Count, options.Platform) / clients.Min(client => f.Times.Nominal[client]) + (all.Secure is null ? 0 : SecureAggregation.Seconds(f.Method.MostUpdates(f.Clients)));
         FederatedHost host = new(all, clients, options.For(f.Clients, clients.Count, seconds), recording);
         host.Learn(seconds, 0);
         return await Started(host).ConfigureAwait(false);
@@ -126,13 +125,12 @@ public sealed class FederatedHost : ProcessHost
         return rounds == _written;
     }
 
-    private protected override Props Populate(ActorSystem system)
+    private protected override ClusterListener Populate(ICluster cluster)
     {
         Inbox inbox = new(Math.Max(1024, 8 * AllNodes));
-        Spawn(system, [new("clients", OwnNodes, inbox, compute => new FederatedNodes(this, inbox, compute), Rounds.Workers)]);
+        Spawn(cluster, [new("clients", OwnNodes, inbox, compute => new FederatedNodes(this, inbox, compute), Rounds.Workers)]);
         Clocks.Set(Actors);
-        Action<MemberList, IReadOnlyList<Member>> enter = Enter;
-        return Props.Create(() => new FederatedWatch(this, enter));
+        return new FederatedWatch(this, cluster, Enter);
     }
 
     private protected override void ReturnNodes()

@@ -1,13 +1,14 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Federated.Live;
 
 /// <summary>A federated process's eye on the cluster: tells who is there, the oldest first.</summary>
-internal sealed class FederatedWatch(ProcessHost host, Action<MemberList, IReadOnlyList<Member>> enter) : MembershipListener(host)
+internal sealed class FederatedWatch(ProcessHost host, ICluster cluster, Action<MemberList, IReadOnlyList<Member>> enter) : MembershipListener(host, cluster)
 {
     private readonly ProcessHost _host = host;
     private string _told = "";

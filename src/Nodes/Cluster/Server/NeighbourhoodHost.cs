@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
 using Gossip.Nodes.Actors;
@@ -26,7 +25,7 @@ internal sealed class NeighbourhoodHost : ProcessHost
             [.. starts.Select(start => start.Node)],
             all.Digest,
             Padding.Of(all.Federation.Dimension) + 1,
-            IncarnationAfter(starts.Max(start => start.Incarnation)),
+            IncarnationAfter(starts.Max(start => start.Incarnation), options),
             CheckSeconds
         )
     {
@@ -106,13 +105,12 @@ internal sealed class NeighbourhoodHost : ProcessHost
         };
     }
 
-    private protected override Props Populate(ActorSystem system)
+    private protected override ClusterListener Populate(ICluster cluster)
     {
         Inbox inbox = new(Math.Max(1024, 8 * Federation.Graph!.Edges.Length));
-        Spawn(system, [new("servers", OwnNodes, inbox, compute => new NeighbourhoodNodes(this, inbox, compute), Rounds.Workers)]);
+        Spawn(cluster, [new("servers", OwnNodes, inbox, compute => new NeighbourhoodNodes(this, inbox, compute), Rounds.Workers)]);
         Clocks.Set(Actors);
-        Action<MemberList, IReadOnlyList<Member>> enter = Enter;
-        return Props.Create(() => new FederatedWatch(this, enter));
+        return new FederatedWatch(this, cluster, Enter);
     }
 
     private protected override void ReturnNodes()

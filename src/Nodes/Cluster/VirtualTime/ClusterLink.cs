@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Virtual;
@@ -21,7 +22,7 @@ internal sealed class ClusterLink : IAsyncDisposable
     {
         _processes = [.. processes];
         (_incarnations, _patience) = (new uint[_processes.Length], patience);
-        _lane = TcpTransport.Start(options);
+        (Platform, _lane) = (options.Platform, options.Platform.Connect(options));
         _lane.Refused += refusal =>
         {
             if (refusal.Cause is not (RefusalCause.Lost or RefusalCause.Leaving or RefusalCause.Duplicate)) Refused = refusal.Line;
@@ -47,6 +48,9 @@ internal sealed class ClusterLink : IAsyncDisposable
     /// <summary>What the processes that have not carried out the last order wait for, as far as they say.</summary>
     public string Waiting => string.Join("; ", _round!.Answers.Select(a => a?.Waiting).OfType<string>().Distinct());
 
+    /// <summary>The machine that drives the run.</summary>
+    public Platform Platform { get; }
+
     /// <summary>How many processes there are.</summary>
     public int Count => _processes.Length;
 
@@ -54,7 +58,7 @@ internal sealed class ClusterLink : IAsyncDisposable
     /// <exception cref="RunFailedException">A process is lost, or has failed.</exception>
     public async Task<IReadOnlyList<RunWire>> Order(RunWire order, CancellationToken stop = default)
     {
-        Round round = new(order with { Number = Interlocked.Increment(ref _number) }, _processes.Length);
+        Round round = new(order with { Number = Interlocked.Increment(ref _number) }, _processes.Length, Platform.Milliseconds);
         lock (_gate)
         {
             _round = round;
@@ -64,9 +68,9 @@ internal sealed class ClusterLink : IAsyncDisposable
         {
             for (int p = 0; p < _processes.Length; p++)
                 if (round.Answers[p] is not { Done: true }) Send(p, round.Order with { Incarnation = _incarnations[p] });
-            if (await Task.WhenAny(round.All, Task.Delay(AskEvery, stop)).ConfigureAwait(false) == round.All) return await round.All.ConfigureAwait(false);
+            if (await Task.WhenAny(round.All, Task.Delay(AskEvery, Platform, stop)).ConfigureAwait(false) == round.All) return await round.All.ConfigureAwait(false);
             stop.ThrowIfCancellationRequested();
-            long now = Environment.TickCount64;
+            long now = Platform.Milliseconds;
             for (int p = 0; p < _processes.Length; p++)
             {
                 double silence = 1e-3 * (now - round.HeardAt[p]);
@@ -83,11 +87,11 @@ internal sealed class ClusterLink : IAsyncDisposable
     /// <summary>Sends a node's rows to its process, waiting for room in the queue.</summary>
     public async Task Send(int process, EdgeHeader header, ReadOnlyMemory<double> rows)
     {
-        long deadline = Environment.TickCount64 + (long)_patience.TotalMilliseconds;
+        long deadline = Platform.Milliseconds + (long)_patience.TotalMilliseconds;
         while (!_lane.TrySend(_processes[process], header, rows.Span))
         {
-            if (Environment.TickCount64 > deadline) throw new RunFailedException($"the process at {_processes[process]} is lost: it accepted nothing for {_patience.TotalSeconds:0} s");
-            await Task.Delay(2).ConfigureAwait(false);
+            if (Platform.Milliseconds > deadline) throw new RunFailedException($"the process at {_processes[process]} is lost: it accepted nothing for {_patience.TotalSeconds:0} s");
+            await Task.Delay(TimeSpan.FromMilliseconds(2), Platform).ConfigureAwait(false);
         }
     }
 
@@ -105,7 +109,7 @@ internal sealed class ClusterLink : IAsyncDisposable
     public async Task StopAll()
     {
         for (int p = 0; p < _processes.Length; p++) Send(p, new() { Order = RunWire.Stop });
-        for (int k = 0; k < 100 && _lane.Peers.Any(p => p.Connected && p.QueuedMessages > 0); k++) await Task.Delay(10).ConfigureAwait(false);
+        for (int k = 0; k < 100 && _lane.Peers.Any(p => p.Connected && p.QueuedMessages > 0); k++) await Task.Delay(TimeSpan.FromMilliseconds(10), Platform).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -121,7 +125,7 @@ internal sealed class ClusterLink : IAsyncDisposable
             if (answer.Failure is { } failure) round.Fail(failure);
             if (answer.Number != round.Order.Number) return;
             _incarnations[process] = answer.Incarnation;
-            round.Take(process, answer);
+            round.Take(process, answer, Platform.Milliseconds);
         }
     }
 
@@ -130,10 +134,10 @@ internal sealed class ClusterLink : IAsyncDisposable
     {
         private readonly TaskCompletionSource<IReadOnlyList<RunWire>> _all = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public Round(RunWire order, int processes)
+        public Round(RunWire order, int processes, long now)
         {
             (Order, Answers, HeardAt) = (order, new RunWire?[processes], new long[processes]);
-            Array.Fill(HeardAt, Environment.TickCount64);
+            Array.Fill(HeardAt, now);
         }
 
         public RunWire Order { get; }
@@ -144,9 +148,9 @@ internal sealed class ClusterLink : IAsyncDisposable
 
         public Task<IReadOnlyList<RunWire>> All => _all.Task;
 
-        public void Take(int process, RunWire answer)
+        public void Take(int process, RunWire answer, long now)
         {
-            HeardAt[process] = Environment.TickCount64;
+            HeardAt[process] = now;
             if (Answers[process] is { Done: true }) return;
             Answers[process] = answer;
             if (Answers.All(a => a is { Done: true })) _all.TrySetResult([.. Answers.OfType<RunWire>()]);

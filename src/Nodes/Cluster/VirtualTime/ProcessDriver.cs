@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 using Gossip.Objectives;
 
@@ -90,7 +91,7 @@ internal sealed class ProcessDriver : IDisposable
                 EdgeHeader header = new(EdgeMessageKind.Message, -1, node, (ulong)_state.GradientsOf(node), 0, 0, _state.Time(node), 0);
                 await _link.Send(_processOf[node], header, _objectives[node].Beside(_state.Take(node))).ConfigureAwait(false);
             }
-            using CancellationTokenSource patience = new(TimeSpan.FromSeconds(seconds));
+            using CancellationTokenSource patience = new(TimeSpan.FromSeconds(seconds), _link.Platform);
             try
             {
                 await _link.Order(new() { Order = RunWire.Load, Time = time }, patience.Token).ConfigureAwait(false);
@@ -117,8 +118,7 @@ internal sealed class ProcessDriver : IDisposable
 
     private async Task Meet(string fingerprint, TimeSpan deadline, CancellationToken stop)
     {
-        using CancellationTokenSource patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        patience.CancelAfter(deadline);
+        using Deadline patience = new(deadline, _link.Platform, stop);
         IReadOnlyList<RunWire> answers;
         try
         {
@@ -146,7 +146,7 @@ internal sealed class ProcessDriver : IDisposable
             Array.Fill(_processOf, -1);
             await _link.Order(new() { Order = RunWire.Rows }).ConfigureAwait(false);
             for (int before = -1, left; (left = Volatile.Read(ref _missing)) > 0 && left != before; before = left)
-                for (int k = 0; k < 100 && Volatile.Read(ref _missing) > 0; k++) await Task.Delay(k < 20 ? 1 : 20).ConfigureAwait(false);
+                for (int k = 0; k < 100 && Volatile.Read(ref _missing) > 0; k++) await Task.Delay(TimeSpan.FromMilliseconds(k < 20 ? 1 : 20), _link.Platform).ConfigureAwait(false);
             if (Volatile.Read(ref _missing) > 0) continue;
             _isFresh = true;
             return;

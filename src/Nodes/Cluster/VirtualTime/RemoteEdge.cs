@@ -4,7 +4,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Nodes.Virtual;
 
 /// <summary>An edge clock whose other node lives in another process. The two slots of its end hold all that can be asked for.</summary>
-internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int clock, EdgeEnd here, EdgeEnd there, int from, int to, int dimension)
+internal sealed unsafe class RemoteEdge(ITransport lane, Platform platform, uint incarnation, int clock, EdgeEnd here, EdgeEnd there, int from, int to, int dimension)
     : ExchangeChannel
 {
     private const int MostDoublings = 4;
@@ -28,7 +28,7 @@ internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int c
     /// <summary>Sends a message that has just been made.</summary>
     public void Send(long number)
     {
-        Volatile.Write(ref _since, Environment.TickCount64);
+        Volatile.Write(ref _since, platform.Milliseconds);
         _asked = 0;
         _isUnsent = !Post(number);
     }
@@ -43,7 +43,7 @@ internal sealed unsafe class RemoteEdge(ITransport lane, uint incarnation, int c
         }
         else if (vector.Length == dimension && Accepts(header.Sequence))
         {
-            if (Waits && _asked == 0) Process!.Learn(Environment.TickCount64 - Volatile.Read(ref _since));
+            if (Waits && _asked == 0) Process!.Learn(platform.Milliseconds - Volatile.Read(ref _since));
             vector.CopyTo(new(there.Next, dimension));
             there.Publish();
         }

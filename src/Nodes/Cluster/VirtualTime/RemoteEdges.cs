@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Nodes.Cluster.Wire;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Virtual;
@@ -11,7 +12,8 @@ internal sealed class RemoteEdges : IDisposable
     private readonly Dictionary<int, RemoteEdge> _byClock = [];
     private readonly Action<RemoteProcess> _lost;
     private readonly TimeSpan _patience;
-    private readonly Timer _timer;
+    private readonly Platform _platform;
+    private readonly ITimer _timer;
     private Dictionary<PeerAddress, RemoteProcess> _processes = [];
 
     /// <summary>
@@ -20,11 +22,11 @@ internal sealed class RemoteEdges : IDisposable
     /// </summary>
     public RemoteEdges(EdgeEnds ends, int[] nodes, int dimension, ITransport lane, uint incarnation, TimeSpan patience, Action<RemoteProcess> lost)
     {
-        (_patience, _lost) = (patience, lost);
+        (_patience, _lost, _platform) = (patience, lost, (lane as Transport)?.Platform ?? Platform.Real);
         foreach ((int clock, EdgeEnd here, EdgeEnd there) in ends.ToOtherProcesses())
-            here.Remote = _byClock[clock] = new(lane, incarnation, clock, here, there, nodes[here.Node], nodes[there.Node], dimension);
+            here.Remote = _byClock[clock] = new(lane, _platform, incarnation, clock, here, there, nodes[here.Node], nodes[there.Node], dimension);
         lane.ConnectionChanged += Changed;
-        _timer = new(_ => Check(), null, Timeout.Infinite, Timeout.Infinite);
+        _timer = _platform.CreateTimer(_ => Check(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Says where the other nodes live; before the run.</summary>
@@ -61,7 +63,7 @@ internal sealed class RemoteEdges : IDisposable
 
     private void Check(RemoteProcess process, bool atOnce)
     {
-        long now = Environment.TickCount64;
+        long now = _platform.Milliseconds;
         bool waits = false;
         lock (process.Gate)
         {

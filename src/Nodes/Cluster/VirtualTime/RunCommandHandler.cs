@@ -95,7 +95,7 @@ internal sealed class RunCommandHandler(VirtualHost host, ITransport lane, uint 
         {
             (double[] rows, double time, long gradients) = nodes.Of(node);
             EdgeHeader header = new(EdgeMessageKind.Message, node, -1, (ulong)gradients, 0, number, time, 0);
-            while (_current == (to, number) && !lane.TrySend(to, header, rows)) await Task.Delay(Pause).ConfigureAwait(false);
+            while (_current == (to, number) && !lane.TrySend(to, header, rows)) await Task.Delay(Pause, host.Platform).ConfigureAwait(false);
         }
     }
 

@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
 using System.Collections.Immutable;
-using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Core;
+using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -21,7 +21,7 @@ public sealed class VirtualHost : ClusterHost
     private readonly SemaphoreSlim _slice = new(1, 1);
     private readonly ConcurrentDictionary<PeerAddress, string> _names = [];
     private readonly TimeSpan _patience;
-    private readonly Timer _watch;
+    private readonly ITimer _watch;
     private ImmutableArray<PeerAddress> _others = [];
     private long _driverLostSince;
 
@@ -41,10 +41,10 @@ public sealed class VirtualHost : ClusterHost
         Wire.ConnectionChanged += (peer, isConnected) =>
         {
             if (isConnected) _names[peer] = Wire.Peers.FirstOrDefault(p => p.Peer == peer).Identity ?? "";
-            if (peer == _desk.Driver) Volatile.Write(ref _driverLostSince, isConnected ? 0 : Environment.TickCount64);
+            if (peer == _desk.Driver) Volatile.Write(ref _driverLostSince, isConnected ? 0 : Platform.Milliseconds);
         };
         _patience = patience;
-        _watch = new(_ => Watch(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
+        _watch = Platform.CreateTimer(_ => Watch(), null, TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1));
     }
 
     internal override int AllNodes => Definition.Nodes;
@@ -72,7 +72,7 @@ public sealed class VirtualHost : ClusterHost
     public static async Task<VirtualHost> Start(VirtualRun definition, IReadOnlyList<HostedNode> own, HostOptions options, ActorOptions actors = default, TimeSpan? patience = null)
     {
         if (options.Float32) throw InputException.At("float32", "vectors rounded to 32 bits", "full precision: virtual time keeps every bit");
-        VirtualHost host = new(definition, own, options, actors, patience ?? TimeSpan.FromSeconds(10), definition.Numbers + own[0].Objective.MemoryLength(), (uint)DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+        VirtualHost host = new(definition, own, options, actors, patience ?? TimeSpan.FromSeconds(10), definition.Numbers + own[0].Objective.MemoryLength(), IncarnationAfter(0, options));
         return await Started(host).ConfigureAwait(false);
     }
 
@@ -179,13 +179,13 @@ public sealed class VirtualHost : ClusterHost
     private void Watch()
     {
         long since = Volatile.Read(ref _driverLostSince);
-        if (since != 0 && Environment.TickCount64 - since > _patience.TotalMilliseconds)
+        if (since != 0 && Platform.Milliseconds - since > _patience.TotalMilliseconds)
             Fail(1, $"{Options.Name}: lost the process that drives the run at {_desk.Driver}");
     }
 
     private protected override bool TakesLeave => false;
 
-    private protected override Props Populate(ActorSystem system) => Props.Create(() => new VirtualMember(this));
+    private protected override ClusterListener Populate(ICluster cluster) => new VirtualMember(this, cluster);
 
     /// <summary>The others wait for a process only until every node has been there.</summary>
     private protected override bool ComesBack(string why)

@@ -3,6 +3,9 @@ namespace Gossip.Nodes.Cluster.Wire;
 /// <summary>The one way to start work that nobody awaits, so that its failure is never lost.</summary>
 internal static class Background
 {
+    /// <summary>Work that never ends.</summary>
+    public static Task Never => new TaskCompletionSource().Task;
+
     /// <summary>Lets work for a lane run on, and reports to the member that has the lane.</summary>
     public static void Start(string what, Task work, Nodes.Wire.ITransport lane) =>
         Start(what, work, (lane as Nodes.Wire.Transport)?.Options.Notice ?? Console.Error.WriteLine);

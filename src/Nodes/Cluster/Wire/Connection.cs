@@ -25,12 +25,13 @@ internal sealed class Connection : IFrameSink, IDisposable
     private bool _farewell, _retiring, _mute;
     private volatile bool _delivering;
     private uint _sequence;
-    private long _lastReceived = Environment.TickCount64, _lastSent = Environment.TickCount64, _writingSince = long.MaxValue;
+    private long _lastReceived, _lastSent, _writingSince = long.MaxValue;
     private bool _heartbeat;
 
     public Connection(Transport owner, Peer peer, Stream stream, HandshakePayload theirs, bool dialledHere)
     {
         (_owner, Peer, _stream, Theirs, DialledHere) = (owner, peer, stream, theirs, dialledHere);
+        Since = _lastReceived = _lastSent = owner.Platform.Milliseconds;
         _decoder = new FrameDecoder(this, owner.Options.MaxVector, owner.Options.MaxControlBytes, stream is SslStream);
     }
 
@@ -40,8 +41,8 @@ internal sealed class Connection : IFrameSink, IDisposable
 
     public bool DialledHere { get; }
 
-    /// <summary>When it was made, in milliseconds of the system's uptime.</summary>
-    public long Since { get; } = Environment.TickCount64;
+    /// <summary>When it was made, in the milliseconds of its platform.</summary>
+    public long Since { get; }
 
     public bool Ending => _retiring || _end is not null;
 
@@ -144,7 +145,7 @@ internal sealed class Connection : IFrameSink, IDisposable
         Wake();
         // a connection that retires has what the peer still sends to read; any other is over
         TimeSpan patience = _retiring && !reading.IsCompleted ? _owner.Options.SilenceLimit : Linger;
-        await Task.WhenAny(Task.WhenAll(writing, reading), Task.Delay(patience)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(writing, reading), Task.Delay(patience, _owner.Platform)).ConfigureAwait(false);
         await _stream.DisposeAsync().ConfigureAwait(false);
         await Task.WhenAll(writing, reading).ConfigureAwait(false);
         Dispose();
@@ -162,7 +163,7 @@ internal sealed class Connection : IFrameSink, IDisposable
                 Peer.CountBytesReceived(count);
                 _delivering = true;
                 _decoder.Advance(count);
-                Volatile.Write(ref _lastReceived, Environment.TickCount64);
+                Volatile.Write(ref _lastReceived, _owner.Platform.Milliseconds);
                 _delivering = false;
             }
         }
@@ -241,11 +242,11 @@ internal sealed class Connection : IFrameSink, IDisposable
 
     private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, ReadOnlyMemory<byte> more = default)
     {
-        Volatile.Write(ref _writingSince, Environment.TickCount64);
+        Volatile.Write(ref _writingSince, _owner.Platform.Milliseconds);
         await _stream.WriteAsync(bytes).ConfigureAwait(false);
         if (!more.IsEmpty) await _stream.WriteAsync(more).ConfigureAwait(false);
         if (_owner.Blocking) _stream.Flush();
-        Volatile.Write(ref _lastSent, Environment.TickCount64);
+        Volatile.Write(ref _lastSent, _owner.Platform.Milliseconds);
         Volatile.Write(ref _writingSince, long.MaxValue);
     }
 

@@ -1,10 +1,12 @@
+using Gossip.Nodes.Cluster.Wire;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>
 /// How two processes come to know each other on a connection that is secured already: the dialling end says hello, and the answering end
 /// judges it, and welcomes with its own hello or refuses with the cause.
 /// </summary>
-internal sealed class Handshake(HandshakePayload own, ushort version = HandshakeFrame.ThisVersion)
+internal sealed class Handshake(HandshakePayload own, TimeProvider clock, ushort version = HandshakeFrame.ThisVersion)
 {
     /// <returns>What the peer says of itself.</returns>
     /// <exception cref="WireException">Either end refuses.</exception>
@@ -32,20 +34,19 @@ internal sealed class Handshake(HandshakePayload own, ushort version = Handshake
         }
         catch (WireException e) when (!e.ByPeer && e.Cause != RefusalCause.Lost)
         {
-            await RefuseAsync(stream, e, version, stop).ConfigureAwait(false);
+            await RefuseAsync(stream, e, version, clock, stop).ConfigureAwait(false);
             throw;
         }
     }
 
     /// <summary>Tells the peer why, and waits half a second for it to hang up.</summary>
-    public static async Task RefuseAsync(Stream stream, WireException why, ushort version, CancellationToken stop)
+    public static async Task RefuseAsync(Stream stream, WireException why, ushort version, TimeProvider clock, CancellationToken stop)
     {
         try
         {
             await HandshakeFrame.WriteAsync(stream, GreetingType.Refusal, [(byte)why.Cause, .. PeerText.Bytes(why.Message)], version, stop).ConfigureAwait(false);
             // closing while the peer's last words lie unread would reset the connection, and with it the refusal on its way
-            using CancellationTokenSource patience = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            patience.CancelAfter(500);
+            using Deadline patience = new(TimeSpan.FromSeconds(0.5), clock, stop);
             byte[] rest = new byte[4096];
             for (int i = 0; i < 64 && await stream.ReadAsync(rest, patience.Token).ConfigureAwait(false) > 0; i++) { }
         }

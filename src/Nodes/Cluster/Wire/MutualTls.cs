@@ -64,7 +64,7 @@ internal sealed class MutualTls
                 return tls;
             // Secrets that differ are refused by both ends, and the dialler is the one who is turned away.
             WireException refusal = new(IsOfSecret ? RefusalCause.Secret : RefusalCause.Certificate, fault, byPeer: IsOfSecret && dials);
-            await Handshake.RefuseAsync(tls, refusal, HandshakeFrame.ThisVersion, stop).ConfigureAwait(false);
+            await Handshake.RefuseAsync(tls, refusal, HandshakeFrame.ThisVersion, TimeProvider.System, stop).ConfigureAwait(false);
             throw refusal;
         }
         catch (Exception cause)

@@ -1,7 +1,9 @@
+using Gossip.Nodes.Cluster.Wire;
+
 namespace Gossip.Nodes.Wire;
 
 /// <summary>Tells of refusals, the same line at most once in ten seconds, and of a limited number of different ones.</summary>
-internal sealed class RefusalLog(Action<Refusal> tell)
+internal sealed class RefusalLog(Action<Refusal> tell, Platform platform)
 {
     private const int Most = 256;
     private const long Quiet = 10_000;
@@ -14,7 +16,7 @@ internal sealed class RefusalLog(Action<Refusal> tell)
         string line = why.Cause is RefusalCause.Silent or RefusalCause.Stalled ? $"lost the connection to {name ?? remote}: {why.Message}"
             : why.ByPeer ? $"{other} refuses this process: {why.Message}" : $"{other} refused: {why.Message}";
         string key = $"{(peer is null ? remote[..Math.Max(remote.LastIndexOf(':'), 0)] : remote)} {why.Cause} {why.ByPeer}";
-        long now = Environment.TickCount64;
+        long now = platform.Milliseconds;
         lock (_gate)
         {
             if (_told.TryGetValue(key, out long last) && now - last < Quiet) return;

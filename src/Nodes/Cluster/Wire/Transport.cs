@@ -27,7 +27,7 @@ internal sealed class Transport : ITransport
     private readonly ConcurrentDictionary<Connection, byte> _connections = new();
     private readonly ConcurrentDictionary<ulong, Action<PeerAddress, byte[]>> _channels = new();
     private readonly CancellationTokenSource _stop = new();
-    private readonly Timer _timer;
+    private readonly ITimer _timer;
     private readonly Task _accepting;
     private readonly Lock _naming = new();
     private int _greetings;
@@ -39,9 +39,9 @@ internal sealed class Transport : ITransport
         (_links, Options, _version) = (links, options, version);
         _chunks = new ChunkPool(64 + (int)(options.MaxQueuedBytes / Frame.MaxSize));
         _own = HandshakePayload.Of(options, links.Address);
-        _log = new RefusalLog(refusal => Refused?.Invoke(refusal));
+        _log = new RefusalLog(refusal => Refused?.Invoke(refusal), Platform);
         TimeSpan tick = TimeSpan.FromMilliseconds(Math.Clamp(options.Heartbeat.TotalMilliseconds / 4, 5, 1000));
-        _timer = new Timer(_ => Tick(), null, tick, tick);
+        _timer = Platform.CreateTimer(_ => Tick(), null, tick, tick);
         _accepting = Task.Run(AcceptAsync);
     }
 
@@ -50,6 +50,8 @@ internal sealed class Transport : ITransport
     public event Action<PeerAddress, bool>? ConnectionChanged;
 
     public TransportOptions Options { get; }
+
+    public Platform Platform => Options.Platform;
 
     /// <summary>Lends the buffers into which the messages of exchanges are read, where their receivers need a kind of their own.</summary>
     public MessagePool? ExchangeBuffers { get; set; }
@@ -60,7 +62,7 @@ internal sealed class Transport : ITransport
     public IReadOnlyList<RelayedLink> Relayed => _links.Relayed;
 
     /// <summary>The address changes when a process finds that it can only dial out.</summary>
-    private Handshake Handshake => new(_own with { Address = Address }, _version);
+    private Handshake Handshake => new(_own with { Address = Address }, Platform, _version);
 
     public EdgeReceiver? Received
     {
@@ -142,7 +144,7 @@ internal sealed class Transport : ITransport
         await _accepting.ConfigureAwait(false);
         Connection[] connections = [.. _connections.Keys];
         foreach (Connection connection in connections) connection.Retire(RefusalCause.Leaving, "the process leaves");
-        await Task.WhenAny(Task.WhenAll(connections.Select(c => c.Finished)), Task.Delay(1000)).ConfigureAwait(false);
+        await Task.WhenAny(Task.WhenAll(connections.Select(c => c.Finished)), Task.Delay(TimeSpan.FromMilliseconds(1000), Platform)).ConfigureAwait(false);
         foreach (Connection connection in connections) connection.Abort(connection.End);
         await Task.WhenAll(connections.Select(c => c.Finished)).ConfigureAwait(false);
         foreach (Peer peer in _peers.Values) peer.Queue.Close();
@@ -248,7 +250,7 @@ internal sealed class Transport : ITransport
         {
             while (true)
             {
-                if (pause) await Task.Delay(BackOff.Pause(Address, peer.Address, peer.Attempts, Options.MaxBackOff), _stop.Token).ConfigureAwait(false);
+                if (pause) await Task.Delay(BackOff.Pause(Address, peer.Address, peer.Attempts, Options.MaxBackOff), Platform, _stop.Token).ConfigureAwait(false);
                 lock (peer.Gate)
                 {
                     if (peer.Current is not null || !peer.Wanted)
@@ -288,8 +290,7 @@ internal sealed class Transport : ITransport
         RefusalCause cause;
         try
         {
-            using CancellationTokenSource deadline = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-            deadline.CancelAfter(Options.HandshakeDeadline);
+            using Deadline deadline = new(Options.HandshakeDeadline, Platform, _stop.Token);
             stream = await _links.DialAsync(peer.Address, deadline.Token).ConfigureAwait(false);
             HandshakePayload theirs = await Handshake.DialAsync(stream, peer.Address, deadline.Token).ConfigureAwait(false);
             if (!Install(new Connection(this, peer, stream, theirs, dialledHere: true))) stream.Dispose();
@@ -332,7 +333,7 @@ internal sealed class Transport : ITransport
             }
             catch (Exception e) when (e is IOException or SocketException)
             {
-                await Task.Delay(50).ConfigureAwait(false);
+                await Task.Delay(TimeSpan.FromMilliseconds(50), Platform).ConfigureAwait(false);
             }
         }
     }
@@ -341,8 +342,7 @@ internal sealed class Transport : ITransport
     {
         try
         {
-            using CancellationTokenSource deadline = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
-            deadline.CancelAfter(Options.HandshakeDeadline);
+            using Deadline deadline = new(Options.HandshakeDeadline, Platform, _stop.Token);
             Stream stream = await incoming.SecureAsync(deadline.Token).ConfigureAwait(false);
             HandshakePayload theirs = await Handshake.AnswerAsync(stream, hello => Judge(hello, incoming.Caller), deadline.Token).ConfigureAwait(false);
             while (true)
@@ -463,7 +463,7 @@ internal sealed class Transport : ITransport
 
     private void Tick()
     {
-        long now = Environment.TickCount64;
+        long now = Platform.Milliseconds;
         foreach (KeyValuePair<Connection, byte> pair in _connections) pair.Key.Tick(now);
         foreach (KeyValuePair<PeerAddress, Peer> pair in _peers)
         {

@@ -84,6 +84,9 @@ public sealed record TransportOptions
     /// <summary>Longest pause between two attempts to reach a peer; the first is 20 ms and each is twice the one before, less some jitter.</summary>
     public TimeSpan MaxBackOff { get; init; } = TimeSpan.FromSeconds(2);
 
+    /// <summary>The machine, with the clock of all deadlines.</summary>
+    internal Platform Platform { get; init; } = Platform.Real;
+
     internal Reach Reach { get; init; }
 
     /// <summary>The processes through which one without a port calls others, before it knows the members.</summary>

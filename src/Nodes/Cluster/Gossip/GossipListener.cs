@@ -1,11 +1,11 @@
 using System.Collections.Immutable;
-using Akka.Actor;
 using Akka.Cluster;
+using Gossip.Nodes.Cluster.Membership;
 
 namespace Gossip.Nodes.Live;
 
 /// <summary>A gossip process's eye on the cluster: makes a new epoch of every lasting change.</summary>
-internal sealed class MemberActor : MembershipListener
+internal sealed class GossipListener : MembershipListener
 {
     private readonly LiveHost _host;
     private readonly EdgeCostEstimator? _costs;
@@ -14,33 +14,16 @@ internal sealed class MemberActor : MembershipListener
     private RateOrder _plannedAs = RateOrder.Own;
     private bool _isPlanning;
 
-    public MemberActor(LiveHost host) : base(host)
+    public GossipListener(LiveHost host, ICluster cluster) : base(host, cluster)
     {
         _host = host;
-        if (host.MeasuresCosts) _costs = new(host, Cluster, Context.System, Self);
+        if (host.MeasuresCosts) _costs = new(host, this);
     }
 
-    protected override void OnReceive(object message)
-    {
-        switch (message)
-        {
-            case EdgeCostEstimator.Measured own:
-                _costs!.Take(own);
-                break;
-            case MembershipView next:
-                _isPlanning = false;
-                _host.Enter(next, [.. Owners()]);
-                break;
-            default:
-                if (message is Status.Failure) _isPlanning = false;
-                base.OnReceive(message);
-                break;
-        }
-    }
-
-    protected override void Beat()
+    protected override void FollowMembers()
     {
         if (_host.Epoch is { } epoch && !_plannedAs.HasLinks) _costs?.Beat(epoch.Rated.Graph);
+        base.FollowMembers();
     }
 
     protected override bool Heard(string line) => _costs?.Heard(line) == true;
@@ -54,6 +37,12 @@ internal sealed class MemberActor : MembershipListener
         if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs.ToString())) return;
         RateOrder order = RateOrder.Parse(rates);
         (_planned, _plannedFor, _plannedAs, _isPlanning) = (incarnations, table, order, true);
-        Task.Run(() => _host.Prepare(_host.Planner.Of(incarnations, table, order), owners)).PipeTo(Self);
+        RunBeside(() => _host.Prepare(_host.Planner.Of(incarnations, table, order), owners), Enter);
+    }
+
+    private void Enter(MembershipView next)
+    {
+        _isPlanning = false;
+        _host.Enter(next, [.. Owners()]);
     }
 }

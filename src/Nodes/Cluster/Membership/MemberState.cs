@@ -1,13 +1,12 @@
-using Akka.Cluster;
 using Gossip.Nodes.Live;
 
-namespace Gossip.Nodes.Cluster.Reports;
+namespace Gossip.Nodes.Cluster.Membership;
 
 /// <summary>What an agreement and the hosts of its process know of each other. Read and written by several threads.</summary>
 internal sealed class MemberState
 {
     /// <summary>Told the cluster several times a second.</summary>
-    public Action<Akka.Cluster.Cluster>? Watcher { get; set; }
+    public Action<ICluster>? Watcher { get; set; }
 
     /// <summary>The node of each site, by name; null where processes were given their nodes.</summary>
     public IReadOnlyDictionary<string, int>? Roster { get; set; }

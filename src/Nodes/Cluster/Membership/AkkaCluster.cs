@@ -1,0 +1,115 @@
+using Akka.Actor;
+using Akka.Cluster;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Connections;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Nodes.Cluster.Membership;
+
+/// <summary>One life of a process in Akka.Cluster, with an actor system of its own.</summary>
+internal sealed class AkkaCluster(HostOptions options, MemberRoles roles, Switchboard board) : ICluster
+{
+    /// <summary>The name of the actor that other processes address.</summary>
+    private const string ListenerName = "member";
+
+    private static readonly TimeSpan s_handoverTimeout = TimeSpan.FromSeconds(8);
+    private static readonly TimeSpan s_retry = TimeSpan.FromMilliseconds(50);
+
+    private volatile IActorRef _listener = ActorRefs.Nobody;
+
+    public ActorSystem System { get; } =
+        ActorSystem.Create(
+            ClusterConfig.SystemName,
+            BootstrapSetup
+                .Create()
+                .WithConfig(ClusterConfig.Of(options, roles))
+                .And(new SwitchboardTransport.Wiring(board))
+                .And(new Supervision())
+        );
+
+    public UniqueAddress SelfUniqueAddress => Cluster.SelfUniqueAddress;
+
+    public Member SelfMember => Cluster.SelfMember;
+
+    public ClusterEvent.CurrentClusterState State => Cluster.State;
+
+    private Akka.Cluster.Cluster Cluster => field ??= Akka.Cluster.Cluster.Get(System);
+
+    public void Join(Address member)
+    {
+        if (member == Cluster.SelfAddress)
+            Cluster.Join(member);
+        else
+            Cluster.JoinSeedNodes([member]);
+    }
+
+    public Task Leave() => Cluster.LeaveAsync();
+
+    public void Send(Address member, string line) =>
+        System.ActorSelection(new RootActorPath(member) / "user" / ListenerName).Tell(line, _listener);
+
+    public ICanTell Spawn(ActorPlan plan)
+    {
+        string dispatcher = plan.IsSmall ? ActorPlan.SharedThread : Akka.Dispatch.Dispatchers.DefaultDispatcherId;
+        return System.ActorOf(Props.Create(() => new GossipActor(plan, options.Wall)).WithDispatcher(dispatcher), plan.Name);
+    }
+
+    public void ReportTo(Action<ActorFailure> fail, Action<string> notice, Action removed)
+    {
+        Supervision.Of(System)!.ReportTo(fail, notice);
+        Cluster.RegisterOnMemberRemoved(removed);
+    }
+
+    /// <summary>After a handover, the actor's name is free a moment later than the earlier actor has ended.</summary>
+    public async Task Follow(ClusterListener listener)
+    {
+        TimeProvider clock = options.Platform;
+        for (long began = clock.GetTimestamp(); ; await Task.Delay(s_retry, clock).ConfigureAwait(false))
+        {
+            try
+            {
+                _listener = System.ActorOf(Props.Create(() => new ListeningActor(this, listener)), ListenerName);
+                return;
+            }
+            catch (InvalidActorNameException) when (clock.GetElapsedTime(began) < s_handoverTimeout) { }
+        }
+    }
+
+    public Task Unfollow() => _listener.GracefulStop(s_handoverTimeout);
+
+    public void Post(Action action) => _listener.Tell(action, ActorRefs.NoSender);
+
+    public Task Terminate() => System.Terminate();
+
+    private sealed class ListeningActor(AkkaCluster life, ClusterListener listener) : UntypedActor, IWithTimers
+    {
+        public ITimerScheduler Timers { get; set; } = null!;
+
+        protected override void PreStart()
+        {
+            // The first beat may come before the actor's maker has its reference.
+            life._listener = Self;
+            Type[] changes = [typeof(ClusterEvent.MemberUp), typeof(ClusterEvent.MemberRemoved), typeof(ClusterEvent.IReachabilityEvent)];
+            life.Cluster.Subscribe(Self, ClusterEvent.InitialStateAsEvents, changes);
+            Timers.StartPeriodicTimer("beat", (Action)listener.Beat, TimeSpan.Zero, ClusterListener.Period);
+        }
+
+        protected override void PostStop() => life.Cluster.Unsubscribe(Self);
+
+        protected override void OnReceive(object message)
+        {
+            switch (message)
+            {
+                case Action action:
+                    action();
+                    break;
+                case string line:
+                    listener.Hear(line, Sender.Path.Address, answer => Sender.Tell(answer, Self));
+                    break;
+                case ClusterEvent.MemberUp or ClusterEvent.MemberRemoved or ClusterEvent.IReachabilityEvent:
+                    listener.Change();
+                    break;
+            }
+        }
+    }
+}
