@@ -1,0 +1,151 @@
+using System.Collections.Immutable;
+using Akka.Actor;
+using Akka.Cluster;
+using Gossip.Nodes.Actors;
+using Gossip.Nodes.Cluster.Membership;
+using Gossip.Nodes.Live;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cluster.Tests.Simulated;
+
+/// <summary>One life of a simulated process, in the place of an actor system. <see cref="Membership"/> tells it who the members are.</summary>
+internal sealed class Life : ICluster
+{
+    /// <summary>What an actor takes for one message.</summary>
+    private const double MessageSeconds = 1e-5;
+
+    private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Action<ActorFailure> _fail = _ => { };
+    private Action _removed = () => { };
+    private ClusterListener? _listener;
+    private ITimer? _beats;
+    private bool _isTerminated;
+
+    public Life(Machine machine, PeerAddress address, MemberRoles roles)
+    {
+        (Machine, Roles) = (machine, [.. roles.ToRoles()]);
+        SelfUniqueAddress = new(address.Of("akka.tcp", ClusterConfig.SystemName), World.NextNumber());
+        World.Membership.Add(this);
+    }
+
+    public Machine Machine { get; }
+
+    public ImmutableHashSet<string> Roles { get; }
+
+    public UniqueAddress SelfUniqueAddress { get; }
+
+    public Member SelfMember =>
+        State.Members.FirstOrDefault(member => member.UniqueAddress == SelfUniqueAddress)
+        ?? Membership.MemberOf(this, MemberStatus.Removed);
+
+    public ClusterEvent.CurrentClusterState State { get; private set; } = new();
+
+    public bool HasEnded => _isTerminated || Machine.HasEnded;
+
+    public bool IsRunning => !_isTerminated && Machine.IsRunning;
+
+    /// <summary>The member that it has asked to let it in.</summary>
+    public Address? Door { get; private set; }
+
+    public bool IsLeaving { get; private set; }
+
+    private World World => Machine.World;
+
+    public void Join(Address member) => Door = member;
+
+    public Task Leave()
+    {
+        IsLeaving = true;
+        return _left.Task;
+    }
+
+    public void Send(Address member, string line)
+    {
+        if (World.Membership.At(member) is not { } other || !World.Membership.Talk(this, other))
+            return;
+        Address self = SelfUniqueAddress.Address;
+        other.InTurn(World.CableOf(Machine.Name, other.Machine.Name).Delay, "member", () =>
+            other._listener?.Hear(line, self, answer => other.Send(self, answer))
+        );
+    }
+
+    public ICanTell Spawn(ActorPlan plan) => new Actor(this, plan);
+
+    public void ReportTo(Action<ActorFailure> fail, Action<string> notice, Action removed) => (_fail, _removed) = (fail, removed);
+
+    public Task Follow(ClusterListener listener)
+    {
+        _listener = listener;
+        _beats = Machine.CreateTimer(_ => Post(() => _listener?.Beat()), null, TimeSpan.Zero, ClusterListener.Period);
+        return Task.CompletedTask;
+    }
+
+    public Task Unfollow()
+    {
+        _listener = null;
+        _beats?.Dispose();
+        return Task.CompletedTask;
+    }
+
+    public void Post(Action action) => InTurn(MessageSeconds, "member", action);
+
+    public Task Terminate()
+    {
+        _isTerminated = true;
+        return Unfollow();
+    }
+
+    /// <summary>News of the members arrive after so many seconds.</summary>
+    public void Learn(ClusterEvent.CurrentClusterState state, double seconds) => InTurn(seconds, "member", () =>
+        {
+            bool isChange = !state.Unreachable.SetEquals(State.Unreachable) || !Admitted(state).SequenceEqual(Admitted(State));
+            State = state;
+            if (isChange)
+                _listener?.Change();
+            if (SelfMember.Status == MemberStatus.Removed && _left.TrySetResult())
+                _removed();
+        });
+
+    private static IEnumerable<Member> Admitted(ClusterEvent.CurrentClusterState state) =>
+        state.Members.Where(member => member.Status != MemberStatus.Joining);
+
+    private void InTurn(double seconds, string actor, Action action) => Machine.After(seconds, () =>
+        {
+            try
+            {
+                if (!_isTerminated)
+                    action();
+            }
+            catch (Exception cause)
+            {
+                _fail(ActorFailure.Of(actor, cause));
+            }
+        });
+
+    /// <summary>A gossip actor with its gradient actors, whose work takes simulated time.</summary>
+    private sealed class Actor : ICanTell
+    {
+        private readonly Life _life;
+        private readonly string _name;
+        private readonly double[] _freeAt;
+        private readonly NodeBehaviour _behaviour;
+
+        public Actor(Life life, ActorPlan plan)
+        {
+            (_life, _name, _freeAt) = (life, plan.Name, new double[plan.Workers]);
+            _behaviour = plan.Behave(Compute);
+        }
+
+        public void Tell(object message, IActorRef? sender) => _life.InTurn(MessageSeconds, _name, () => _behaviour.Receive(message));
+
+        private void Compute(Work work)
+        {
+            (double now, double seconds) = (_life.World.Now, _life.World.WorkSeconds(work.Node) / Math.Min(1, work.Speed));
+            ref double freeAt = ref _freeAt[work.Node % _freeAt.Length];
+            freeAt = Math.Max(now, freeAt) + seconds;
+            _life.InTurn(freeAt - now, _name, () =>
+                Tell(GradientActor.Do(work with { Speed = 1 }, _life.Machine) with { Seconds = seconds }, null)
+            );
+        }
+    }
+}

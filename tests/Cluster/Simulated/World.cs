@@ -1,0 +1,149 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using Gossip.Experiments;
+using Gossip.Experiments.Outside;
+using Gossip.Nodes.Wire;
+
+namespace Gossip.Cluster.Tests.Simulated;
+
+/// <summary>
+/// Runs whole processes, from their start to their result, in simulated time. Clocks, sockets, Akka's membership and the actors' threads
+/// are simulated, and follow from one seed. All else is the product, which reads and writes real files.
+/// </summary>
+internal sealed class World : IDisposable
+{
+    private const int PortNumber = 4053;
+
+    private readonly List<string> _hosts = [];
+    private readonly List<string> _story = [];
+    private readonly Dictionary<string, Random> _streams = [];
+    private readonly ulong _seed;
+    private int _numbers;
+
+    public World(ulong seed = 1)
+    {
+        (_seed, Random, Membership) = (seed, new((int)seed), new(this));
+        Membership.Gossip();
+    }
+
+    public Agenda Agenda { get; } = new();
+
+    public Membership Membership { get; }
+
+    public ConcurrentDictionary<PeerAddress, Port> Ports { get; } = [];
+
+    /// <summary>For the schedule of a test.</summary>
+    public Random Random { get; }
+
+    /// <summary>Holds one folder for each host, which outlives its processes.</summary>
+    public string Folder { get; } = Directory.CreateTempSubdirectory("gossip-world-").FullName;
+
+    /// <summary>The seconds since the start.</summary>
+    public double Now => Agenda.Now.TotalSeconds;
+
+    /// <summary>Which hosts reach each other, by their names.</summary>
+    public Func<string, string, bool> Connects { get; set; } = (_, _) => true;
+
+    public Func<string, string, Cable> CableOf { get; set; } = (_, _) => new(Delay: 1e-3);
+
+    /// <summary>The seconds of a node's next gradient or local round.</summary>
+    public Func<int, double> WorkSeconds { get; set; } = _ => 1e-3;
+
+    /// <summary>All that the processes have said, with the times.</summary>
+    public string Story => $"GOSSIP_SEED={_seed}\n{string.Join('\n', _story)}";
+
+    /// <summary>Runs a test in one world after another, with the seeds of <see cref="Effort.Seeds"/>.</summary>
+    public static async Task Each(ulong most, Func<World, Task> test)
+    {
+        ConcurrentBag<ulong> seeds = [];
+        Effort.Seeds(most, seeds.Add);
+        foreach (ulong seed in seeds.Order())
+        {
+            using World world = new(seed);
+            try
+            {
+                await test(world);
+            }
+            catch (Exception failure)
+            {
+                throw new InvalidOperationException($"{failure.Message}\n{world.Story}", failure);
+            }
+        }
+    }
+
+    public int NextNumber() => Interlocked.Increment(ref _numbers);
+
+    /// <summary>Draws for one purpose. A common stream would depend on the order of hash tables, which differs from run to run.</summary>
+    public Random RandomFor(string purpose)
+    {
+        if (!_streams.TryGetValue(purpose, out Random? stream))
+            _streams[purpose] = stream = new((int)purpose.Aggregate(_seed, (hash, letter) => Core.CounterStream.Mix(hash + letter)));
+        return stream;
+    }
+
+    /// <summary>Hosts get their addresses in the order in which they are first named.</summary>
+    public PeerAddress AddressOf(string host)
+    {
+        if (!_hosts.Contains(host))
+            _hosts.Add(host);
+        return new($"127.0.1.{101 + _hosts.IndexOf(host)}", PortNumber);
+    }
+
+    public string NameAt(PeerAddress address) => _hosts.Find(host => AddressOf(host).Host == address.Host) ?? address.Host;
+
+    /// <summary>Starts a process as <c>gossip node</c> does, at the host of its name. Without seeds, it asks the first host.</summary>
+    public Process Start(Experiment experiment, GossipNodeOptions options) => new(this, options, own => new(experiment, own));
+
+    /// <summary>Starts a site as <c>gossip join</c> does.</summary>
+    public Process Join(string invitation, GossipNodeOptions options) => new(this, options, own => GossipNode.Invited(invitation, own));
+
+    /// <summary>Finds a cluster as <c>gossip status</c>, <c>export</c> and <c>stop</c> do.</summary>
+    public async Task<ClusterInspector> Visit(string seed)
+    {
+        string name = $"visitor {NextNumber()}";
+        Nodes.Live.HostOptions options = new()
+        {
+            Name = name,
+            Nodes = [],
+            Seeds = [AddressOf(seed)],
+            Wall = new Machine(this, name),
+        };
+        return (await Await(ClusterInspector.Begin(options, TimeSpan.FromSeconds(30), default))).ShouldNotBeNull();
+    }
+
+    public void Note(string who, string line)
+    {
+        lock (_story)
+            _story.Add(string.Create(CultureInfo.InvariantCulture, $"{Now, 9:F3} {who}: {line}"));
+    }
+
+    /// <summary>Lets time pass.</summary>
+    public Task Run(double seconds) => Agenda.RunUntil(() => false, seconds);
+
+    /// <summary>Lets time pass until something holds, which it must within so many simulated seconds.</summary>
+    public async Task Until(Func<bool> holds, double seconds = 300)
+    {
+        if (!await Agenda.RunUntil(holds, seconds))
+            throw new ShouldAssertException($"not within {seconds} simulated seconds");
+    }
+
+    /// <summary>Lets time pass until a task has ended.</summary>
+    public async Task<T> Await<T>(Task<T> task)
+    {
+        await Until(() => task.IsCompleted);
+        return await task;
+    }
+
+    /// <summary>Lets time pass until some processes have ended, and returns their exit codes.</summary>
+    public async Task<int[]> Codes(params Process[] processes)
+    {
+        await Until(() => Array.TrueForAll(processes, process => process.Code is not null), seconds: 10_000);
+        return [.. processes.Select(process => process.Code!.Value)];
+    }
+
+    public void Dispose()
+    {
+        Agenda.Dispose();
+        Directory.Delete(Folder, recursive: true);
+    }
+}

@@ -1,0 +1,65 @@
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+
+namespace Gossip.Cluster.Tests;
+
+/// <summary>Jobs of four processes in a <see cref="World"/>.</summary>
+public sealed class Whole_processes_in_simulated_time : IDisposable
+{
+    private readonly Lab _lab = new();
+
+    public void Dispose() => _lab.Dispose();
+
+    [Theory]
+    [InlineData("method=dadao")]
+    [InlineData("graph=null", "method={ name: fedavg, local: { step-size: 0.05, steps: 1 } }")]
+    public Task End_at_the_optimum_of_all_although_one_is_killed_and_returns(params string[] changes) => World.Each(20, async world =>
+        {
+            Process[] all = await TrainWithKill(world, changes);
+
+            all.ShouldAllBe(process => process.Code == 0);
+            Lab.Distance(all.Select(process => process.Model), Enumerable.Range(0, Lab.Nodes)).ShouldBeLessThan(1e-7);
+            all.Select(process => File.ReadAllText(process["out/model.json"])).Distinct().ShouldHaveSingleItem();
+        });
+
+    [Fact]
+    public async Task Repeat_all_their_lines_and_times_for_one_seed()
+    {
+        (await StoryOf(seed: 7)).ShouldBe(await StoryOf(seed: 7));
+
+        async Task<string> StoryOf(ulong seed)
+        {
+            using World world = new(seed);
+            await TrainWithKill(world, []);
+            return world.Story;
+        }
+    }
+
+    private async Task<Process[]> TrainWithKill(World world, string[] changes)
+    {
+        Experiment experiment = Experiment.Read(_lab["lab.yaml"], ["stop={ time: 300 }", .. changes]);
+        Process[] all =
+        [
+            .. Enumerable
+                .Range(0, 4)
+                .Select(p =>
+                    world.Start(
+                        experiment,
+                        new()
+                        {
+                            Name = $"p{p}",
+                            Nodes = [2 * p, 2 * p + 1],
+                            Folder = "out",
+                        }
+                    )
+                ),
+        ];
+        int victim = world.Random.Next(all.Length);
+        await world.Until(() => all[victim].Time > 30);
+        all[victim].Kill();
+        await world.Run(20 * world.Random.NextDouble());
+        all[victim] = all[victim].StartAgain(options => options with { Seeds = $"{world.AddressOf($"p{(victim + 1) % all.Length}")}" });
+        await world.Codes(all);
+        return all;
+    }
+}
