@@ -36,7 +36,7 @@ internal abstract class ClusterMeter : IWitness, IDisposable
     public abstract double Releases(int node, RunCounters counters);
 
     /// <summary>Whether it ends here for a reason of its own kind.</summary>
-    public virtual StopReason? Judge(Measurement reading, Func<bool, bool> lasts) => null;
+    public virtual StopReason? Judge(Measurement reading) => null;
 
     /// <summary>Takes in all rows of the end, and the last measurement where these say more.</summary>
     public abstract Measurement? End(IReadOnlyList<ProcessReport> reports, RunCounters counters);

@@ -13,6 +13,7 @@ namespace Gossip.Experiments.Processes;
 
 /// <summary>Follows a run on a cluster, of whatever kind, from its start until something stops it.</summary>
 internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervisor supervisor, ClusterClient client, int processes, ClusterLaunch launch, RunOptions options)
+    : IFollowedRun<ClusterReading>
 {
     public const string WithoutMean = "not all processes confirmed the mean of the models: some may save their own";
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(50), ShowEvery = TimeSpan.FromMilliseconds(300), Fresh = TimeSpan.FromSeconds(2), Patience = TimeSpan.FromSeconds(90), ReturnPatience = TimeSpan.FromSeconds(60);
@@ -20,12 +21,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly MeasurementSchedule _agenda = new(setup.Every, setup.Experiment.Record.At, setup.Experiment.Stop.Time ?? double.PositiveInfinity);
     private readonly List<Row> _points = [];
     private readonly HashSet<int> _excluded = [];
-    private readonly StopRule _rule = new(setup.Experiment);
-    private readonly RoundingFloor? _floor = RoundingFloor.Of(setup.Experiment, setup.Data);
+    private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
     private readonly RunCounters _counters = new();
     private long _movedAt = client.Platform.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
     private double _movedTo, _unseen;
-    private bool _isPaused, _hasPaused;
+    private bool _isPaused, _hasPaused, _isResumed;
 
     /// <summary>Of the snapshot that has ended the run; null where something else has.</summary>
     private (Measurement Reading, RunCounters Counts, double Seconds)? _ending;
@@ -34,6 +34,11 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private Shortfall _shortfall = Shortfall.None;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
     private Action<Row> _record = _ => { };
+    private ClusterFile _states = null!;
+
+    public Row Start => _points[0];
+
+    public IReadOnlyList<Row> Rows => _points;
 
     /// <summary>Seconds since the first clock began to run: a short run may be over when it is first measured.</summary>
     private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;
@@ -43,8 +48,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
     {
-        ClusterPoller watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
-        await using (watch.ConfigureAwait(false))
+        await using (_watch.ConfigureAwait(false))
         {
             using RowFile metrics = new(folder[RunFolder.Metrics], setup.Columns, earlier);
             _record = point =>
@@ -52,23 +56,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                 metrics.Add(point);
                 metrics.Flush();
             };
-            using ClusterFile states = new(folder[RunFolder.Cluster], continues: earlier.Count > 0);
+            using ClusterFile states = _states = new(folder[RunFolder.Cluster], continues: _isResumed = earlier.Count > 0);
             _points.AddRange(earlier);
             if (earlier.Count > 0) _counters.Continue(earlier[^1]);
             else Add(Accounted(meter.Start));
-            launch.Seen?.Invoke(Sight(watch, []) with { Point = meter.Start });
-            StopReason? reason = null;
-            while (reason is null)
-            {
-                supervisor.Look();
-                // where all processes begin again, none of them knows the time
-                if (earlier.Count > 0 || supervisor.Restarts > 0) client.Reached = _counters.Time;
-                client.LastSnapshot = _points[^1].Time;
-                foreach (PeerAddress lane in supervisor.Lanes) watch.Follow(lane);
-                reason = Look(watch, states);
-                if (reason is null) await Task.Delay(_isPaused ? ShowEvery : watch.Every < Tick ? watch.Every / 4 : Tick, client.Platform).ConfigureAwait(false);
-            }
-            Task<Outcome> ending = Finish(reason.Value, watch);
+            launch.Seen?.Invoke(Sight([]) with { Point = meter.Start });
+            Task<Outcome> ending = Finish(await new RunFollower(_experiment, setup.Data).Follow(this).ConfigureAwait(false));
             await Waits.Explain(ending, client.Platform, () => launch.Told($"waiting for the final vectors of all {setup.Words.Node}s")).ConfigureAwait(false);
             return await ending.ConfigureAwait(false);
         }
@@ -81,15 +74,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         return outcome with { Cluster = Facts(), Warnings = [.. Warnings(), .. outcome.Warnings] };
     }
 
-    private async Task<Outcome> Finish(StopReason reason, ClusterPoller watch)
+    private async Task<Outcome> Finish(StopReason reason)
     {
         (double seconds, double speed) = (Seconds, EventsPerSecond);
         int[] living = [.. supervisor.Expected];
         client.LastSnapshot = _ending?.Counts.Time;
-        IReadOnlyList<ProcessReport> reports = await watch.Rows().ConfigureAwait(false);
+        IReadOnlyList<ProcessReport> reports = await _watch.Rows().ConfigureAwait(false);
         Measurement? final = Accounted(meter.End(reports, _counters)), end = _ending?.Reading ?? final;
         if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget or StopReason.Stalled && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
-            && !await client.ShareMean(Present(watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
+            && !await client.ShareMean(Present(_watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
         if (end is not null)
         {
             _reading = end;
@@ -133,17 +126,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
 
     private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup.ExpectedGradients(_counters.Time, _reading.Members.Intersect(living)));
 
-    /// <summary>Whether a measurement ends the run.</summary>
-    private StopReason? Judge(Measurement reading)
+    /// <summary>A measurement, with what may end the run there.</summary>
+    private ClusterReading Read(Measurement due, RunCounters counts, double seconds)
     {
-        Row point = reading.Point;
-        StopReason? reached = reading.IsWhole ? _rule.Reached(point) : null;
-        StopReason? reason = meter.Judge(reading, holds => Lasts(holds, reading)) is { } own ? own
-            : Lasts(reached == StopReason.Error, reading) ? StopReason.Error
-            : reading.IsWhole && _experiment.Stop.IsReached(point) ? StopReason.Goal
-            : point.Time >= _experiment.Stop.Time ? StopReason.Time
-            : reached is null && reading.IsWhole && _floor?.Holds(_points, () => reading.Largest) == true ? StopReason.Stalled : null;
-        return _rule.Verdict(_points[0], point, () => reading.Largest, reason);
+        StopReason? own = meter.Judge(due);
+        bool isNearEnd = own == StopReason.Rounds || (due.IsWhole && due.Point["relative_squared_distance"] <= _experiment.Stop.Error);
+        bool awaitsSome = !Lasts(isNearEnd, due) && isNearEnd;
+        StopReason? byCounts = own is not null && !(awaitsSome && own == StopReason.Rounds) ? own
+            : due.Point.Time >= _experiment.Stop.Time ? StopReason.Time : null;
+        return new(due, counts, seconds, due.IsWhole && !awaitsSome, byCounts);
     }
 
     /// <summary>Whether what ends the run holds. Whoever is on the way back is waited for, for a while.</summary>
@@ -205,46 +196,61 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         Resends = _counters.Resends,
     };
 
-    private StopReason? Look(ClusterPoller watch, ClusterFile states)
+    public IAsyncEnumerable<ClusterReading> MeasureDue() => Look().ToAsyncEnumerable();
+
+    public Task<StopReason?> Record(ClusterReading reading, StopReason? verdict)
+    {
+        (Measurement due, RunCounters counts) = (reading.Due, reading.Counts);
+        Show(Present(_measured.Reports), due, isDue: true);
+        Add(due.Point);
+        _states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, reading.Seconds, counts);
+        if (verdict is not null && counts != _counters) _ending = (due, counts, reading.Seconds);
+        return Task.FromResult(verdict);
+    }
+
+    public async Task<StopReason?> Wait()
     {
         if (HasFailed()) return StopReason.LostQuorum;
-        IReadOnlyList<ProcessReport> answers = [.. watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))], reports = Present(answers);
+        ProcessReport[] reports = Present(_measured.Reports);
+        Show(reports, _measured.Reading, isDue: false);
+        if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
+        if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
+        if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
+        if (Stuck(reports) is { } why && (_why = why).Length > 0) return StopReason.LostQuorum;
+        await Task.Delay(_isPaused ? ShowEvery : _watch.Every < Tick ? _watch.Every / 4 : Tick, client.Platform).ConfigureAwait(false);
+        return null;
+    }
+
+    private IEnumerable<ClusterReading> Look()
+    {
+        supervisor.Look();
+        if (HasFailed()) return [];
+        // where all processes begin again, none of them knows the time
+        if (_isResumed || supervisor.Restarts > 0) client.Reached = _counters.Time;
+        client.LastSnapshot = _points[^1].Time;
+        foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
+        IReadOnlyList<ProcessReport> answers = [.. _watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))], reports = Present(answers);
         _counters.Take(reports);
         // to measure a large model takes seconds, and the same reports give the same numbers
         if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (answers, Accounted(meter.Measure(reports, _counters)));
         Measurement? now = _measured.Reading;
         _excluded.UnionWith(reports.SelectMany(r => r.Excluded));
-        if (now is not null)
-        {
-            if (_ranFrom == 0) (_ranFrom, _before) = (client.Platform.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
-            _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
-            _reading = now;
-            Tell(now);
-            _hasPaused |= _isPaused = now.State.Paused.Length > 0;
-            // snapshots wait to be fetched, and each question takes time from the nodes
-            double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
-            watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
-            foreach ((Measurement due, RunCounters counts, double seconds) in MeasureDue(answers, now))
-            {
-                Show(watch, reports, due, isDue: true);
-                Add(due.Point);
-                states.Add(due.Point.Time, due.Point["relative_squared_distance"], due.Epoch, due.State, seconds, counts);
-                if (Judge(due) is not { } reason) continue;
-                if (counts != _counters) _ending = (due, counts, seconds);
-                return reason;
-            }
-        }
-        Show(watch, reports, now, isDue: false);
-        if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
-        if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
-        if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
-        return Stuck(reports) is { } why && (_why = why).Length > 0 ? StopReason.LostQuorum : null;
+        if (now is null) return [];
+        if (_ranFrom == 0) (_ranFrom, _before) = (client.Platform.GetTimestamp(), IsContinued(reports) ? now.Events : 0);
+        _unseen += Math.Max(0, reports.Max(report => report.Seconds) - Seconds);
+        _reading = now;
+        Tell(now);
+        _hasPaused |= _isPaused = now.State.Paused.Length > 0;
+        // snapshots wait to be fetched, and each question takes time from the nodes
+        double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
+        _watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
+        return MeasureDue(answers, now);
     }
 
     private static ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => Snapshots.Select(answer, null))];
 
     /// <summary>The measurements that are due, in order, with their counts and seconds: the snapshots that all members have, and then the present.</summary>
-    private IEnumerable<(Measurement, RunCounters, double)> MeasureDue(IReadOnlyList<ProcessReport> answers, Measurement now)
+    private IEnumerable<ClusterReading> MeasureDue(IReadOnlyList<ProcessReport> answers, Measurement now)
     {
         ProcessReport[] members = [.. answers.Where(answer => answer.Epoch == now.Epoch && !answer.Nodes.IsEmpty)];
         IEnumerable<Snapshot> fresh = members.SelectMany(member => member.Snapshots ?? []).Where(snapshot => snapshot.Time > _points[^1].Time);
@@ -258,9 +264,9 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             ProcessReport[] then = [.. members.Zip(snapshots, Snapshots.Select), .. answers.Except(members).Select(other => other with { Epoch = 0 })];
             // a process that has lived through the whole run without a pause knows its seconds
             double at = supervisor.FirstEnd is null && !_hasPaused ? snapshots.Max(snapshot => snapshot.Seconds) : seconds;
-            if (Accounted(meter.Measure(then, counts)) is { } reading) yield return (reading, counts, at);
+            if (Accounted(meter.Measure(then, counts)) is { } reading) yield return Read(reading, counts, at);
         }
-        if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return (now, _counters, seconds);
+        if (_counters.Time >= _agenda.After(_points[^1].Time) && now.Point.Time > _points[^1].Time && !IsAwaited(members, now)) yield return Read(now, _counters, seconds);
     }
 
     /// <summary>Whether nodes that gossip are about to reach a snapshot, or the end, which is a better measurement than the present.</summary>
@@ -286,14 +292,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     /// <summary>Whether the counts include those of an earlier run.</summary>
     private bool IsContinued(IReadOnlyList<ProcessReport> reports) => _points[^1].Time > 0 || reports.Any(report => report.Server is not null);
 
-    private void Show(ClusterPoller watch, IReadOnlyList<ProcessReport> reports, Measurement? reading, bool isDue)
+    private void Show(IReadOnlyList<ProcessReport> reports, Measurement? reading, bool isDue)
     {
         if (launch.Seen is null || (!isDue && client.Platform.GetElapsedTime(_shownAt) < ShowEvery)) return;
         _shownAt = client.Platform.GetTimestamp();
-        launch.Seen(Sight(watch, reports) with { Point = reading?.Point, IsOnAgenda = isDue && reading is not null });
+        launch.Seen(Sight(reports) with { Point = reading?.Point, IsOnAgenda = isDue && reading is not null });
     }
 
-    private ClusterSnapshot Sight(ClusterPoller watch, IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = watch.Tell };
+    private ClusterSnapshot Sight(IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = _watch.Tell };
 
     /// <summary>Why nothing goes on any more, if so.</summary>
     private string? Stuck(IReadOnlyList<ProcessReport> reports)
@@ -324,3 +330,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         options.Progress?.Invoke(new(setup.Words, reading.Point.Time, reading.Point[setup.Words.Measured], EventsPerSecond, null, reading.State));
     }
 }
+
+/// <summary>A measurement from outside, with the counts and the seconds of its moment.</summary>
+internal sealed record ClusterReading(Measurement Due, RunCounters Counts, double Seconds, bool MayReachGoals, StopReason? ByCounts)
+    : RunReading(Due.Point, () => Due.Largest, MayReachGoals, ByCounts);

@@ -14,7 +14,7 @@ namespace Gossip.Experiments.Cluster.Members;
 /// Lets a process's nodes train, and follows the run by sums until it ends. The run's time counts only between two pulses of the same
 /// members, so a site that crashes and returns loses none of its share.
 /// </summary>
-internal sealed class MemberTraining : IMemberRun
+internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
 {
     private const string AtEnd = "paused: the members agree on the result";
 
@@ -26,8 +26,7 @@ internal sealed class MemberTraining : IMemberRun
     private readonly MemberRecord _record;
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
-    private readonly StopRule _rule;
-    private readonly RoundingFloor? _floor;
+    private RoundState _state = null!;
     private double _startLoss = double.NaN;
     private RunCounts _counts;
     private RunCounts _reported;
@@ -45,13 +44,15 @@ internal sealed class MemberTraining : IMemberRun
         (_model, _site, _meter, _record, _ledger) = (model, site, meter, record, ledger);
         if (record.Rows is [.., var last])
             (_time, _counts) = (last.Time, new(last.Count("gradients"), last.Count("exchanges", "updates"), last.Count("bytes"), 0));
-        _rule = new(Experiment);
-        _floor = RoundingFloor.Of(Experiment, model.Problem);
         _limiter = Wall.CreateTimer(_ => StopAtLimit(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     public IEnumerable<string> MustMatch =>
         [$"{_model.Dimension}", IdentityParts.Preparation(_model.Features), .. _meter.ProgramMeasures, .. Shapes];
+
+    public Row Start => _record.Columns.Row(("loss", _startLoss));
+
+    public IReadOnlyList<Row> Rows => _record.Rows;
 
     /// <summary>The shapes of a network's parameters, which tell two networks of one size apart.</summary>
     private IEnumerable<string> Shapes =>
@@ -67,8 +68,6 @@ internal sealed class MemberTraining : IMemberRun
 
     private Platform Wall => _site.Platform;
 
-    private Row Start => _record.Columns.Row(("loss", _startLoss));
-
     public void Pause(string why)
     {
         _site.State.Pause = why;
@@ -79,41 +78,65 @@ internal sealed class MemberTraining : IMemberRun
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         (double measuredAt, double measurements) = await Recall(round);
-        double[]? origin = await _meter.Origin(round);
         MemberAgenda agenda = new(Experiment, edges: round.Members.Count - 1, _meter.Bytes);
-        Pulse? before = null;
-        _hasStalled = false;
-        for (long began = Wall.GetTimestamp(); ; )
+        _state = new(round, ends, agenda, await _meter.Origin(round)) { MeasuredAt = measuredAt, Measurements = measurements };
+        (_state.PulsedAt, _hasStalled) = (Wall.GetTimestamp(), false);
+        StopReason reason = await new RunFollower(Experiment, _model.Problem).Follow(this);
+        return (await Result(reason, _state.Last!, quorum)).ToBytes();
+    }
+
+    public async IAsyncEnumerable<MemberReading> MeasureDue()
+    {
+        await TakePulse();
+        StopReason? reason = _state.Ends ? ByCounts(Counted(), _state.Pulse) : null;
+        if (reason is not null)
+            Pause(AtEnd);
+        else if (_state.Measurements > 0 && _time < NextMeasurement())
+            yield break;
+        long began = Wall.GetTimestamp();
+        if (await Average() is not { } common)
+            yield break;
+        MemberReading reading = await Measure(common, isLast: reason is not null) with { ByCounts = reason };
+        _measuringSeconds = Wall.GetElapsedTime(began).TotalSeconds;
+        if (reading.Row.Time == 0)
+            _startLoss = reading.Row["loss"];
+        if (_state.Ends)
+            RequireEnd(reading.Row);
+        yield return reading;
+    }
+
+    /// <summary>All members judge the same numbers, so they agree, except on the rounding floor.</summary>
+    public async Task<StopReason?> Record(MemberReading reading, StopReason? verdict)
+    {
+        _hasStalled = verdict == StopReason.Stalled && reading.ByCounts is null;
+        StopReason? end = _state.Ends && !_hasStalled ? verdict : null;
+        if (!_state.Ends && verdict is not null && Experiment.Profile.Local is not null)
+            StopDiverged(reading);
+        if (end is not null && reading.ByCounts is null)
         {
-            ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, round);
-            Pulse pulse = await TakePulse(round, report);
-            _time = ends ? _time + (before is null ? 0 : Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time))) : pulse.Clock;
-            _seconds += Wall.GetElapsedTime(began).TotalSeconds;
-            (before, began) = (pulse, Wall.GetTimestamp());
-            Row now = Counted(pulse);
-            StopReason? reason = ends ? ByCounts(now, pulse) : null;
-            if (reason is not null || measurements == 0 || _time >= agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse))
-            {
-                if (await Measure(round, pulse, origin, ends, reason) is var (measured, row, end))
-                {
-                    (measuredAt, measurements) = (_time, measurements + 1);
-                    if (end is { } why)
-                        return (await Result(round, why, measured, row, quorum, report)).ToBytes();
-                }
-            }
-            _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
-            double next = Math.Min(
-                agenda.NextMeasurement(measuredAt, measurements, _time, _counts, pulse),
-                ends ? agenda.NextGoal(now, _model.Rounds) : double.MaxValue
-            );
-            await RunClocks(
-                round,
-                Math.Max(0, pulse.Clock - _time),
-                next,
-                ends ? Experiment.Stop.Time : null,
-                agenda.PulseSeconds(_time, _counts, pulse)
-            );
+            Pause(AtEnd);
+            // The report of the result has more than a measurement on the way.
+            reading = await Measure(reading.Common, isLast: true);
         }
+        _record.Add(reading.Row);
+        _site.State.Measured = reading.Row.Cells();
+        _site.Show(reading.Row, reading.Measured.Model);
+        (_state.MeasuredAt, _state.Measurements, _state.Last) = (_time, _state.Measurements + 1, end is null ? null : reading);
+        return end;
+    }
+
+    public async Task<StopReason?> Wait()
+    {
+        (Row now, Pulse pulse) = (Counted(), _state.Pulse);
+        _site.Progress(MemberWords.Progress(now, _record.Rows is [.., var last] ? last : null, Experiment.Stop.Time));
+        await RunClocks(
+            _state.Round,
+            Math.Max(0, pulse.Clock - _time),
+            Math.Min(NextMeasurement(), _state.Ends ? _state.Agenda.NextGoal(now, _model.Rounds) : double.MaxValue),
+            _state.Ends ? Experiment.Stop.Time : null,
+            _state.Agenda.PulseSeconds(_time, _counts, pulse)
+        );
+        return null;
     }
 
     public void Dispose()
@@ -135,8 +158,10 @@ internal sealed class MemberTraining : IMemberRun
         return (total.Maxima[0], total.Maxima[1]);
     }
 
-    private async Task<Pulse> TakePulse(SumRound round, ProcessReport report)
+    /// <summary>Brings the time, the seconds and the counts of the run up to date.</summary>
+    private async Task TakePulse()
     {
+        ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, _state.Round);
         RunCounts own = new(
             report.Nodes.Sum(node => node.Gradients - node.EarlierGradients),
             report.Nodes.Sum(node => node.Exchanges / 2.0 + node.Updates),
@@ -146,52 +171,28 @@ internal sealed class MemberTraining : IMemberRun
         // The set-up is no part of the training.
         if (_reported == default)
             _reported = own with { Gradients = 0, Exchanges = 0 };
-        Pulse pulse = await Pulse.Take(round, _model, report, own.Since(_reported), _measuringSeconds, _hasStalled);
+        Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), _measuringSeconds, _hasStalled);
         (_reported, _counts) = (own, _counts.Plus(pulse.Counts));
-        return pulse;
+        double passed = _state.Pulse is { } before ? Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time)) : 0;
+        _time = _state.Ends ? _time + passed : pulse.Clock;
+        _seconds += Wall.GetElapsedTime(_state.PulsedAt).TotalSeconds;
+        (_state.Pulse, _state.PulsedAt, _state.Report) = (pulse, Wall.GetTimestamp(), report);
     }
 
-    /// <summary>Measures the common model, and says whether the run ends with it; null while there is no model.</summary>
-    private async Task<(MemberMeasurement, Row, StopReason?)?> Measure(
-        SumRound round,
-        Pulse pulse,
-        double[]? origin,
-        bool ends,
-        StopReason? reason
-    )
-    {
-        if (reason is not null)
-            Pause(AtEnd);
-        long began = Wall.GetTimestamp();
-        if (await Average(round, pulse) is not { } common)
-            return null;
-        MemberMeasurement measured = await _meter.Measure(round, common, origin, isLast: reason is not null);
-        Row row = RowOf(measured, pulse);
-        _measuringSeconds = Wall.GetElapsedTime(began).TotalSeconds;
-        if (row.Time == 0)
-            _startLoss = row["loss"];
-        StopReason? verdict = ends ? Judge(row, measured.Model, reason) : null;
-        _hasStalled = ends && verdict is null && _floor?.Holds([.. _record.Rows, row], () => Divergence.Of(measured.Model)) == true;
-        if (!ends && Experiment.Profile.Local is not null)
-            StopIfDiverged(row, measured.Model);
-        if (reason is null && verdict is not null)
-        {
-            Pause(AtEnd);
-            // The report of the result has more than a measurement on the way.
-            measured = await _meter.Measure(round, common, origin, isLast: true);
-            row = RowOf(measured, pulse);
-        }
-        _record.Add(row);
-        _site.State.Measured = row.Cells();
-        _site.Show(row, measured.Model);
-        return (measured, row, verdict);
-    }
+    private double NextMeasurement() => _state.Agenda.NextMeasurement(_state.MeasuredAt, _state.Measurements, _time, _counts, _state.Pulse);
 
-    private async Task<CommonModel?> Average(SumRound round, Pulse pulse)
+    /// <summary>The common model; null while there is none.</summary>
+    private async Task<CommonModel?> Average()
     {
         // The collector would not use the memory of the last measurement's vectors again soon enough.
         LongVectors.Release(_model.Dimension);
-        return await _meter.Average(round, await Report(Detail.Estimates, round), pulse.Term);
+        return await _meter.Average(_state.Round, await Report(Detail.Estimates, _state.Round), _state.Pulse.Term);
+    }
+
+    private async Task<MemberReading> Measure(CommonModel common, bool isLast)
+    {
+        MemberMeasurement measured = await _meter.Measure(_state.Round, common, _state.Origin, isLast);
+        return new(Counted(_record.Columns.Row(measured.Measures)), _state.Ends, common, measured);
     }
 
     /// <summary>Why the run ends by its time, its counts, its budget, an order or its rounding floor; null where it does not.</summary>
@@ -204,21 +205,12 @@ internal sealed class MemberTraining : IMemberRun
         : pulse.HasStalled ? StopReason.Stalled
         : null;
 
-    /// <summary>Whether a measurement ends the run. All members judge the same numbers, so they agree.</summary>
-    private StopReason? Judge(Row row, double[] model, StopReason? byCounts)
+    /// <summary>Even a run without an end stops when it diverges.</summary>
+    private void StopDiverged(MemberReading reading)
     {
-        RequireEnd(row);
-        return _rule.Verdict(Start, row, () => Divergence.Of(model), _rule.Reached(row) ?? byCounts);
-    }
-
-    /// <summary>Even a run without an end stops when it diverges. All members judge the same numbers, so all stop.</summary>
-    private void StopIfDiverged(Row row, double[] model)
-    {
-        if (_rule.Verdict(Start, row, () => Divergence.Of(model), otherwise: null) is null)
-            return;
-        double largest = Divergence.Of(model);
+        double largest = reading.Largest();
         string size = double.IsFinite(largest) ? $"has grown to {NumberFormat.Number(largest)}" : "is no longer finite";
-        Host.Diverge($"the model {size} at time {NumberFormat.Number(row.Time)} (a smaller method.local.step-size may help)");
+        Host.Diverge($"the model {size} at time {NumberFormat.Number(reading.Row.Time)} (a smaller method.local.step-size may help)");
     }
 
     /// <summary>Refuses, at the first measurement of a start, a run that asks for a measure which sites do not have, or that nothing would end.</summary>
@@ -284,30 +276,22 @@ internal sealed class MemberTraining : IMemberRun
         }
     }
 
-    private Row RowOf(MemberMeasurement measured, Pulse pulse) => Counted(pulse, _record.Columns.Row(measured.Measures));
-
     /// <summary>The counts of now, beside the measures of an earlier row.</summary>
-    private Row Counted(Pulse pulse, Row? measures = null) =>
+    private Row Counted(Row? measures = null) =>
         _record.Columns.Row([
             .. measures?.Columns.Names.Zip(measures.Values) ?? [],
             ("time", _time),
             ("gradients", _counts.Gradients),
             ("exchanges", _counts.Exchanges),
-            ("rounds", pulse.Rounds),
-            ("updates", Experiment.Graph.Specs.Count > 0 ? _counts.Exchanges : pulse.Updates),
+            ("rounds", _state.Pulse.Rounds),
+            ("updates", Experiment.Graph.Specs.Count > 0 ? _counts.Exchanges : _state.Pulse.Updates),
             ("bytes", _counts.Bytes),
-            ("epsilon", pulse.Epsilon),
+            ("epsilon", _state.Pulse.Epsilon),
         ]);
 
-    private async Task<MemberResult> Result(
-        SumRound round,
-        StopReason reason,
-        MemberMeasurement measured,
-        Row last,
-        Quorum quorum,
-        ProcessReport report
-    )
+    private async Task<MemberResult> Result(StopReason reason, MemberReading reading, Quorum quorum)
     {
+        (SumRound round, ProcessReport report, Row last) = (_state.Round, _state.Report, reading.Row);
         MemberPrivacy[] spent = [];
         if (_ledger?.Account is { } account)
         {
@@ -323,10 +307,33 @@ internal sealed class MemberTraining : IMemberRun
         {
             Privacy = [.. spent.OrderBy(node => node.Node)],
             Underweighted = [.. slow.Order().Select(quorum.NameOf).Distinct()],
-            Model = measured.Model,
-            Confusion = measured.Confusion,
+            Model = reading.Measured.Model,
+            Confusion = reading.Measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,
             Seconds = _seconds,
         };
     }
+
+    /// <summary>The training with the members of one round.</summary>
+    private sealed record RoundState(SumRound Round, bool Ends, MemberAgenda Agenda, double[]? Origin)
+    {
+        /// <summary>The last pulse; null before the first.</summary>
+        public Pulse Pulse { get; set; } = null!;
+
+        public long PulsedAt { get; set; }
+
+        /// <summary>The own nodes at the last pulse.</summary>
+        public ProcessReport Report { get; set; } = null!;
+
+        public double MeasuredAt { get; set; }
+
+        public double Measurements { get; set; }
+
+        /// <summary>The measurement that has ended the run.</summary>
+        public MemberReading? Last { get; set; }
+    }
 }
+
+/// <summary>A measurement of the members' common model.</summary>
+internal sealed record MemberReading(Row Row, bool MayReachGoals, CommonModel Common, MemberMeasurement Measured)
+    : RunReading(Row, () => Divergence.Of(Measured.Model), MayReachGoals, ByCounts: null);

@@ -42,8 +42,8 @@ internal sealed class LearnerMeter : ClusterMeter
         return _reading = new(point, count.State, count.Members, count.Epoch, count.IsWhole) { Events = _learners.RoundsOfAll };
     }
 
-    public override StopReason? Judge(Measurement reading, Func<bool, bool> lasts) =>
-        !_learners.IsFinite && !_setup.Experiment.HasSecretNoise ? StopReason.Diverged : lasts(reading.IsWhole && _learners.FewestRounds >= _setup.Rounds) ? StopReason.Rounds : null;
+    public override StopReason? Judge(Measurement reading) =>
+        !_learners.IsFinite && !_setup.Experiment.HasSecretNoise ? StopReason.Diverged : reading.IsWhole && _learners.FewestRounds >= _setup.Rounds ? StopReason.Rounds : null;
 
     public override double Releases(int node, RunCounters counters) => _setup.Uses(node, counters.GradientsOf(node));
 
