@@ -49,7 +49,7 @@ public static class ClusterExport
         return status;
     }
 
-    /// <summary>All rows and the estimates, with a status that speaks of the same processes. It looks again if one has gone or restarted meanwhile.</summary>
+    /// <summary>All rows and the estimates, with a status that speaks of the same processes. It looks again if one has gone, restarted or rejoined meanwhile.</summary>
     private static async Task<(ClusterStatus Status, IReadOnlyList<ProcessReport> Rows, IReadOnlyList<ProcessReport> Estimates)> FetchReports(
         ClusterInspector visit, ClusterStatus status, CancellationToken stop)
     {
@@ -58,7 +58,8 @@ public static class ClusterExport
             IReadOnlyList<ProcessReport> rows = await visit.Ask(allRows: true, stop).ConfigureAwait(false);
             IReadOnlyList<ProcessReport> estimates = await visit.Ask(allRows: false, stop).ConfigureAwait(false);
             if (estimates.Count == 0) throw new Core.RunFailedException("no process answers any more; if the run has ended, export its folder with --results DIR");
-            if (status.Describes(rows) && status.Describes(estimates) && Holder(rows)?.Name == Holder(estimates)?.Name) return (status, rows, estimates);
+            if (ClusterInspector.AreRejoining(estimates)) await visit.AwaitRejoin(stop).ConfigureAwait(false);
+            else if (status.Describes(rows) && status.Describes(estimates) && Holder(rows)?.Name == Holder(estimates)?.Name) return (status, rows, estimates);
             if (attempt == MostAttempts) throw new Core.RunFailedException($"in {MostAttempts} attempts, processes came, went or did not send their rows; 'gossip status' shows their state and their links");
             status = await visit.LookPastCache(Apart, stop).ConfigureAwait(false);
         }

@@ -18,6 +18,9 @@ public sealed class ClusterInspector : IAsyncDisposable
     private const double UnitsWithoutTick = 8, MostSecondsWithoutTick = 30;
 
     private static readonly TimeSpan AnswerPatience = TimeSpan.FromSeconds(5), OrderPatience = TimeSpan.FromSeconds(15), EndPatience = TimeSpan.FromSeconds(60), AskPatience = TimeSpan.FromSeconds(2), SilencePatience = TimeSpan.FromSeconds(10), Pause = TimeSpan.FromMilliseconds(300);
+
+    /// <summary>A process that rejoins waits up to 13 s for its turn to begin a cluster, and then 10 s for missing nodes.</summary>
+    private static readonly TimeSpan RejoinPatience = TimeSpan.FromSeconds(30);
     private readonly ClusterClient _client;
     private readonly HashSet<PeerAddress> _lanes;
     private readonly Dictionary<PeerAddress, string> _names = [];
@@ -100,6 +103,24 @@ public sealed class ClusterInspector : IAsyncDisposable
             string[] named = [.. _lanes.Where(DnsCache.MayHold).Select(lane => $"{lane}").Intersect(status.Silent)];
             if (isLast || named.Length == 0) return status;
             if (isFirst) Waits?.Invoke($"no answer from {string.Join(", ", named)}; trying for {DnsCache.Lifetime.TotalSeconds:0} s, since the DNS may still give an old address");
+        }
+    }
+
+    /// <summary>Whether the run has started, but no process takes part at present: each has lost touch with the others, or has restarted.</summary>
+    internal static bool AreRejoining(IReadOnlyList<ProcessReport> reports) =>
+        reports.All(r => r is { Epoch: 0, IsPeer: false }) && reports.SelectMany(r => r.Nodes).Any(node => node.Gradients > 0);
+
+    /// <summary>Waits while all processes <see cref="AreRejoining"/>.</summary>
+    /// <exception cref="RunFailedException">None has rejoined in time.</exception>
+    internal async Task AwaitRejoin(CancellationToken stop)
+    {
+        Waits?.Invoke($"waiting up to {RejoinPatience.TotalSeconds:0} s for the processes to rejoin the cluster");
+        long began = _wall.GetTimestamp();
+        while (AreRejoining(await Ask(Detail.Counts, stop).ConfigureAwait(false)))
+        {
+            if (_wall.GetElapsedTime(began) > RejoinPatience)
+                throw new RunFailedException("the run has started, but its processes have yet to rejoin the cluster; 'gossip status' says what they wait for");
+            await Task.Delay(Pause, _wall, stop).ConfigureAwait(false);
         }
     }
 

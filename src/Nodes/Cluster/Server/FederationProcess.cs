@@ -45,7 +45,7 @@ internal sealed class FederationProcess : IDisposable
     /// <summary>Its clients.</summary>
     public IReadOnlyCollection<LiveClient> Clients => _clients.Values;
 
-    /// <summary>The greatest term in which somebody was heard to hold the server; 0 before the first.</summary>
+    /// <summary>The greatest term in which somebody was heard to hold the server; 0 until then, also after a <see cref="Return"/>.</summary>
     public ulong Term { get; private set; }
 
     /// <summary>How long a unit of time is now, in seconds.</summary>
@@ -85,7 +85,7 @@ internal sealed class FederationProcess : IDisposable
     public void Return(uint incarnation, double time, double now)
     {
         See(MemberList.Empty, time, now);
-        Kept.Incarnation = incarnation;
+        (Kept.Incarnation, Term) = (incarnation, 0);
         foreach (LiveClient client in _clients.Values) client.Abandon();
     }
 
