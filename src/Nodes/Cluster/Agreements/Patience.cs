@@ -9,6 +9,7 @@ internal sealed class Patience(AgreementPlan plan)
     private bool _hasSeenAll;
     private bool _awaitsReturn;
     private bool _awaitsNobody;
+    private bool _hasGivenUp;
 
     /// <summary>Takes who is present now, in seconds.</summary>
     /// <param name="quorum">Who is present.</param>
@@ -16,6 +17,8 @@ internal sealed class Patience(AgreementPlan plan)
     /// <param name="now">The time.</param>
     public void See(Quorum quorum, bool hasBegun, double now)
     {
+        // Members that have given up on the missing ones, and have then decided something, do not wait for them a second time.
+        _hasGivenUp = quorum.Count == _present && Left(now) <= 0;
         if (quorum.Count != _present)
             (_present, _since) = (quorum.Count, now);
         _hasSeenAll |= quorum.IsComplete;
@@ -33,5 +36,6 @@ internal sealed class Patience(AgreementPlan plan)
     public double Waited(double now) => now - _since;
 
     /// <summary>Seconds until the member would go on without the missing ones; 0 or less when it would now.</summary>
-    public double Left(double now) => _awaitsNobody ? 0 : (_awaitsReturn ? plan.WaitForReturn : plan.WaitToStart) - Waited(now);
+    public double Left(double now) =>
+        _awaitsNobody || _hasGivenUp ? 0 : (_awaitsReturn ? plan.WaitForReturn : plan.WaitToStart) - Waited(now);
 }
