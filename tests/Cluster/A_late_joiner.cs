@@ -1,52 +1,93 @@
-using System.Globalization;
+using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+using Gossip.Objectives;
 
 namespace Gossip.Cluster.Tests;
 
-public sealed class A_late_joiner : IDisposable
+public sealed class A_late_joiner
 {
+    [Theory]
+    [InlineData("ad-psgd"), InlineData("a2cid2")]
+    public Task Takes_the_model_of_a_neighbour_and_gives_nothing(string method) => World.Each(10, async world =>
+        {
+            string keys = $$"""
+                problem: { loss: process, command: given, mu: 1, l: 1 }
+                graph: complete:3
+                method: { name: {{method}}, step-size: 0.5 }
+                edge-rates: { local-steps: 2 }
+                cluster: { min-time-scale: 0.02 }
+                """;
+            Experiment experiment = Experiment.Parse(keys, Path.Combine(world.Folder, "late.yaml"));
+            (await SeenBy("first", 0, 1)).ShouldBe(1, 1e-3);
+
+            // Had its start counted, all would be at 2/3.
+            (await SeenBy("late", 2)).ShouldBe(1, 1e-3);
+
+            async Task<double> SeenBy(string name, params int[] nodes)
+            {
+                Model[] models = [.. nodes.Select(node => new Model(node))];
+                world.Start(
+                    experiment,
+                    new()
+                    {
+                        Name = name,
+                        Nodes = nodes,
+                        Objectives = models,
+                        IsEndless = true,
+                    }
+                );
+                await world.Until(() => models[0].Seen is not null);
+                return models[0].Seen!.Value;
+            }
+        });
+
+    /// <summary>The others set the run up without it, and then train. A second wait, as for a return, would outlast the test.</summary>
+    [Fact]
+    public Task Is_awaited_only_once() => World.Each(10, async world =>
+        {
+            const string Keys = """
+                problem: { loss: process, command: given }
+                graph: complete:3
+                stop: { time: 20 }
+                cluster: { wait-to-start: 5, wait-for-return: 100000 }
+                """;
+            Experiment experiment = Experiment.Parse(Keys, Path.Combine(world.Folder, "late.yaml"));
+
+            await world.ShouldAllEndWell(Start(0), Start(1));
+
+            Process Start(int node) =>
+                world.Start(
+                    experiment,
+                    new()
+                    {
+                        Name = $"p{node}",
+                        Nodes = [node],
+                        Objectives = [new Model(node)],
+                        Folder = "out",
+                    }
+                );
+        });
+
     /// <summary>The first two nodes learn x = 1 in 30 gradients. Later gradients are 0, as at the end of a schedule, and so are all of the third.</summary>
-    private const string Model = """
-        import numpy as np, gossip
-        class Model:
-            def __init__(self, node): self.node = node
-            def start(self): return np.zeros(4)
-            def measure(self, x): return ((x - 1) ** 2).mean()
-            def gradient(self, x, draw):
-                if draw % 20 == 0: print("draw", draw, "at", x[0])
-                return (x - 1) * (draw < 30 and self.node < 2)
-        gossip.serve(Model)
-        """;
-
-    private readonly Lab _lab = new();
-
-    public void Dispose() => _lab.Dispose();
-
-    [FullTheory]
-    [InlineData("ad-psgd")]
-    [LongData("a2cid2")]
-    public void Takes_the_model_of_a_neighbour_and_gives_nothing(string method)
+    private sealed class Model(int node) : IObjective
     {
-        _lab.Write("model.py", Model);
-        _lab.Write(
-            "late.yaml",
-            $$"""
-            problem: { loss: process, command: [{{Python.With("numpy")}}, model.py] }
-            graph: complete:3
-            method: { name: {{method}}, step-size: 0.5 }
-            edge-rates: { local-steps: 2 }
-            cluster: { min-time-scale: 0.02 }
-            """
-        );
-        string port = $"{Ports.Reserve()}";
-        Running first = _lab.Start("node", "late.yaml", "--nodes", "0-1", "--port", port);
-        Seen(first, 0, 60).ShouldBe(1, 1e-3);
+        /// <summary>The first entry of the model at the 60th gradient.</summary>
+        public double? Seen { get; private set; }
 
-        Running late = _lab.Start("node", "late.yaml", "--nodes", "2", "--seeds", $"127.0.0.1:{port}");
+        public int Dimension => 4;
 
-        // Had its start counted, all would be at 2/3.
-        Seen(late, 2, 60).ShouldBe(1, 1e-3);
+        public double Mu => 1;
+
+        public double L => 1;
+
+        public double Value(ReadOnlySpan<double> x) => x[..Dimension].ToArray().Average(entry => (entry - 1) * (entry - 1));
+
+        public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+        {
+            if (draw == 60)
+                Seen = x[0];
+            for (int k = 0; k < Dimension; k++)
+                gradient[k] = draw < 30 && node < 2 ? x[k] - 1 : 0;
+        }
     }
-
-    private static double Seen(Running process, int node, int draw) =>
-        double.Parse(process.Tells($"node {node}: draw {draw} at").Split(' ')[^1], CultureInfo.InvariantCulture);
 }

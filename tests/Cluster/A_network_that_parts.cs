@@ -35,6 +35,7 @@ public sealed class A_network_that_parts : IDisposable
         spaces.Heal();
         await Observer.ShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
         EndWell(third, second, first);
+        (first.Said + second.Said + third.Said).ShouldNotContain("[WARNING]", customMessage: "Akka's own lines stay unsaid");
     }
 
     [LongFact]

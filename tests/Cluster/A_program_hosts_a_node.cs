@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using Akka.Actor;
+using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Objectives;
@@ -15,7 +16,7 @@ using static TorchSharp.torch;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>All members here are in the test's process, except those that <see cref="Lab"/> starts.</summary>
+/// <summary>All members here are in the test's process, except those that <see cref="Lab"/> starts. Some tests put them into a simulation.</summary>
 public sealed class A_program_hosts_a_node : IDisposable
 {
     private const string OwnObjectives = "problem: { loss: process, command: given }\n";
@@ -29,6 +30,9 @@ public sealed class A_program_hosts_a_node : IDisposable
     private readonly TextWriter _error = Console.Error;
     private readonly StringWriter _console = new();
 
+    /// <summary>Where the members run; null for real sockets, actors and clocks.</summary>
+    private World? _world;
+
     public A_program_hosts_a_node()
     {
         Console.SetOut(_console);
@@ -41,6 +45,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     {
         Console.SetOut(_out);
         Console.SetError(_error);
+        _world?.Dispose();
         _lab.Dispose();
         _console.ToString().ShouldBeEmpty();
         _console.Dispose();
@@ -69,24 +74,25 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Reads_it_while_it_runs_and_goes_on_after_a_stop()
     {
+        _world = new();
         Experiment experiment = Parse(Pair + Endless);
-        using GossipNode first = Member(experiment, 0);
-        using GossipNode second = Member(experiment, 1, options => options with { Folder = _lab["second"] });
+        GossipNode first = Member(experiment, 0);
+        GossipNode second = Member(experiment, 1, options => options with { Folder = _lab["second"] });
         using CancellationTokenSource stop = new();
         (first.Members.Count, first.Progress, first.Parameters.Count).ShouldBe((0, null, 0));
         _ = first.RunAsync(Never);
-        Task leaving = second.RunAsync(stop.Token);
-        Until(() => first.Parameters is [var x, _] && Math.Abs(x - 2.0 / 3) < 1e-6);
+        Task<TrainingResult> leaving = second.RunAsync(stop.Token);
+        await _world.Until(() => first.Parameters is [var x, _] && Math.Abs(x - 2.0 / 3) < 1e-6);
         first.Members.ShouldBe(["n0", "n1"], ignoreOrder: true);
         first.Progress!.Value.ShouldBe(5.0 / 6, 1e-5);
         await stop.CancelAsync();
-        await Should.ThrowAsync<OperationCanceledException>(leaving);
-        Until(() => first.Members.Count == 1);
+        await Should.ThrowAsync<OperationCanceledException>(_world.Await(leaving));
+        await _world.Until(() => first.Members.Count == 1);
         double time = first.Progress.Time;
 
-        using GossipNode again = Member(experiment, 1, options => options with { Folder = _lab["second"] });
+        GossipNode again = Member(experiment, 1, options => options with { Folder = _lab["second"] });
         _ = again.RunAsync(Never);
-        Until(() => again.Progress?.Time > time);
+        await _world.Until(() => again.Progress?.Time > time);
         _notices.ShouldContain(line => line.StartsWith("node 1 resumes from its checkpoint", StringComparison.Ordinal));
         await Leave(first, again);
     }
@@ -119,7 +125,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     public async Task By_an_invitation_beside_gossip_join()
     {
         _lab.Write("fit.yaml", "problem: { loss: least-squares, l2: 4 }\nmethod: newton\ngraph: complete:2\n");
-        _lab.Start("invite", "fit.yaml", "--seeds", $"127.0.0.1:{_port}", "--out", "fit.invitation").Code().ShouldBe(0);
+        InProcess.Gossip(_lab.Folder, "invite", "fit.yaml", "--seeds", $"127.0.0.1:{_port}", "--out", "fit.invitation").Code.ShouldBe(0);
         Running command = _lab.Start("join", "fit.invitation", "--data", "shards/node-00.csv", "--name", "a", "--port", $"{_port}");
         GossipNodeOptions options = new()
         {
@@ -167,14 +173,15 @@ public sealed class A_program_hosts_a_node : IDisposable
             .ShouldBeLessThan(1e-4);
     }
 
-    [FullFact]
+    [Fact]
     public async Task Is_refused_by_name_if_its_objective_does_not_fit_the_others()
     {
+        _world = new();
         Experiment experiment = Parse(OwnObjectives + "graph: complete:3\n" + Endless);
-        using GossipNode first = Member(experiment, 0);
-        using GossipNode second = Member(experiment, 1);
+        GossipNode first = Member(experiment, 0);
+        GossipNode second = Member(experiment, 1);
         _ = Task.WhenAll(first.RunAsync(Never), second.RunAsync(Never));
-        Until(() => first.Members.Count == 2);
+        await _world.Until(() => first.Members.Count == 2);
         GossipNode wide = Member(experiment, 2, options => options with { Name = "wide", Objectives = [new Bowl(2) { Dimension = 3 }] });
         (await Should.ThrowAsync<InputException>(Ends(wide))).Message.ShouldMatch("^wide has .* a model of another size than n[01];");
         first.Progress.ShouldBeNull();
@@ -195,6 +202,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Never_gets_the_result_of_other_objectives_or_rows()
     {
+        _world = new();
         Experiment own = Parse(Pair + "stop: { time: 5 }");
         GossipNode OfBowls(int second) => new(own, Options(0, 1) with { Objectives = [new Bowl(0), new Bowl(second)], Folder = _lab["a"] });
         IReadOnlyList<double> first = (await Ends(OfBowls(1)))[0].Parameters;
@@ -329,9 +337,10 @@ public sealed class A_program_hosts_a_node : IDisposable
         _notices.ShouldContain($"Gossip.Experiments.GossipNode n0: n0 listens at 127.0.0.1:{_port}");
     }
 
-    [FullFact]
+    [Fact]
     public async Task Trains_anew_when_only_another_member_has_changed()
     {
+        _world = new();
         Experiment experiment = Parse(Pair + "stop: { error: 1e-10 }\ncluster: { wait-to-start: 600 }");
         GossipNode With(int node, int bowl) =>
             new(experiment, Options(node) with { Objectives = [new Bowl(bowl)], Folder = _lab[$"{node}"] });
@@ -367,16 +376,17 @@ public sealed class A_program_hosts_a_node : IDisposable
     [InlineData("graph: complete:2\nmethod: newton")]
     public async Task Never_trains_with_a_member_that_has_scaled_its_rows_otherwise(string keys)
     {
+        _world = new();
         GossipNode WithOwnCopy(int node)
         {
             for (int k = 0; k < 2; k++)
                 _lab.Write($"copy-{node}/{k}.csv", k == node ? $"a,y\n{node},1\n3,7\n9,19\n" : "a,y\n0,1\n1,3\n2,5\n");
             return new(Parse($"problem: {{ loss: least-squares, data: copy-{node}, l2: 1, standardise: true }}\n{keys}"), Options(node));
         }
-        await using GossipNode first = WithOwnCopy(0);
-        await using GossipNode second = WithOwnCopy(1);
+        GossipNode first = WithOwnCopy(0);
+        GossipNode second = WithOwnCopy(1);
 
-        Task refused = await Task.WhenAny(first.RunAsync(Never), second.RunAsync(Never)).WaitAsync(Effort.Patience(20), Never);
+        Task refused = await _world.Await(Task.WhenAny(first.RunAsync(Never), second.RunAsync(Never)));
         (await Should.ThrowAsync<InputException>(refused)).Message.ShouldContain("another preparation of its data");
     }
 
@@ -487,6 +497,7 @@ public sealed class A_program_hosts_a_node : IDisposable
     [Fact]
     public async Task Goes_on_when_a_gradient_that_was_no_number_is_mended()
     {
+        _world = new();
         GossipNode With(Bowl f) =>
             new(Parse(Pair + "stop: { error: 1e-10 }"), Options(0, 1) with { Objectives = [new Bowl(0), f], Folder = _lab["out"] });
         RunFailedException failure = await Should.ThrowAsync<RunFailedException>(Ends(With(new(1) { NaNFrom = 0.3 })));
@@ -495,9 +506,10 @@ public sealed class A_program_hosts_a_node : IDisposable
         (await Ends(With(new(1))))[0].Parameters.ShouldBe([2.0 / 3, 4.0 / 3], 1e-4);
     }
 
-    [FullFact]
+    [Fact]
     public async Task Trains_anew_for_code_that_differs_only_far_from_the_start()
     {
+        _world = new();
         GossipNode With(Bowl f) =>
             new(Parse(Pair + "stop: { time: 200 }"), Options(0, 1) with { Objectives = [f, f], Folder = _lab["out"] });
         (await Ends(With(new(20))))[0].Parameters[0].ShouldBe(20, 1e-3);
@@ -505,14 +517,18 @@ public sealed class A_program_hosts_a_node : IDisposable
         (await Ends(With(new(20) { PushedFrom = 15 })))[0].Parameters[0].ShouldBe(19, 1e-3);
     }
 
-    private static async Task Leave(params GossipNode[] nodes)
+    private async Task Leave(params GossipNode[] nodes)
     {
-        Array.ForEach(nodes, node => node.Dispose());
+        Task left = Task.WhenAll(nodes.Select(node => node.DisposeAsync().AsTask()));
+        await _world!.Until(() => left.IsCompleted);
         await Should.ThrowAsync<OperationCanceledException>(Task.WhenAll(nodes.Select(node => node.Completion)));
     }
 
-    private static Task<TrainingResult[]> Ends(params GossipNode[] nodes) =>
-        Task.WhenAll(nodes.Select(node => node.RunAsync(Never))).WaitAsync(Effort.Patience(20), Never);
+    private Task<TrainingResult[]> Ends(params GossipNode[] nodes)
+    {
+        Task<TrainingResult[]> all = Task.WhenAll(nodes.Select(node => node.RunAsync(Never)));
+        return _world?.Await(all) ?? all.WaitAsync(Effort.Patience(20), Never);
+    }
 
     private Experiment Parse(string text) => Experiment.Parse(text, _lab["own.yaml"]);
 
@@ -523,8 +539,13 @@ public sealed class A_program_hosts_a_node : IDisposable
         {
             Nodes = nodes,
             Seeds = $"127.0.0.1:{_port}",
-            Port = nodes is [0, ..] ? _port : 0,
+            // A simulated member cannot ask for any free port.
+            Port =
+                nodes is [0, ..] ? _port
+                : _world is null ? 0
+                : nodes[0],
             Notice = _notices.Enqueue,
+            TimeProvider = _world is null ? TimeProvider.System : new Machine(_world, $"host {nodes[0]}"),
         };
 
     private GossipNode Member(Experiment experiment, int node, Func<GossipNodeOptions, GossipNodeOptions>? change = null)

@@ -1,122 +1,156 @@
 using System.Text.Json.Nodes;
+using Gossip.Cluster.Tests.Simulated;
 using Gossip.Core;
+using Gossip.Experiments;
 using Gossip.Experiments.Outside;
 using Gossip.Nodes.Cluster.Pacing;
-using Gossip.Nodes.Live;
-using Gossip.Nodes.Wire;
 
 namespace Gossip.Cluster.Tests;
 
 /// <summary>The commands status and export look at a running cluster several times, and it may change in between.</summary>
 public sealed class A_visitor : IDisposable
 {
-    private readonly Lab _lab = new();
+    private const string Slow = "cluster.min-time-scale=0.5";
 
-    private static CancellationToken Ended => TestContext.Current.CancellationToken;
+    private static readonly string[] s_federated = ["graph=null", "method={ name: fedavg, local: { step-size: 0.05 } }", Slow];
+
+    private readonly Lab _lab = new();
 
     public void Dispose() => _lab.Dispose();
 
-    [FullFact]
-    public async Task Names_a_process_that_dies_after_the_status_and_makes_no_archive_without_it()
-    {
-        Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");
-        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
-        Running second = _lab.Start("node", "lab.yaml", "--nodes", "6-7", "--seeds", seed);
-        string lane = JsonNode.Parse(second.Prints("^{"))!["lane"]!.GetValue<string>();
-        first.Tells("8 of 8 nodes");
-        await using ClusterInspector visit = await Visit(seed);
-        ClusterStatus status = await visit.Look(TimeSpan.Zero, Ended);
-        status.Silent.ShouldBeEmpty();
+    [Fact]
+    public Task Names_a_process_that_dies_after_the_status_and_makes_no_archive_without_it() => World.Each(10, async world =>
+        {
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+            ClusterStatus status = await visit.Status();
+            status.Silent.ShouldBeEmpty();
+            string lane = $"{world.AddressOf("second")}";
 
-        second.Signal(Running.Kill);
-        second.Code();
+            second.Kill();
 
-        ClusterStatus exported = await ClusterExport.Write(visit, status, null, new(_lab.Folder), Ended);
-        exported.Silent.ShouldBe([lane]);
-        exported.StartedNodes.ShouldBe(6);
-        JsonNode summary = JsonNode.Parse(File.ReadAllText(_lab["summary.json"]))!;
-        summary["problems"]![0]!.GetValue<string>().ShouldBe($"the process at {lane} does not answer");
-        RunFailedException refusal = await Should.ThrowAsync<RunFailedException>(() =>
-            ClusterExport.Write(visit, status, null, new(_lab.Folder), mustBeWhole: true, Ended)
-        );
-        refusal.Message.ShouldStartWith($"the process at {lane} does not answer");
+            ClusterStatus exported = await visit.Export("now", status);
+            exported.Silent.ShouldBe([lane]);
+            exported.StartedNodes.ShouldBe(6);
+            JsonNode summary = JsonNode.Parse(File.ReadAllText(Exported(world, "summary.json")))!;
+            summary["problems"]![0]!.GetValue<string>().ShouldBe($"the process at {lane} does not answer");
+            (await Refusal(visit.Export("now", status, mustBeWhole: true))).ShouldStartWith($"the process at {lane} does not answer");
 
-        string state = File.ReadAllText(_lab["state.csv"]);
-        first.Signal(Running.Kill);
-        first.Code();
-        refusal = await Should.ThrowAsync<RunFailedException>(() => ClusterExport.Write(visit, exported, null, new(_lab.Folder), Ended));
-        refusal.Message.ShouldStartWith("no process answers any more");
-        File.ReadAllText(_lab["state.csv"]).ShouldBe(state);
-    }
+            string state = File.ReadAllText(Exported(world, "state.csv"));
+            first.Kill();
+            (await Refusal(visit.Export("now", exported))).ShouldStartWith("no process answers any more");
+            File.ReadAllText(Exported(world, "state.csv")).ShouldBe(state);
+        });
 
-    [FullFact]
-    public async Task Notices_a_process_that_has_yet_to_rejoin_and_does_not_count_its_nodes()
-    {
-        Running first = _lab.Start("node", "lab.yaml", "--nodes", "0-5");
-        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
-        Running second = _lab.Start("node", "lab.yaml", "--nodes", "6-7", "--seeds", seed);
-        first.Tells("8 of 8 nodes");
-        second.Tells("8 of 8 nodes");
-        await using ClusterInspector visit = await Visit(seed);
-        IReadOnlyList<ProcessReport> before = [];
-        await Probes.Until(async () => (before = await visit.Ask(allRows: false, Ended)) is [{ Epoch: > 0 }, { Epoch: > 0 }]);
-        // A restarted process answers like this only for the moment until the others find it.
-        ProcessReport[] after = [before[0], before[1] with { Epoch = 0 }];
+    /// <summary>The visitor reaches the restarted process and the first process does not, so it can never rejoin.</summary>
+    [Theory]
+    [InlineData("first"), InlineData("second")]
+    public Task Does_not_count_the_nodes_of_a_process_that_restarts_after_the_status_and_has_yet_to_rejoin(string lowest) =>
+        World.Each(50, async world =>
+        {
+            world.AddressOf(lowest);
+            (_, Process second, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+            ClusterStatus status = await visit.Status();
+            status.StartedNodes.ShouldBe(8);
+            status.Describes(await visit.Ask()).ShouldBeTrue();
 
-        ClusterStatus status = ClusterStatus.Of(before, before, new(2), []);
-        status.StartedNodes.ShouldBe(8);
-        status.Describes(before).ShouldBeTrue();
-        status.Describes(after).ShouldBeFalse();
-        ClusterStatus.Of(after, after, new(2), []).StartedNodes.ShouldBe(6);
-    }
+            second.Kill();
+            world.Connects = (one, other) => (one, other) is not (("first", "second") or ("second", "first"));
+            await world.Run(15 * world.Random.NextDouble());
+            second.StartAgain();
+            status.Describes(await visit.Until(reports => reports.Count == 2)).ShouldBeFalse();
+            await world.Run(15 * world.Random.NextDouble());
 
-    [FullFact]
-    public void Exports_nothing_before_the_start_even_with_the_experiment()
-    {
-        string seed = JsonNode.Parse(_lab.Start("node", "lab.yaml", "--nodes", "0-5").Prints("^{"))!["address"]!.GetValue<string>();
-        Running export = _lab.Start("export", "lab.yaml", "--seeds", seed, "--out", "early");
-        export.Code().ShouldBe(1, export.Said);
-        export.Said.ShouldContain("the run has not started");
-        File.Exists(_lab["early/state.csv"]).ShouldBeFalse();
-    }
+            ClusterStatus exported = await visit.Export("now", status);
+            exported.Silent.ShouldBeEmpty();
+            exported.StartedNodes.ShouldBe(6);
+            exported.Healthy.ShouldBeFalse();
+            File.ReadLines(Exported(world, "state.csv")).Skip(1).Select(line => line.Split(',')[0]).Distinct().Count().ShouldBe(6);
+        });
+
+    /// <summary>Of two processes, the one with the higher address leaves the cluster when the other dies, and begins a new one.</summary>
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public Task Waits_for_a_survivor_that_rejoins(bool hasServer) => World.Each(10, async world =>
+        {
+            world.AddressOf("second");
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(hasServer ? s_federated : [Slow]));
+            await world.Run(5);
+            List<string> waits = [];
+            visit.Inspector.Waits += waits.Add;
+            second.Kill();
+            await first.Tells("rejoining");
+            await world.Run(2);
+            (await visit.Status()).Problems.ShouldContain("first: this process has lost touch with the others; rejoining");
+
+            ClusterStatus exported = await visit.Export("now");
+
+            exported.StartedNodes.ShouldBe(6);
+            waits.ShouldContain("waiting up to 30 s for the processes to rejoin the cluster");
+            File.Exists(Exported(world, "model.json")).ShouldBeTrue();
+        });
+
+    /// <summary>Two of eight nodes are too few to go on.</summary>
+    [Fact]
+    public Task Hears_that_a_survivor_cannot_rejoin_alone() => World.Each(10, async world =>
+        {
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+            await world.Run(5);
+            first.Kill();
+            await second.Tells("rejoining");
+
+            (await Refusal(visit.Export("now"))).ShouldStartWith("the run has started, but its processes have yet to rejoin");
+            File.Exists(Exported(world, "state.csv")).ShouldBeFalse();
+        });
+
+    [Fact]
+    public Task Exports_nothing_before_the_start_even_with_the_experiment() => World.Each(10, async world =>
+        {
+            world.Node(_lab.Read(), "first", "0-5");
+            Visitor visit = await world.Visit("first");
+            OutsideMeter meter = OutsideMeter.Where(_lab.Read(), visit.Inspector.Digest, new()).ShouldNotBeNull();
+
+            (await Refusal(visit.Export("now", meter: meter))).ShouldContain("the run has not started");
+            File.Exists(Exported(world, "state.csv")).ShouldBeFalse();
+        });
 
     /// <summary>One of two processes is no majority, so the one that is left never takes the server.</summary>
-    [FullFact]
-    public void Exports_nothing_while_nobody_holds_the_server()
+    [Fact]
+    public Task Exports_nothing_while_nobody_holds_the_server() => World.Each(10, async world =>
+        {
+            (Process first, _, Visitor visit) = await StartTwo(world, _lab.Read(s_federated));
+            await first.Tells("hosts the server");
+            await visit.Export("before");
+
+            first.Kill();
+
+            visit = await world.Visit("second");
+            (await Refusal(visit.Export("now"))).ShouldContain("no process that answers holds the server");
+            File.Exists(Exported(world, "state.csv")).ShouldBeFalse();
+        });
+
+    [Fact]
+    public Task Finds_a_converged_cluster_healthy_between_two_of_its_rare_ticks() => World.Each(10, async world =>
+        {
+            world.Node(_lab.Read("cluster.min-time-scale=0.002"), "node", "0-7");
+            Visitor visit = await world.Visit("node");
+            await visit.Until(reports => reports is [{ Unit: GraphPacer.AtRest }]);
+
+            for (int look = 0; look < 3; look++)
+                (await visit.Status(seconds: 0)).Problems.ShouldBeEmpty();
+        });
+
+    private static async Task<(Process First, Process Second, Visitor Visit)> StartTwo(World world, Experiment experiment)
     {
-        string[] federated = ["--set", "graph=null", "--set", "method={ name: fedavg, local: { step-size: 0.05 } }"];
-        Running first = _lab.Start(["node", "lab.yaml", "--nodes", "0-5", .. federated]);
-        string seed = JsonNode.Parse(first.Prints("^{"))!["address"]!.GetValue<string>();
-        Running second = _lab.Start(["node", "lab.yaml", "--nodes", "6-7", "--seeds", seed, .. federated]);
-        string other = JsonNode.Parse(second.Prints("^{"))!["address"]!.GetValue<string>();
-        first.Tells("hosts the server");
-        _lab.Start("export", "--seeds", other, "--out", "before").Code().ShouldBe(0);
-
-        first.Signal(Running.Kill);
-        first.Code();
-
-        Running export = _lab.Start("export", "--seeds", other, "--out", "after");
-        export.Code().ShouldBe(1, export.Said);
-        export.Said.ShouldContain("no process that answers holds the server");
-        File.Exists(_lab["after/state.csv"]).ShouldBeFalse();
+        (Process first, Process second) = (
+            world.Node(experiment, "first", "0-5", "first"),
+            world.Node(experiment, "second", "6-7", "first")
+        );
+        Visitor visit = await world.Visit("first");
+        await visit.Until(reports => reports is [{ Epoch: > 0 }, { Epoch: > 0 }]);
+        return (first, second, visit);
     }
 
-    [FullFact]
-    public async Task Finds_a_converged_cluster_healthy_between_two_of_its_rare_ticks()
-    {
-        Running node = _lab.Start("node", "lab.yaml", "--nodes", "0-7", "--set", "cluster.min-time-scale=0.002");
-        string seed = JsonNode.Parse(node.Prints("^{"))!["address"]!.GetValue<string>();
-        node.Tells("8 of 8 nodes");
-        await using ClusterInspector visit = await Visit(seed);
-        await Probes.Until(async () => await visit.Ask(allRows: false, Ended) is [{ Unit: GraphPacer.AtRest }]);
+    private static string Exported(World world, string file) => Path.Combine(world.Folder, "now", file);
 
-        for (int look = 0; look < 3; look++)
-            (await visit.Look(TimeSpan.Zero, Ended)).Problems.ShouldBeEmpty();
-    }
-
-    private static async Task<ClusterInspector> Visit(string seed)
-    {
-        PeerAddress[] seeds = [PeerAddress.Parse(seed, "seed")];
-        return (await ClusterInspector.Begin("test", seeds, new(null, null), Effort.Patience(30), Ended)).ShouldNotBeNull();
-    }
+    private static async Task<string> Refusal(Task export) => (await Should.ThrowAsync<RunFailedException>(export)).Message;
 }

@@ -2,35 +2,44 @@ using System.Globalization;
 using System.Net;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Gossip.Cluster.Tests.Simulated;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Asynchronous FedAvg in real processes, with the defaults of real time.</summary>
+/// <summary>Asynchronous FedAvg in whole processes, with the defaults of real time.</summary>
 public sealed class Asynchronous_servers
 {
-    [FullFact]
-    public void Let_the_other_sites_train_while_one_is_away_and_take_it_back()
-    {
-        using ThreeSites sites = new(apart: false);
-        sites.Invite(
-            """
-            problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
-            clients: 3
-            method: async-fedavg
-            stop: { time: 1.0e+9 }
-            record: { every: 20 }
-            """
-        );
-        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
-        sites.WaitForTraining("oslo");
+    [Fact]
+    public Task Let_the_other_sites_train_while_one_is_away_and_take_it_back() => World.Each(10, async world =>
+        {
+            Study sites = new(world);
+            sites.Invite(
+                """
+                problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
+                clients: 3
+                method: async-fedavg
+                stop: { time: 1.0e+9 }
+                record: { every: 20 }
+                """
+            );
+            (Process bern, Process graz, Process oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
+            await oslo.Measures();
 
-        oslo.Signal(Running.Kill);
-        bern.Tells("going on without oslo");
-        WaitForMeasurements(sites, "graz", graz);
-        oslo = sites.Join("oslo");
+            oslo.Kill();
+            await bern.Tells("going on without oslo");
+            await WaitForMeasurements(graz);
+            oslo = sites.Join("oslo");
 
-        WaitForMeasurements(sites, "oslo", oslo);
-    }
+            await WaitForMeasurements(oslo);
+
+            Task WaitForMeasurements(Process site)
+            {
+                int before = Rows();
+                return world.Until(() => Rows() > before + 2);
+
+                int Rows() => File.ReadLines(site["out/metrics.csv"]).Count();
+            }
+        });
 
     [FullFact]
     public async Task End_with_code_1_when_they_diverge_without_an_output_folder()
@@ -122,13 +131,5 @@ public sealed class Asynchronous_servers
                 new Dictionary<string, string> { ["GOSSIP_SECRET"] = "together", ["GOSSIP_MEMORY_LIMIT"] = $"{mebibytes << 20}" },
                 ["node", "fed.yaml", "--replicas", "5", "--replica", $"job-{replica}", "--out", $"out-{replica}", .. more]
             );
-    }
-
-    private static void WaitForMeasurements(ThreeSites sites, string name, Running site)
-    {
-        int before = Rows();
-        Wait.Until(() => Rows() > before + 2, 60, () => site.Said);
-
-        int Rows() => File.ReadLines(sites[$"{name}/out/metrics.csv"]).Count();
     }
 }

@@ -1,15 +1,10 @@
 using System.Net;
-using System.Text.Json.Nodes;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>A few cells of the suite of conditions, in real processes: an idle machine, a link that slows and heals, and code that throws.</summary>
+/// <summary>A few cells of the suite of conditions, in real processes: an idle machine, a divergence, and code that throws.</summary>
 public sealed class Conditions_on_real_processes : IDisposable
 {
-    private const string Secret = "slow and steady";
-    private static readonly Dictionary<string, string> s_secret = new() { ["GOSSIP_SECRET"] = Secret };
-    private static readonly int[] s_all = [.. Enumerable.Range(0, Lab.Nodes)];
-
     private readonly Lab _lab = new();
 
     public void Dispose() => _lab.Dispose();
@@ -27,29 +22,6 @@ public sealed class Conditions_on_real_processes : IDisposable
         run.Code().ShouldBe(0, run.Said);
         ((string)_lab.Summary("real")["stop_reason"]!).ShouldBe("error", run.Said);
         ((double)_lab.Summary("real")["time"]!).ShouldBeLessThan(1.15 * (double)_lab.Summary("simulated")["time"]!);
-    }
-
-    [FullFact]
-    public async Task A_link_that_slows_is_named_and_dadao_goes_on_to_the_optimum_when_it_heals()
-    {
-        if (!OperatingSystem.IsLinux())
-            Assert.Skip("it needs several addresses on the loopback device");
-        using SlowCable first = new("127.0.2.1", "127.0.1.1", TimeSpan.Zero);
-        using SlowCable second = new("127.0.2.2", "127.0.1.2", TimeSpan.Zero);
-        Running one = Node("0-3", 1, first);
-        string seed = (string)JsonNode.Parse(one.Prints("^{"))!["address"]!;
-        Node("4-7", 2, second, "--seeds", seed).Tells("8 of 8 nodes");
-        first.Delay = second.Delay = TimeSpan.FromMilliseconds(150);
-        one.Tells("^the link between node [0-3] and node [4-7] slows all");
-        first.Delay = second.Delay = TimeSpan.Zero;
-        await using Nodes.Live.ClusterClient client = Observer.Of(_lab, Secret);
-        await Observer.ShouldReachOptimum(client, seed, s_all);
-
-        Running Node(string nodes, int number, SlowCable cable, params string[] more)
-        {
-            string[] address = ["--host", $"127.0.1.{number}", "--public-host", $"127.0.2.{number}", "--port", $"{cable.Port}"];
-            return _lab.Start(s_secret, ["node", "lab.yaml", "--nodes", nodes, .. address, .. more]);
-        }
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Gossip.Cluster.Tests.Simulated;
 
 namespace Gossip.Cluster.Tests;
 
@@ -13,180 +14,186 @@ public class Fits_at_sites
 
         """;
 
-    [FullFact]
-    public void End_with_the_pooled_table_behind_masks_although_a_site_is_killed()
-    {
-        using ThreeSites sites = new(apart: Spaces.Missing() is null);
-        sites.Invite(Newton + "exchange: { secure: true }\ncluster: { wait-for-return: 90 }\n");
-        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
-
-        graz.Tells("all 3 sites are here");
-        graz.Signal(Running.Kill);
-        graz.Code();
-        graz = sites.Join("graz");
-
-        foreach (Running site in (Running[])[bern, graz, oslo])
-            site.Code(60).ShouldBe(0, site.Said);
-        // R's glm on the pooled table has -0.38473 ± 0.06454.
-        JsonNode output = JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["outputs"]![0]!;
-        ((double)output["coefficients"]!["mean_texture"]!).ShouldBe(-0.38473, 1e-5);
-        ((double)output["standard_errors"]!["mean_texture"]!).ShouldBe(0.06454, 1e-5);
-        oslo.Prints("^Residual deviance: 146.13 on 558 degrees of freedom");
-        ((bool)sites.Json("oslo/out/summary.json")["fit"]!["is_masked"]!).ShouldBeTrue();
-
-        // The stored set-up has one mean of a column, that of all rows, and a zero in the place of each site's own.
-        string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
-        IEnumerable<double> means = Regex
-            .Matches(stored, """mean_radius":\{"count":\d+,"mean":([\d.]+)""")
-            .Select(mean => Math.Round(double.Parse(mean.Groups[1].Value, CultureInfo.InvariantCulture), 3));
-        // The first table adds that mean again, and those of the two classes.
-        means.Where(mean => mean != 0).Order().ShouldBe([12.147, 14.127, 14.127, 17.463]);
-
-        JsonNode[] log = [.. File.ReadAllLines(sites["bern/out/disclosures.jsonl"]).Select(line => JsonNode.Parse(line)!)];
-        log.ShouldAllBe(entry => entry["with"]!.ToJsonString(null) == """["graz","oslo"]""" && (string?)entry["study"] == "run");
-        log.Select(entry => (DateTime)entry["time"]!).ShouldBeInOrder();
-        foreach (string kind in (string[])["columns: mean_radius", "masked: counts, means", "masked: gradients"])
-            log.ShouldContain(entry => ((string)entry["sent"]!).Contains(kind));
-    }
-
-    [FullFact]
-    public void Fit_several_formulas_in_one_meeting_behind_masks()
-    {
-        using ThreeSites sites = new(apart: false);
-        string study = Path.Combine(Repository.Root, "examples", "study");
-        foreach (string name in ThreeSites.Names)
-            File.Copy(Path.Combine(study, "tables", $"{name}.csv"), sites[$"{name}/{sites.Data}"], overwrite: true);
-        string experiment = File.ReadAllText(Path.Combine(study, "run.yaml"));
-        // The crude model has two rows more at the site that guards its counts.
-        sites.Invite(Regex.Replace(experiment, "crude: .*", "crude: null") + "exchange: { secure: true }\n");
-
-        Running[] all = [sites.Join("bern"), sites.Join("graz"), sites.Join("oslo", "--min-count", "5")];
-
-        sites.ShouldAllEndWell(all);
-        all[1].Said.ShouldContain("17 of 440 rows of all sites are not used");
-        JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
-        foreach ((string model, int fit) in ((string, int)[])[("adjusted", 1), ("survival", 13)])
+    [Fact]
+    public Task End_with_the_pooled_table_behind_masks_although_a_site_is_killed() => World.Each(10, async world =>
         {
-            JsonNode expected = r["fits"]![fit]!;
-            foreach ((int k, JsonNode? found) in sites.Json($"graz/out/{model}/summary.json")["fit"]!["coefficients"]!.AsArray().Index())
-                ((double)found!["estimate"]!).ShouldBe((double)expected["estimates"]![k]!, 1e-4 * (double)expected["errors"]![k]!);
-        }
-        all[0].Said.ShouldContain("the AUC is left out");
-        string[] table = File.ReadAllLines(sites["bern/out/adjusted/descriptives.csv"]);
-        table.ShouldContain(line => line.StartsWith($"age,,1,{r["first_table"]!["rows"]![1]},", StringComparison.Ordinal));
-        table.ShouldContain(line => line.StartsWith($"sex,M,1,{r["first_table"]!["men"]![1]},", StringComparison.Ordinal));
+            Study sites = new(world);
+            sites.Invite(Newton + "exchange: { secure: true }\ncluster: { wait-for-return: 90 }\n");
+            (Process bern, Process graz, Process oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
-        // A finished site writes the same files again, alone.
-        File.Delete(sites["graz/out/adjusted/model.json"]);
-        sites.ShouldAllEndWell(sites.Join("graz"));
-        File.ReadAllText(sites["graz/out/adjusted/model.json"]).ShouldBe(File.ReadAllText(sites["bern/out/adjusted/model.json"]));
-    }
+            await graz.Tells("all 3 sites are here");
+            graz.Kill();
+            graz = sites.Join("graz");
+
+            await world.ShouldAllEndWell(bern, graz, oslo);
+            // R's glm on the pooled table has -0.38473 ± 0.06454.
+            JsonNode output = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!;
+            ((double)output["coefficients"]!["mean_texture"]!).ShouldBe(-0.38473, 1e-5);
+            ((double)output["standard_errors"]!["mean_texture"]!).ShouldBe(0.06454, 1e-5);
+            await oslo.Tells("^Residual deviance: 146.13 on 558 degrees of freedom");
+            ((bool)sites.Json("oslo/out/summary.json")["fit"]!["is_masked"]!).ShouldBeTrue();
+
+            // The stored set-up has one mean of a column, that of all rows, and a zero in the place of each site's own.
+            string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
+            IEnumerable<double> means = Regex
+                .Matches(stored, """mean_radius":\{"count":\d+,"mean":([\d.]+)""")
+                .Select(mean => Math.Round(double.Parse(mean.Groups[1].Value, CultureInfo.InvariantCulture), 3));
+            // The first table adds that mean again, and those of the two classes.
+            means.Where(mean => mean != 0).Order().ShouldBe([12.147, 14.127, 14.127, 17.463]);
+
+            JsonNode[] log = [.. File.ReadAllLines(sites["bern/out/disclosures.jsonl"]).Select(line => JsonNode.Parse(line)!)];
+            log.ShouldAllBe(entry => entry["with"]!.ToJsonString(null) == """["graz","oslo"]""" && (string?)entry["study"] == "run");
+            log.Select(entry => (DateTime)entry["time"]!).ShouldBeInOrder();
+            foreach (string kind in (string[])["columns: mean_radius", "masked: counts, means", "masked: gradients"])
+                log.ShouldContain(entry => ((string)entry["sent"]!).Contains(kind));
+        });
 
     [Fact]
-    public void Stop_one_that_codes_the_outcome_otherwise_and_store_only_the_total_of_their_sums()
-    {
-        using ThreeSites sites = new(apart: false);
-        Dictionary<string, string[][]> tables = ThreeSites.Names.ToDictionary(
-            name => name,
-            name => File.ReadLines(Repository.PathOf($"examples/study/tables/{name}.csv")).Select(line => line.Split(',')).ToArray()
-        );
-        WriteTable("bern", "treated", cell => cell == "1" ? "TRUE" : "FALSE");
-        WriteTable("graz", "died", cell => cell == "1" ? "2" : "1");
-        WriteTable("oslo", "stage", cell => $"{cell}.0");
-        sites.Invite(
-            """
-            problem: { data: tables, loss: cox }
-            graph: complete:3
-            method: newton
-            models:
-              strata: { formula: "Surv(months, died) ~ treated + age + strata(sex)", positive: 1 }
-              cuts: { formula: "died ~ as.factor(stage) + cut(age, c(-Inf, 0, 60, 70, Inf)) * treated", loss: logistic }
-              trials: { formula: "cbind(treated * visits, visits - treated * visits) ~ sex + age", loss: logistic }
-            """
-        );
-        (Running bern, Running graz, Running oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
+    public Task Fit_several_formulas_in_one_meeting_behind_masks() => World.Each(10, async world =>
+        {
+            Study sites = new(world);
+            string study = Path.Combine(Repository.Root, "examples", "study");
+            foreach (string name in SiteFolders.Names)
+                File.Copy(Path.Combine(study, "tables", $"{name}.csv"), sites[$"{name}/{sites.Data}"], overwrite: true);
+            string experiment = File.ReadAllText(Path.Combine(study, "run.yaml"));
+            // The crude model has two rows more at the site that guards its counts.
+            sites.Invite(Regex.Replace(experiment, "crude: .*", "crude: null") + "exchange: { secure: true }\n");
 
-        const string Classes = "0, 1 at bern, oslo; 1, 2 at graz";
-        graz.Code(60).ShouldBe(2, graz.Said);
-        graz.Said.ShouldContain(Classes);
-        oslo.Tells(Classes);
-        WriteTable("graz", "died", cell => cell);
-        sites.ShouldAllEndWell(bern, sites.Join("graz"), oslo);
+            Process[] all = [sites.Join("bern"), sites.Join("graz"), sites.Join("oslo", new() { MinCount = 5 })];
 
-        JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
-        foreach ((string model, int fit) in ((string, int)[])[("strata", 24), ("cuts", 18), ("trials", 22)])
-        foreach ((int k, JsonNode? found) in sites.Json($"graz/out/{model}/summary.json")["fit"]!["coefficients"]!.AsArray().Index())
-            ((double)found!["estimate"]!).ShouldBe(
-                (double)r["fits"]![fit]!["estimates"]![k]!,
-                1e-4 * (double)r["fits"]![fit]!["errors"]![k]!
+            await world.ShouldAllEndWell(all);
+            all[1].Said.ShouldContain("17 of 440 rows of all sites are not used");
+            JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
+            foreach ((string model, int fit) in ((string, int)[])[("adjusted", 1), ("survival", 13)])
+            {
+                JsonNode expected = r["fits"]![fit]!;
+                foreach (
+                    (int k, JsonNode? found) in sites.Json($"graz/out/{model}/summary.json")["fit"]!["coefficients"]!.AsArray().Index()
+                )
+                    ((double)found!["estimate"]!).ShouldBe((double)expected["estimates"]![k]!, 1e-4 * (double)expected["errors"]![k]!);
+            }
+            all[0].Said.ShouldContain("the AUC is left out");
+            string[] table = File.ReadAllLines(sites["bern/out/adjusted/descriptives.csv"]);
+            table.ShouldContain(line => line.StartsWith($"age,,1,{r["first_table"]!["rows"]![1]},", StringComparison.Ordinal));
+            table.ShouldContain(line => line.StartsWith($"sex,M,1,{r["first_table"]!["men"]![1]},", StringComparison.Ordinal));
+
+            // A finished site writes the same files again, alone.
+            File.Delete(sites["graz/out/adjusted/model.json"]);
+            await world.ShouldAllEndWell(sites.Join("graz"));
+            File.ReadAllText(sites["graz/out/adjusted/model.json"]).ShouldBe(File.ReadAllText(sites["bern/out/adjusted/model.json"]));
+        });
+
+    [Fact]
+    public Task Stop_one_that_codes_the_outcome_otherwise_and_store_only_the_total_of_their_sums() => World.Each(10, async world =>
+        {
+            Study sites = new(world);
+            Dictionary<string, string[][]> tables = SiteFolders.Names.ToDictionary(
+                name => name,
+                name => File.ReadLines(Repository.PathOf($"examples/study/tables/{name}.csv")).Select(line => line.Split(',')).ToArray()
             );
-        // No count of the stored ages is that of one site, or of one of its classes.
-        string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
-        int died = tables.Values.Sum(table => table.Count(row => row[6] == "1"));
-        IEnumerable<string> counts = Regex.Matches(stored, """age":\{"count":(\d+),"mean":[1-9]""").Select(count => count.Groups[1].Value);
-        int successes = tables.Values.Sum(table => table.Count(row => row[4] == "1" && row[7] != "0"));
-        counts.Distinct().ShouldBe(["440", $"{died}", $"{440 - died}", $"{successes}", $"{440 - successes}"], ignoreOrder: true);
+            WriteTable("bern", "treated", cell => cell == "1" ? "TRUE" : "FALSE");
+            WriteTable("graz", "died", cell => cell == "1" ? "2" : "1");
+            WriteTable("oslo", "stage", cell => $"{cell}.0");
+            sites.Invite(
+                """
+                problem: { data: tables, loss: cox }
+                graph: complete:3
+                method: newton
+                models:
+                  strata: { formula: "Surv(months, died) ~ treated + age + strata(sex)", positive: 1 }
+                  cuts: { formula: "died ~ as.factor(stage) + cut(age, c(-Inf, 0, 60, 70, Inf)) * treated", loss: logistic }
+                  trials: { formula: "cbind(treated * visits, visits - treated * visits) ~ sex + age", loss: logistic }
+                """
+            );
+            (Process bern, Process graz, Process oslo) = (sites.Join("bern"), sites.Join("graz"), sites.Join("oslo"));
 
-        void WriteTable(string site, string column, Func<string, string> change)
+            const string Classes = "0, 1 at bern, oslo; 1, 2 at graz";
+            (await graz.Ends()).ShouldBe(2);
+            graz.Said.ShouldContain(Classes);
+            await oslo.Tells(Classes);
+            WriteTable("graz", "died", cell => cell);
+            await world.ShouldAllEndWell(bern, sites.Join("graz"), oslo);
+
+            JsonNode r = JsonNode.Parse(File.ReadAllText(Repository.Data("study", "r.json")))!;
+            foreach ((string model, int fit) in ((string, int)[])[("strata", 24), ("cuts", 18), ("trials", 22)])
+            foreach ((int k, JsonNode? found) in sites.Json($"graz/out/{model}/summary.json")["fit"]!["coefficients"]!.AsArray().Index())
+                ((double)found!["estimate"]!).ShouldBe(
+                    (double)r["fits"]![fit]!["estimates"]![k]!,
+                    1e-4 * (double)r["fits"]![fit]!["errors"]![k]!
+                );
+            // No count of the stored ages is that of one site, or of one of its classes.
+            string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
+            int died = tables.Values.Sum(table => table.Count(row => row[6] == "1"));
+            IEnumerable<string> counts = Regex
+                .Matches(stored, """age":\{"count":(\d+),"mean":[1-9]""")
+                .Select(count => count.Groups[1].Value);
+            int successes = tables.Values.Sum(table => table.Count(row => row[4] == "1" && row[7] != "0"));
+            counts.Distinct().ShouldBe(["440", $"{died}", $"{440 - died}", $"{successes}", $"{440 - successes}"], ignoreOrder: true);
+
+            void WriteTable(string site, string column, Func<string, string> change)
+            {
+                int k = Array.IndexOf(tables[site][0], column);
+                IEnumerable<string> lines = tables[site]
+                    .Select((row, r) => string.Join(',', row.Select((cell, j) => r > 0 && j == k ? change(cell) : cell)));
+                File.WriteAllLines(sites[$"{site}/{sites.Data}"], lines);
+            }
+        });
+
+    [Fact]
+    public Task And_secure_fedavg_tell_only_the_total_of_the_first_gradient() => World.Each(10, async world =>
         {
-            int k = Array.IndexOf(tables[site][0], column);
-            IEnumerable<string> lines = tables[site]
-                .Select((row, r) => string.Join(',', row.Select((cell, j) => r > 0 && j == k ? change(cell) : cell)));
-            File.WriteAllLines(sites[$"{site}/{sites.Data}"], lines);
-        }
-    }
+            Study sites = new(world);
+            sites.Invite(
+                """
+                problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
+                method: { name: fedavg, local: { optimizer: adam } }
+                clients: { count: 3, weights: samples }
+                exchange: { secure: true }
+                stop: { time: 5 }
+                """
+            );
 
-    [FullFact]
-    public void And_secure_fedavg_tell_only_the_total_of_the_first_gradient()
-    {
-        using ThreeSites sites = new(apart: false);
-        sites.Invite(
-            """
-            problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
-            method: { name: fedavg, local: { optimizer: adam } }
-            clients: { count: 3, weights: samples }
-            exchange: { secure: true }
-            stop: { time: 5 }
-            """
-        );
+            await world.ShouldAllEndWell(sites.JoinAll());
 
-        sites.ShouldAllEndWell([.. ThreeSites.Names.Select(name => sites.Join(name))]);
+            string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
+            JsonArray[] told =
+            [
+                .. Regex.Matches(stored, """json":(\[[^\]]*\])""").Select(m => JsonNode.Parse(m.Groups[1].Value)!.AsArray()),
+            ];
+            told.Select(gradient => gradient.Count > 0).ShouldBe([true, false, false, false]);
+            // At zero, the intercept's gradient is one half less the share of benign rows, 357 of 569.
+            ((double)told[0][10]!).ShouldBe(0.5 - 357.0 / 569, 1e-12);
+            File.ReadAllText(sites["bern/out/disclosures.jsonl"]).ShouldContain("masked: a result of the rows: first gradient");
+        });
 
-        string stored = File.ReadAllText(sites["oslo/out/checkpoints/oslo.study"]);
-        JsonArray[] told = [.. Regex.Matches(stored, """json":(\[[^\]]*\])""").Select(m => JsonNode.Parse(m.Groups[1].Value)!.AsArray())];
-        told.Select(gradient => gradient.Count > 0).ShouldBe([true, false, false, false]);
-        // At zero, the intercept's gradient is one half less the share of benign rows, 357 of 569.
-        ((double)told[0][10]!).ShouldBe(0.5 - 357.0 / 569, 1e-12);
-        File.ReadAllText(sites["bern/out/disclosures.jsonl"]).ShouldContain("masked: a result of the rows: first gradient");
-    }
-
-    [FullFact]
-    public void And_secure_fedavg_measure_the_pooled_rows_behind_masks_and_warn_of_a_rare_category()
-    {
-        using ThreeSites sites = new(apart: false);
-        foreach (string name in ThreeSites.Names)
+    [Fact]
+    public Task And_secure_fedavg_measure_the_pooled_rows_behind_masks_and_warn_of_a_rare_category() => World.Each(10, async world =>
         {
-            string[] lines = File.ReadAllLines(sites[$"{name}/patients.csv"]);
-            lines = [.. lines.Select((line, row) => $"{line},{(row == 0 ? "ward" : row == 1 ? name : "usual")}")];
-            File.WriteAllLines(sites[$"{name}/patients.csv"], lines);
-            File.WriteAllLines(sites[$"tables/{name}.csv"], lines);
-        }
-        sites.Invite(
-            """
-            problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
-            method: fedavg
-            clients: { count: 3, weights: samples }
-            exchange: { secure: true }
-            stop: { error: 1.0e-4 }
-            """
-        );
-        Running[] all = [.. ThreeSites.Names.Select(name => sites.Join(name))];
+            Study sites = new(world);
+            foreach (string name in SiteFolders.Names)
+            {
+                string[] lines = File.ReadAllLines(sites[$"{name}/patients.csv"]);
+                lines = [.. lines.Select((line, row) => $"{line},{(row == 0 ? "ward" : row == 1 ? name : "usual")}")];
+                File.WriteAllLines(sites[$"{name}/patients.csv"], lines);
+                File.WriteAllLines(sites[$"tables/{name}.csv"], lines);
+            }
+            sites.Invite(
+                """
+                problem: { data: tables, target: benign, loss: logistic, l2: 0.3, standardise: true, bias: true }
+                method: fedavg
+                clients: { count: 3, weights: samples }
+                exchange: { secure: true }
+                stop: { error: 1.0e-4 }
+                """
+            );
+            sites.Run("run run.yaml --set exchange.secure=false --out whole");
+            Process[] all = sites.JoinAll();
 
-        sites.ShouldAllEndWell([.. all, sites.Start("run", "run.yaml", "--set", "exchange.secure=false", "--out", "whole")]);
+            await world.ShouldAllEndWell(all);
 
-        ((double)sites.Json("graz/out/summary.json")["loss"]!).ShouldBe((double)sites.Json("whole/summary.json")["loss"]!, 1e-3);
-        all[1].Said.ShouldContain("categories of 'ward' with fewer than 5 rows: graz (1)");
-    }
+            ((double)sites.Json("graz/out/summary.json")["loss"]!).ShouldBe((double)sites.Json("whole/summary.json")["loss"]!, 1e-3);
+            all[1].Said.ShouldContain("categories of 'ward' with fewer than 5 rows: graz (1)");
+        });
 
     [FullFact]
     public void On_processes_in_virtual_time_have_the_bits_of_one_thread()

@@ -66,7 +66,7 @@ public sealed class Peers_on_a_cluster
 
         foreach (Running site in (Running[])[bern, graz, oslo])
             site.Code().ShouldBe(0, site.Said);
-        ThreeSites
+        SiteFolders
             .Names.Select(name => Convert.ToHexString(File.ReadAllBytes(sites[$"{name}/out/model.safetensors"])))
             .Distinct()
             .ShouldHaveSingleItem();

@@ -108,7 +108,7 @@ public class Sites_behind_firewalls
     private static void Invite(Lab lab, string seeds)
     {
         FiveSites.Write(lab);
-        Running invite = lab.Start("invite", "run.yaml", "--seeds", seeds, "--out", "study.gossip");
-        invite.Code().ShouldBe(0, invite.Said);
+        Finished invite = InProcess.Gossip(lab.Folder, "invite", "run.yaml", "--seeds", seeds, "--out", "study.gossip");
+        invite.Code.ShouldBe(0, invite.Error);
     }
 }

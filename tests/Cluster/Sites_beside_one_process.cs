@@ -1,9 +1,10 @@
 using System.Runtime.InteropServices;
 using System.Text.Json.Nodes;
+using Gossip.Cluster.Tests.Simulated;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>One experiment by <c>gossip run</c> and by real sites leaves the same files and keys, and ends in the same way.</summary>
+/// <summary>One experiment by <c>gossip run</c> and by sites leaves the same files and keys, and ends in the same way.</summary>
 public class Sites_beside_one_process
 {
     private const string Table = "data: tables, target: benign, standardise: true, bias: true";
@@ -44,39 +45,64 @@ public class Sites_beside_one_process
     private static readonly string[] s_notPrivate = ["loss", "accuracy", "confusion_matrix"];
 
     [Fact]
-    public void Agree_on_a_plain_run() => Compare("plain");
+    public Task Agree_on_a_plain_run() => Agree_on_files_keys_and_the_end("plain");
 
     [FullTheory]
-    [InlineData("diverging"), InlineData("lasso"), InlineData("private"), InlineData("server")]
-    [InlineData("learner"), InlineData("newton"), InlineData("peers"), InlineData("latest models")]
-    public void Agree_on_files_keys_and_the_end(string kind) => Compare(kind);
-
-    [FullFact]
-    public void Agree_on_codes_that_one_site_has_as_numbers_and_on_the_R2_of_a_target_far_from_zero()
-    {
-        using ThreeSites sites = new(apart: false);
-        foreach (string name in ThreeSites.Names)
+    [InlineData("diverging"), InlineData("lasso"), InlineData("server")]
+    [InlineData("learner"), InlineData("newton"), InlineData("latest models")]
+    public Task Agree_on_files_keys_and_the_end(string kind) => World.Each(5, async world =>
         {
-            string[] codes = name == "bern" ? ["250.1", "V45"] : ["250.1", "250.10"];
-            // The code explains ±1 of the target, and ±1 is left: R² = 1/2.
-            IEnumerable<string> rows = Enumerable
-                .Range(0, 40)
-                .Select(r => $"{codes[r % 2]},{100_000_000 + 2 * (r % 2) + 2 * (r / 2 % 2)}\n");
-            File.WriteAllText(sites[$"{name}/{sites.Data}"], $"icd,y\n{string.Concat(rows)}");
-        }
-        sites.Invite(
-            "problem: { data: tables, codes: icd, loss: least-squares }\nclients: { count: 3 }\n"
-                + "method: { name: fedavg, local: { steps: 1, step-size: 0.9 } }\nstop: { rounds: 120 }"
-        );
+            int code = kind == "diverging" ? 1 : 0;
+            Study sites = new(world);
+            sites.Invite(s_experiments[kind]);
+            sites.Run("run run.yaml --out whole", code);
 
-        sites.ShouldAllEndWell([.. ThreeSites.Names.Select(name => sites.Join(name))]);
+            (await world.Codes(sites.JoinAll())).ShouldBe([code, code, code]);
 
-        JsonObject coefficients = JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["outputs"]![0]!["coefficients"]!.AsObject();
-        coefficients.Select(each => each.Key).ShouldBe(["icd=250.1", "icd=250.10", "icd=V45"]);
-        ((double)sites.Json("graz/out/summary.json")["r2"]!).ShouldBe(0.5, 1e-4);
+            Compare(sites, kind);
+        });
+
+    /// <summary>Private gradients and peers block threads of their own, which the simulation lacks.</summary>
+    [FullTheory]
+    [InlineData("private"), InlineData("peers")]
+    public void Agree_as_real_processes(string kind)
+    {
+        bool hasTorch = OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64;
+        Assert.SkipWhen(kind == "peers" && !hasTorch, "no libtorch for this machine");
+        using ThreeSites sites = new(apart: false);
+        sites.Invite(s_experiments[kind]);
+
+        sites.ShouldAllEndWell([sites.Start("run", "run.yaml", "--out", "whole"), .. SiteFolders.Names.Select(sites.Join)]);
+
+        Compare(sites, kind);
     }
 
-    private static void ShouldShowOneAccuracy(ThreeSites sites)
+    [Fact]
+    public Task Agree_on_codes_that_one_site_has_as_numbers_and_on_the_R2_of_a_target_far_from_zero() => World.Each(10, async world =>
+        {
+            Study sites = new(world);
+            foreach (string name in SiteFolders.Names)
+            {
+                string[] codes = name == "bern" ? ["250.1", "V45"] : ["250.1", "250.10"];
+                // The code explains ±1 of the target, and ±1 is left: R² = 1/2.
+                IEnumerable<string> rows = Enumerable
+                    .Range(0, 40)
+                    .Select(r => $"{codes[r % 2]},{100_000_000 + 2 * (r % 2) + 2 * (r / 2 % 2)}\n");
+                File.WriteAllText(sites[$"{name}/{sites.Data}"], $"icd,y\n{string.Concat(rows)}");
+            }
+            sites.Invite(
+                "problem: { data: tables, codes: icd, loss: least-squares }\nclients: { count: 3 }\n"
+                    + "method: { name: fedavg, local: { steps: 1, step-size: 0.9 } }\nstop: { rounds: 120 }"
+            );
+
+            await world.ShouldAllEndWell(sites.JoinAll());
+
+            JsonObject coefficients = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!["coefficients"]!.AsObject();
+            coefficients.Select(each => each.Key).ShouldBe(["icd=250.1", "icd=250.10", "icd=V45"]);
+            ((double)sites.Json("graz/out/summary.json")["r2"]!).ShouldBe(0.5, 1e-4);
+        });
+
+    private static void ShouldShowOneAccuracy(SiteFolders sites)
     {
         JsonNode summary = sites.Json("bern/out/summary.json");
         string headline = (string)summary["outcome"]!;
@@ -86,22 +112,13 @@ public class Sites_beside_one_process
         headline.ShouldContain(FormattableString.Invariant($", accuracy {pooled:0.#####}"));
     }
 
-    private static void Compare(string kind)
+    private static void Compare(SiteFolders sites, string kind)
     {
-        bool hasTorch = OperatingSystem.IsLinux() && RuntimeInformation.OSArchitecture == Architecture.X64;
-        Assert.SkipWhen(kind == "peers" && !hasTorch, "no libtorch for this machine");
-        using ThreeSites sites = new(apart: false);
-        sites.Invite(s_experiments[kind]);
-        Running[] all = [sites.Start("run", "run.yaml", "--out", "whole"), .. ThreeSites.Names.Select(name => sites.Join(name))];
-
-        foreach (Running process in all)
-            process.Code(40).ShouldBe(kind == "diverging" ? 1 : 0, process.Said);
-
         JsonObject whole = sites.Json("whole/summary.json").AsObject();
         string[] keys = [.. whole.Select(pair => pair.Key).Except(s_ofOneProcess).Where(key => !key.Contains("regret"))];
         // Sites keep no model that has diverged.
         string[] files = [.. FilesOf("whole").Where(file => kind != "diverging" || file != "model.json")];
-        foreach (string name in ThreeSites.Names)
+        foreach (string name in SiteFolders.Names)
         {
             JsonObject own = sites.Json($"{name}/out/summary.json").AsObject();
             FilesOf($"{name}/out").ShouldBe([.. files, "disclosures.jsonl"], ignoreOrder: true);
@@ -119,15 +136,15 @@ public class Sites_beside_one_process
         IEnumerable<string> FilesOf(string folder) => Directory.EnumerateFiles(sites[folder]).Select(file => Path.GetFileName(file));
     }
 
-    private static void ShouldShowThePrivacyOfAll(ThreeSites sites)
+    private static void ShouldShowThePrivacyOfAll(SiteFolders sites)
     {
         JsonNode privacy = sites.Json("graz/out/summary.json")["privacy"]!;
         JsonNode[] nodes = [.. privacy["nodes"]!.AsArray().Select(node => node!)];
-        double epsilon = (double)JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["privacy"]!["epsilon"]!;
+        double epsilon = (double)JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["privacy"]!["epsilon"]!;
         epsilon.ShouldBeInRange(1e-3, 3);
         ((double)privacy["epsilon"]!).ShouldBe(epsilon);
         nodes.Max(node => (double)node["epsilon"]!).ShouldBe(epsilon);
-        nodes.Select(node => (string?)node["name"]).ShouldBe(ThreeSites.Names);
+        nodes.Select(node => (string?)node["name"]).ShouldBe(SiteFolders.Names);
         nodes.Select(node => node["sampling_rate"] is not null).ShouldBe([false, true, false], "a rate tells the number of rows");
     }
 }

@@ -33,15 +33,14 @@ public class Sites_with_listed_keys
                 ]
         )
         {
-            Running refused = lab.Start([.. command, "study.gossip", "--key", "hub.key"]);
-            refused.Code().ShouldBe(2, refused.Said);
-            refused.Said.ShouldContain("'hub' is none of the study's sites");
+            Finished refused = InProcess.Gossip(lab.Folder, [.. command, "study.gossip", "--key", "hub.key"]);
+            refused.Code.ShouldBe(2, refused.Error);
+            refused.Error.ShouldContain("'hub' is none of the study's sites");
         }
         Directory.Exists(lab["fetched"]).ShouldBeFalse();
-        Running status = lab.Start("status", "study.gossip", "--key", "bern.key", "--json");
-        status.Code();
-        JsonArray seen = JsonNode.Parse(string.Join('\n', status.Out))!["processes"]!.AsArray();
-        seen.Select(process => (string)process!["name"]!).ShouldBe(s_names[..4], status.Said);
+        Finished status = InProcess.Gossip(lab.Folder, "status", "study.gossip", "--key", "bern.key", "--json");
+        JsonArray seen = JsonNode.Parse(status.Out)!["processes"]!.AsArray();
+        seen.Select(process => (string)process!["name"]!).ShouldBe(s_names[..4], status.Error);
 
         sites.Add(Join("turin"));
         sites.ForEach(site => site.Code(240).ShouldBe(0, site.Said));
@@ -60,9 +59,9 @@ public class Sites_with_listed_keys
 
         string Done(params string[] arguments)
         {
-            Running command = lab.Start(arguments);
-            command.Code().ShouldBe(0, command.Said);
-            return command.Out.First();
+            Finished command = InProcess.Gossip(lab.Folder, arguments);
+            command.Code.ShouldBe(0, command.Error);
+            return command.Out.Split(Environment.NewLine)[0];
         }
     }
 }

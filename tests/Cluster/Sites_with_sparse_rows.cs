@@ -1,32 +1,32 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
+using Gossip.Cluster.Tests.Simulated;
 
 namespace Gossip.Cluster.Tests;
 
 /// <summary>Three processes with a third each of tests/data/sparse/rows.svm. Their files end at different columns.</summary>
 public class Sites_with_sparse_rows
 {
-    [FullFact]
-    public void Find_the_pooled_fit_of_scikit_learn()
-    {
-        using ThreeSites sites = new(apart: false) { Data = "rows.svm" };
-        string[][] parts = [.. File.ReadLines(Repository.Data("sparse", "rows.svm")).Chunk(40)];
-        foreach ((string name, string[] lines) in ThreeSites.Names.Zip(parts))
-            File.WriteAllLines(sites[$"{name}/rows.svm"], lines);
-        sites.Invite(
-            """
-            problem: { data: rows.svm, loss: logistic, l2: 0.1, standardise: true, bias: true }
-            graph: complete:3
-            method: { name: lbfgs, tolerance: 0.01 }
-            """
-        );
+    [Fact]
+    public Task Find_the_pooled_fit_of_scikit_learn() => World.Each(10, async world =>
+        {
+            Study sites = new(world) { Data = "rows.svm" };
+            string[][] parts = [.. File.ReadLines(Repository.Data("sparse", "rows.svm")).Chunk(40)];
+            foreach ((string name, string[] lines) in SiteFolders.Names.Zip(parts))
+                File.WriteAllLines(sites[$"{name}/rows.svm"], lines);
+            sites.Invite(
+                """
+                problem: { data: rows.svm, loss: logistic, l2: 0.1, standardise: true, bias: true }
+                graph: complete:3
+                method: { name: lbfgs, tolerance: 0.01 }
+                """
+            );
 
-        foreach (Running site in ThreeSites.Names.Select(name => sites.Join(name)).ToArray())
-            site.Code(60).ShouldBe(0, site.Said);
+            await world.ShouldAllEndWell(sites.JoinAll());
 
-        JsonNode fit = JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["outputs"]![0]!;
-        double[] found = [.. fit["coefficients"]!.AsObject().Select(each => (double)each.Value!), (double)fit["intercept"]!];
-        IEnumerable<string> expected = File.ReadLines(Repository.Data("sparse", "fit.txt"));
-        found.ShouldBe(expected.Select(line => double.Parse(line, CultureInfo.InvariantCulture)), 0.01);
-    }
+            JsonNode fit = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!;
+            double[] found = [.. fit["coefficients"]!.AsObject().Select(each => (double)each.Value!), (double)fit["intercept"]!];
+            IEnumerable<string> expected = File.ReadLines(Repository.Data("sparse", "fit.txt"));
+            found.ShouldBe(expected.Select(line => double.Parse(line, CultureInfo.InvariantCulture)), 0.01);
+        });
 }

@@ -24,7 +24,7 @@ public partial class The_threat_model
 
         bool Exists(Match test) =>
             sources[test.Groups[1].Value]
-                .Any(path => Regex.IsMatch(File.ReadAllText(path), $@"\]\s+public (async Task|void) {test.Groups[2].Value}\("));
+                .Any(path => Regex.IsMatch(File.ReadAllText(path), $@"\]\s+public ((async )?Task|void) {test.Groups[2].Value}\("));
     }
 
     [GeneratedRegex(@"`([A-Z]\w+)\.([A-Z]\w+)`")]

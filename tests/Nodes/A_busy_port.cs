@@ -8,7 +8,7 @@ public class A_busy_port
     public void Is_not_taken_for_a_firewall()
     {
         using ManualResetEventSlim free = new();
-        using Switchboard seed = new(new() { Identity = "seed", HandshakeDeadline = TimeSpan.FromSeconds(5) });
+        using Switchboard seed = new(new() { Identity = "seed", HandshakeDeadline = Effort.Patience(2) });
         using Switchboard busy = new(new() { Identity = "busy", HandshakeDeadline = Effort.Patience(60) });
         busy.Acceptor.Serve(Service.Where, (_, _) => free.Wait());
 

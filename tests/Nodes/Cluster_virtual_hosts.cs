@@ -44,7 +44,7 @@ public class Cluster_virtual_hosts
         for (int i = 0; i < definition.Nodes; i++) (state.Time(i), state.GradientsOf(i)).ShouldBe((sequential.State.Time(i), sequential.State.GradientsOf(i)));
 
         await using ClusterClient client = new(new() { Identity = "onlooker", Secret = "test" });
-        ProcessReport report = (await client.Ask(later.Hosts[0].Lane, true, TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken))!;
+        ProcessReport report = (await client.Ask(later.Hosts[0].Lane, true, Effort.Patience(10), TestContext.Current.CancellationToken))!;
         report.Time.ShouldBe(12);
         report.Nodes[2].Rows.ShouldBe(Enumerable.Range(0, state.RowCount).SelectMany(r => state.Row(2, r).ToArray()));
     }

@@ -79,7 +79,29 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         // Being stopped is how a service ends.
         if (_out is null || Experiment.Serves)
             return code;
-        return end.Work?.Summary is { } summary ? Conclude(summary, new(_out)) : Unfinished(code);
+        return end.Work?.Summary is { } summary ? Conclude(summary, _out, Console.Out, Console.Error) : Unfinished(code);
+    }
+
+    /// <summary>Offers the result in a folder, says what it is, and returns the exit code.</summary>
+    public static int Conclude(Summary summary, string path, TextWriter output, TextWriter error)
+    {
+        RunFolder folder = new(path);
+        ResultFiles.Offer(folder.Path);
+        bool hasDiverged = summary.StopReason == StopReason.Diverged;
+        (hasDiverged ? error : output).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
+        foreach (
+            string line in summary.Fit is { } fit ? CoefficientText.Lines(fit)
+            : summary.Models is { } several ? ModelsPage.Lines(several)
+            : []
+        )
+            output.WriteLine(line);
+        if (summary.Advice is { } advice)
+            output.WriteLine($"warning: {advice}");
+        string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
+        if (models.FirstOrDefault(file => File.Exists(folder[file])) is { } model)
+            output.WriteLine($"model: {Path.Combine(path, model)}");
+        output.WriteLine($"report: {Path.Combine(path, RunFolder.Report)}");
+        return ExitCode.Of(summary);
     }
 
     public override T Show<T>(Func<Action<string>, T> work) =>
@@ -188,25 +210,5 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
             return code;
         Console.Error.WriteLine("interrupted before the end; the same command continues");
         return ExitCode.Interrupted;
-    }
-
-    private int Conclude(Summary summary, RunFolder folder)
-    {
-        ResultFiles.Offer(folder.Path);
-        bool hasDiverged = summary.StopReason == StopReason.Diverged;
-        (hasDiverged ? Console.Error : Console.Out).WriteLine($"{(hasDiverged ? "error: " : "")}{summary.Name}: {summary.Outcome}");
-        foreach (
-            string line in summary.Fit is { } fit ? CoefficientText.Lines(fit)
-            : summary.Models is { } several ? ModelsPage.Lines(several)
-            : []
-        )
-            Console.Out.WriteLine(line);
-        if (summary.Advice is { } advice)
-            Console.Out.WriteLine($"warning: {advice}");
-        string[] models = [RunFolder.Model, RunFolder.Parameters, RunFolder.State];
-        if (models.FirstOrDefault(file => File.Exists(folder[file])) is { } model)
-            Console.Out.WriteLine($"model: {Path.Combine(_out!, model)}");
-        Console.Out.WriteLine($"report: {Path.Combine(_out!, RunFolder.Report)}");
-        return ExitCode.Of(summary);
     }
 }

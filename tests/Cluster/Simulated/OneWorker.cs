@@ -23,7 +23,6 @@ internal sealed class OneWorker : IDisposable
     {
         ThreadPool.GetMaxThreads(out _usualLimit, out _ports);
         _limit = _usualLimit;
-        ThreadPool.SetMinThreads(1, 1).ShouldBeTrue();
         new Thread(BreakDeadlocks) { IsBackground = true }.Start();
     }
 
@@ -45,6 +44,7 @@ internal sealed class OneWorker : IDisposable
     /// <summary>Waits until the workers of earlier tests have gone to sleep.</summary>
     public async Task Begin()
     {
+        ThreadPool.SetMinThreads(1, 1).ShouldBeTrue();
         for (int look = 0; look < 3 || (_limit > 2 && look < 1000); look++)
         {
             Thread.Sleep(1);

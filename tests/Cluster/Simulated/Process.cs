@@ -1,6 +1,12 @@
+using System.Text.RegularExpressions;
+using Gossip.Cli;
+using Gossip.Cli.Commands;
 using Gossip.Core;
 using Gossip.Experiments;
 using Gossip.Experiments.Cluster.Hosting;
+using Gossip.Experiments.Cluster.Members;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests.Simulated;
 
@@ -13,8 +19,9 @@ internal sealed class Process
     private readonly GossipNodeOptions _options;
     private readonly Func<GossipNodeOptions, GossipNode> _make;
     private readonly Machine _machine;
-    private readonly CancellationTokenSource _stop = new();
+    private readonly Action _interrupt;
     private readonly List<string> _said = [];
+    private int _measurements;
 
     public Process(World world, GossipNodeOptions options, Func<GossipNodeOptions, GossipNode> make)
     {
@@ -24,12 +31,15 @@ internal sealed class Process
         {
             Host = world.AddressOf(Name).Host,
             Port = world.AddressOf(Name).Port,
-            Seeds = options.Seeds ?? $"{world.AddressOf(world.NameAt(new("127.0.1.101", 0)))}",
+            Seeds = options.Seeds ?? $"{World.FirstAddress}",
             Folder = options.Folder is null ? null : this[options.Folder],
             Checkpoint = options.Checkpoint is null ? null : this[options.Checkpoint],
+            Data = options.Data is null ? null : this[options.Data],
             TimeProvider = _machine,
         };
-        _machine.After(world.Random.NextDouble(), () => _ = Run(own));
+        CancellationTokenSource stop = new();
+        _interrupt = stop.Cancel;
+        _machine.After(world.Random.NextDouble(), () => _ = Run(own, stop.Token));
     }
 
     public string Name => _machine.Name;
@@ -43,22 +53,39 @@ internal sealed class Process
     /// <summary>The common model at that measurement.</summary>
     public double[] Model { get; private set; } = [];
 
-    /// <summary>Its lines, with that of its failure.</summary>
+    /// <summary>The digest of its experiment, as its checkpoints have it.</summary>
+    public ReadOnlyMemory<byte> Digest { get; private set; }
+
+    /// <summary>What the command would have printed, with the lines of progress. Paths begin at the disk of its host.</summary>
     public string Said => string.Join('\n', _said);
 
     /// <summary>A file on the disk of its host.</summary>
     public string this[string file] => Path.Combine(_world.Folder, Name, file);
 
-    /// <summary>Lets time pass until it has said something.</summary>
-    public Task Tells(string text)
+    /// <summary>Lets time pass until it has said a line that matches a pattern.</summary>
+    public async Task Tells(string pattern)
     {
         int read = 0;
-        return _world.Until(() =>
+        await _world.Until(() => HasSaid() || Code is not null);
+        HasSaid().ShouldBeTrue($"{Name} has ended without a line like '{pattern}'");
+
+        bool HasSaid()
         {
-            while (read < _said.Count && !_said[read].Contains(text, StringComparison.Ordinal))
+            while (read < _said.Count && !Regex.IsMatch(_said[read], pattern))
                 read++;
             return read < _said.Count;
-        });
+        }
+    }
+
+    /// <summary>Lets time pass until it has ended, and returns its exit code.</summary>
+    public async Task<int> Ends() => (await _world.Codes(this))[0];
+
+    /// <summary>Lets time pass until it has taken so many further measurements.</summary>
+    public async Task Measures(int count = 1)
+    {
+        int goal = _measurements + count;
+        await _world.Until(() => _measurements >= goal || Code is not null);
+        _measurements.ShouldBeGreaterThanOrEqualTo(goal, $"{Name} has ended");
     }
 
     /// <summary>Repeats the command, perhaps with other options.</summary>
@@ -66,7 +93,7 @@ internal sealed class Process
         new(_world, change?.Invoke(_options) ?? _options, _make);
 
     /// <summary>As SIGTERM.</summary>
-    public void Interrupt() => _machine.After(0, _stop.Cancel);
+    public void Interrupt() => _machine.After(0, _interrupt);
 
     /// <summary>As SIGSTOP, and SIGCONT after so many seconds.</summary>
     public void Stop(double seconds)
@@ -94,13 +121,13 @@ internal sealed class Process
         }
     }
 
-    private async Task Run(GossipNodeOptions options)
+    private async Task Run(GossipNodeOptions options, CancellationToken stop)
     {
-        ProcessObserver observer = new(Say) { Measured = sight => (Time, Model) = (sight.Progress.Time, [.. sight.Parameters]) };
+        Observer observer = new(this) { Measured = See };
         try
         {
-            ProcessEnd end = await _make(options).Run(observer, _stop.Token);
-            End(end.Failure?.Code ?? 0, end.Failure?.Line);
+            ProcessEnd end = await _make(options).Run(observer, stop);
+            End(end.Failure?.Code ?? Conclude(end, options.Folder), end.Failure?.Line);
         }
         catch (Exception cause)
         {
@@ -114,8 +141,28 @@ internal sealed class Process
         }
     }
 
+    private void See(MemberSight sight)
+    {
+        (Time, Model) = (sight.Progress.Time, [.. sight.Parameters]);
+        _measurements++;
+    }
+
+    private int Conclude(ProcessEnd end, string? folder)
+    {
+        if (folder is null)
+            return ExitCode.Done;
+        if (end.Work?.Summary is not { } summary)
+            return ExitCode.Interrupted;
+        using StringWriter console = new();
+        int code = ClusterProcess.Conclude(summary, folder, console, console);
+        foreach (string line in console.ToString().TrimEnd().Split(Environment.NewLine))
+            Say(line);
+        return code;
+    }
+
     private void Say(string line)
     {
+        line = line.Replace(this[""] + Path.DirectorySeparatorChar, "", StringComparison.Ordinal);
         _said.Add(line);
         _world.Note(Name, line);
     }
@@ -123,8 +170,20 @@ internal sealed class Process
     private void End(int code, string? line = null)
     {
         if (line is not null)
-            Say(line);
+            Say($"error: {line}");
         _world.Note(Name, $"(ended with code {Code = code})");
         _machine.End();
+    }
+
+    private sealed class Observer(Process process) : ProcessObserver(process.Say)
+    {
+        /// <summary>These lines are too many for the world's story.</summary>
+        public override void Progress(string line) => process._said.Add(line);
+
+        public override IAsyncDisposable? Watch(NodeSetup setup, HostOptions options, ClusterHost host)
+        {
+            process.Digest = setup.Live?.Digest ?? default;
+            return null;
+        }
     }
 }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using Gossip.Experiments;
 using Gossip.Experiments.Outside;
+using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Cluster.Tests.Simulated;
@@ -25,6 +26,9 @@ internal sealed class World : IDisposable
         (_seed, Random, Membership) = (seed, new((int)seed), new(this));
         Membership.Gossip();
     }
+
+    /// <summary>The address of the host that is named first.</summary>
+    public static PeerAddress FirstAddress => AddressAt(0);
 
     public Agenda Agenda { get; } = new();
 
@@ -86,7 +90,7 @@ internal sealed class World : IDisposable
     {
         if (!_hosts.Contains(host))
             _hosts.Add(host);
-        return new($"127.0.1.{101 + _hosts.IndexOf(host)}", PortNumber);
+        return AddressAt(_hosts.IndexOf(host));
     }
 
     public string NameAt(PeerAddress address) => _hosts.Find(host => AddressOf(host).Host == address.Host) ?? address.Host;
@@ -97,19 +101,36 @@ internal sealed class World : IDisposable
     /// <summary>Starts a site as <c>gossip join</c> does.</summary>
     public Process Join(string invitation, GossipNodeOptions options) => new(this, options, own => GossipNode.Invited(invitation, own));
 
-    /// <summary>Finds a cluster as <c>gossip status</c>, <c>export</c> and <c>stop</c> do.</summary>
-    public async Task<ClusterInspector> Visit(string seed)
+    /// <summary>Starts a process as <c>gossip node</c> does without a folder: it runs until it is stopped.</summary>
+    public Process Node(Experiment experiment, string name, string nodes, string? seed = null, string? checkpoint = null) =>
+        Start(
+            experiment,
+            new()
+            {
+                Name = name,
+                NodeText = nodes,
+                Seeds = seed is null ? null : $"{AddressOf(seed)}",
+                Checkpoint = checkpoint,
+                IsEndless = true,
+            }
+        );
+
+    /// <summary>The options of a command that comes to a host, from a machine of its own.</summary>
+    public HostOptions Command(string seed)
     {
         string name = $"visitor {NextNumber()}";
-        Nodes.Live.HostOptions options = new()
+        return new()
         {
             Name = name,
             Nodes = [],
             Seeds = [AddressOf(seed)],
             Wall = new Machine(this, name),
         };
-        return (await Await(ClusterInspector.Begin(options, TimeSpan.FromSeconds(30), default))).ShouldNotBeNull();
     }
+
+    /// <summary>Finds a cluster as <c>gossip status</c>, <c>export</c> and <c>stop</c> do.</summary>
+    public async Task<Visitor> Visit(string seed) =>
+        new(this, (await Await(ClusterInspector.Begin(Command(seed), TimeSpan.FromSeconds(30), default))).ShouldNotBeNull());
 
     public void Note(string who, string line)
     {
@@ -141,9 +162,18 @@ internal sealed class World : IDisposable
         return [.. processes.Select(process => process.Code!.Value)];
     }
 
+    /// <summary>Lets time pass until some processes have ended, and all with code 0.</summary>
+    public async Task ShouldAllEndWell(params Process[] processes)
+    {
+        await Until(() => processes.All(each => each.Code == 0) || processes.Any(each => each.Code > 0), seconds: 1000);
+        processes.Select(process => process.Code).ShouldAllBe(code => code == 0);
+    }
+
     public void Dispose()
     {
         Agenda.Dispose();
         Directory.Delete(Folder, recursive: true);
     }
+
+    private static PeerAddress AddressAt(int host) => new($"127.0.1.{101 + host}", PortNumber);
 }

@@ -7,7 +7,10 @@ internal static class FiveSites
     /// <summary>Deals the example's rows out to five sites on a ring, so that some neighbours both lack a port.</summary>
     public static void Write(Lab lab)
     {
-        string[][] tables = [.. ThreeSites.Names.Select(name => File.ReadAllLines(Repository.PathOf($"examples/sites/tables/{name}.csv")))];
+        string[][] tables =
+        [
+            .. SiteFolders.Names.Select(name => File.ReadAllLines(Repository.PathOf($"examples/sites/tables/{name}.csv"))),
+        ];
         string[] rows = [.. tables.SelectMany(table => table.Skip(1))];
         foreach ((int site, string name) in Names.Index())
             File.WriteAllLines(lab[$"{name}.csv"], rows.Where((_, row) => row % Names.Length == site).Prepend(tables[0][0]));

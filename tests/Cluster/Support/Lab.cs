@@ -10,6 +10,7 @@ namespace Gossip.Cluster.Tests;
 public sealed class Lab : IDisposable
 {
     public const int Nodes = 8, Rows = 6, Dimension = 3;
+    public static readonly int[] All = [.. Enumerable.Range(0, Nodes)];
     private const double L2 = 4;
     private readonly List<Running> _started = [];
 
@@ -54,6 +55,9 @@ public sealed class Lab : IDisposable
         _started.Add(running);
         return running;
     }
+
+    /// <summary>The experiment in lab.yaml, with some changes.</summary>
+    public Experiments.Experiment Read(params string[] changes) => Experiments.Experiment.Read(this["lab.yaml"], changes);
 
     public JsonNode Summary(string folder) => JsonNode.Parse(File.ReadAllText(this[$"{folder}/summary.json"]))!;
 

@@ -20,18 +20,6 @@ public class A_cluster_in_one_process
 
     private static readonly int[] All = [0, 1, 2, 3, 4, 5, 6, 7];
 
-    [FullFact]
-    public async Task Goes_on_without_a_member_that_dies_and_takes_it_back()
-    {
-        await using Hosts hosts = new("ring:8");
-        for (int p = 0; p < 4; p++) await hosts.Start($"p{p}", [2 * p, 2 * p + 1]);
-        await hosts.Reach(1e-2, All);
-        await hosts.Crash("p2");
-        await hosts.Reach(1e-9, [0, 1, 2, 3, 6, 7]);
-        await hosts.Start("p2", [4, 5]);
-        await hosts.Reach(1e-9, All);
-    }
-
     [LongFact]
     public async Task Comes_together_again_after_all_have_left_it_at_once()
     {
@@ -93,38 +81,6 @@ public class A_cluster_in_one_process
     }
 
     [Fact]
-    public async Task Tells_from_outside_what_earlier_lives_did()
-    {
-        DirectoryInfo kept = Directory.CreateTempSubdirectory("gossip-");
-        await using Hosts hosts = new("path:2");
-        await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName });
-        await hosts.Reach(1e-2, [0, 1]);
-        await hosts.Stop();
-        LiveHost again = await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName });
-        ProcessReport report = (await hosts.Client.AskAll([again.Lane], false, Effort.Patience(10), TestContext.Current.CancellationToken)).Single();
-        report.Nodes.ShouldAllBe(n => n.EarlierGradients > 0 && n.Gradients >= n.EarlierGradients);
-        await hosts.Stop();
-        kept.Delete(recursive: true);
-    }
-
-    [FullFact]
-    public async Task Goes_on_from_its_checkpoints_with_the_error_that_it_had()
-    {
-        DirectoryInfo kept = Directory.CreateTempSubdirectory("gossip-");
-        await using Hosts hosts = new("path:2");
-        await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName });
-        await hosts.Reach(1e-5, [0, 1]);
-        await hosts.Stop();
-        LiveHost again = await hosts.Start("one", [0, 1], change: o => o with { CheckpointFolder = kept.FullName, LeastUnit = 0.05 });
-        // dual rows that begin at zero have their largest error about now
-        await Inbox.Until(() => again.Pacer.Time >= 20, "time 20");
-        again.Hold();
-        await hosts.Reach(1e-4, [0, 1], seconds: 10);
-        await hosts.Stop();
-        kept.Delete(recursive: true);
-    }
-
-    [Fact]
     public async Task Without_the_secret_nobody_joins_or_reads()
     {
         await using Hosts hosts = new("path:2");
@@ -140,21 +96,5 @@ public class A_cluster_in_one_process
         ProcessReport report = await hosts.Running["one"].Report(false);
         report.Others.ShouldBeEmpty();
         report.Members.ShouldBe(0);
-    }
-
-    [Fact]
-    public async Task A_second_owner_of_a_node_is_told_and_nobody_else_is_disturbed()
-    {
-        await using Hosts hosts = new("path:2");
-        await hosts.Start("one", [0]);
-        await hosts.Start("two", [1]);
-        await hosts.Reach(1e-3, [0, 1]);
-        LiveHost again = await hosts.Start("again", [1]);
-        HostExit end = await again.Ended.WaitAsync(Effort.Patience(20), TestContext.Current.CancellationToken);
-        end.Code.ShouldBe(2);
-        end.Line.ShouldContain("already belongs to");
-        await again.DisposeAsync();
-        hosts.Running.Remove("again");
-        await hosts.Reach(1e-9, [0, 1]);
     }
 }

@@ -23,7 +23,10 @@ public class Whoever_was_expelled
         LiveHost again = await hosts.Start("p0", [0], [others[0].Address], o => o with { Port = first.Address.Port, Known = [.. first.Known] });
         // its first request removes the former life, and the second comes three seconds later
         await Inbox.Until(() => !others.Any(other => Of(other).State.Members.Any(m => m.UniqueAddress == former)), "the removal");
-        await Task.Delay(200, TestContext.Current.CancellationToken); // an address has one quarantine, and the former life's comes first
+        // An address has one quarantine, and the former life's comes first. These actors ask for it, and answer in the order of their mail.
+        foreach (LiveHost other in others)
+            foreach (string actor in (string[])["/system/cluster/core/publisher", "/system/remote-watcher"])
+                await Of(other).System.ActorSelection(actor).ResolveOne(Effort.Patience(10), TestContext.Current.CancellationToken);
         foreach (LiveHost other in others) Shun(other, again);
         await hosts.Reach(1e-9, All, seconds: 12);
     }
