@@ -112,7 +112,7 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     {
         bool isWorkbook = LinkTable.IsWorkbook(text);
         if (reading.Sheet is { } sheet && !isWorkbook) throw InputException.At("sheet", sheet, $"no sheet: {Path.GetFileName(text.Name)} is not a workbook");
-        text = isWorkbook ? LinkTable.OfWorkbook(text, reading.Sheet) : reading.IsLegacy ? text : text.Decoded(reading.Encoding);
+        text = isWorkbook ? LinkTable.OfWorkbook(text, reading.Sheet) : reading.Follows(Editions.LinkTables) ? text.Decoded(reading.Encoding) : text;
         try
         {
             return Of(text, reading, isPart);

@@ -45,7 +45,7 @@ public sealed record Experiment
     public string Folder { get; init; } = ".";
 
     /// <summary>The edition of the <see cref="ReadingRules"/>.</summary>
-    [Key("the rules by which data and graph files are read, and defaults are chosen: 5 | 4, 3, 2 or 1, those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)", Least = ReadingRules.First, Most = ReadingRules.Current, Scope = KeyScope.Member)]
+    [Key("the rules by which data and graph files are read, and defaults are chosen: 6 | 5, 4, 3, 2 or 1, those of earlier releases, which their stored runs keep (docs/how-to/upgrading.md)", Least = ReadingRules.First, Most = ReadingRules.Current, Scope = KeyScope.Member)]
     public int Reading { get; init; } = ReadingRules.Current;
 
     /// <summary>Files with choices of their own.</summary>
@@ -228,6 +228,12 @@ public sealed record Experiment
         read.Source.AsRead = read;
         return read;
     }
+
+    /// <summary>Whether a rule holds in the edition of <see cref="Reading"/>.</summary>
+    internal bool Follows(EditionRule rule) => rule.HoldsIn(Reading);
+
+    /// <inheritdoc cref="EditionRule.Contrast"/>
+    internal string Contrast(EditionRule rule) => rule.Contrast(Problem.Edition);
 
     /// <summary>The same on actors, if it is for a cluster.</summary>
     internal Experiment InOneProcess() => this with { Runtime = Runtime.Kind == RuntimeSettings.Cluster ? new(RuntimeSettings.Actors) : Runtime, Exchange = Exchange with { Secure = null } };

@@ -148,7 +148,7 @@ public sealed record ProblemSettings(
         CodeNames = Codes ?? [],
         Edition = Edition ?? ReadingRules.Current,
         IsEditionOpen = Edition is null,
-        Formula = ParsedFormula is { } formula ? formula with { FollowsR = (Edition ?? ReadingRules.Current) >= Objectives.Formulas.ModelFormula.EditionOfR } : null,
+        Formula = ParsedFormula is { } formula ? formula with { FollowsR = Editions.FactorsOfR.HoldsIn(Edition) } : null,
     };
 
     /// <summary>The share of the rows that no node learns from, or null.</summary>

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Settings;
 
 /// <summary>
 /// The key <c>reading</c>: the edition of the rules by which data and graph files are read. A later edition may find other rows, texts or
-/// nodes in the same file, so a stored run keeps the edition that it began with.
+/// nodes in the same file, so a stored run keeps the edition that it began with. <see cref="Editions"/> has the rules.
 /// </summary>
 public static class ReadingRules
 {
@@ -18,7 +18,7 @@ public static class ReadingRules
     internal const int First = 1;
 
     /// <summary>The edition of new runs.</summary>
-    internal const int Current = Objectives.ColumnOptions.LatestEdition;
+    internal const int Current = Editions.Latest;
 
     /// <summary>The edition of invitations that do not have the key.</summary>
     internal const int OfFirstInvitations = 2;

@@ -10,9 +10,6 @@ namespace Gossip.Experiments.Running;
 /// <summary>How long the edges of an experiment take, by edge number, in gradients on a node of speed 1.</summary>
 internal static class EdgeTimes
 {
-    /// <summary>Runs that were stored with an earlier <c>reading</c> ignored bandwidths, and their messages ignored round trips.</summary>
-    public const int EditionOfOneRule = 5;
-
     /// <summary>
     /// An exchange: there and back over <c>links</c>; else the costs of rates that are planned for time; else what the graph's file says; else a millisecond.
     /// </summary>
@@ -68,13 +65,33 @@ internal static class EdgeTimes
         foreach (string note in rule?.Notes() ?? []) yield return note;
         if (used?.Bandwidths is not null && links.Bandwidth is not null) yield return $"{used.Graph.Name}: the bandwidths are not used, since links.bandwidth replaces them";
         else if (used is { Bandwidths: not null, HasBandwidthUnit: true } or { HasRoundTrips: true, Latencies: null } && links is { Latencies: LinkSettings.OfGraph, Timing: null } && !experiment.Source.IsGiven(ReadingRules.Key) && (file with { Times = null }).Milliseconds() is not null)
-            yield return $"{file.Graph.Name}: round trips and bandwidths count in the simulated time; reading: 4 ignores them";
+            yield return $"{file.Graph.Name}: round trips and bandwidths count in the simulated time{experiment.Contrast(Editions.LinkTimes)}";
         if (!timesExchanges && used?.Graph.Name != file.Graph.Name && file.IsMeasured)
             yield return $"{file.Graph.Name}: the simulated time does not use its {string.Join(" and ", LinkTimes.MeasuredColumns(file))}"
                 + (links.HasDelays || experiment.Graph.Specs.Count > 1 || RuleOf(experiment, file, dimension).OfMessages() is null ? ""
                     : "; links.latencies: graph uses them, with a gradient's duration in links.gradient-ms, and links.timing predicts seconds (docs/how-to/forecast.md)");
         if (links is { PredictsSeconds: true, HasDelays: false } && used is null) yield return "no link has a measurement, so the seconds are those of one machine; links.latencies names a table of round trips";
         if (links is { PredictsSeconds: true, Latencies: { } bare } && used is null) yield return $"{bare} has no header, so its times are in gradients; a header such as source,target,rtt_ms makes them milliseconds";
+    }
+
+    /// <summary>Says that an earlier edition has changed the times of a run or of its plan; null where they are the right ones.</summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="file">One of its graphs.</param>
+    /// <param name="dimension">The length of a vector.</param>
+    /// <param name="hasFurtherVectors">Whether some message of the method has several vectors.</param>
+    public static string? Warning(Experiment experiment, GraphFile file, int dimension, bool hasFurtherVectors)
+    {
+        if (!KeepsEarlierRule(experiment)) return null;
+        Experiment corrected = experiment with { Reading = Editions.LinkTimes.Since };
+        bool simulates = !experiment.Runtime.IsReal;
+        bool timesExchanges = (simulates && !experiment.Overlaps) || experiment.Rates.Plan?.Objective == RateObjective.Time;
+        string? ignored = (timesExchanges && Differs(OfExchanges)) || (simulates && Differs(OfMessages)) ? $"{file.Graph.Name} has round trips or bandwidths"
+            : simulates && hasFurtherVectors && OfVector(corrected, file, dimension).Any(time => time > 0) ? $"the messages of {experiment.Method.Name} have further vectors"
+            : null;
+        return ignored is null ? null : ignored + Editions.LinkTimes.Warning(experiment.Reading);
+
+        bool Differs(Func<Experiment, GraphFile, int, ImmutableArray<double>> timesOf) =>
+            timesOf(experiment, file, dimension).Zip(timesOf(corrected, file, dimension)).Any(times => Math.Abs(times.First - times.Second) > 1e-9 * times.Second);
     }
 
     /// <summary>The measurements that give messages their times, by the edges of a graph; null for none.</summary>
@@ -91,5 +108,5 @@ internal static class EdgeTimes
     private static LinkTimes RuleOf(Experiment experiment, GraphFile measured, int dimension) =>
         new(experiment.Links.Bandwidth is null ? measured : measured with { Bandwidths = null }, experiment.BytesOf(dimension));
 
-    private static bool KeepsEarlierRule(Experiment experiment) => experiment is { Reading: < EditionOfOneRule, Links.PredictsSeconds: false };
+    private static bool KeepsEarlierRule(Experiment experiment) => !experiment.Follows(Editions.LinkTimes) && !experiment.Links.PredictsSeconds;
 }

@@ -94,6 +94,6 @@ internal static class Networks
         string path = experiment.Locate(file);
         if (!File.Exists(path))
             throw InputException.At(place, $"'{file}', which is not a file in {experiment.Folder}", $"{string.Join(", ", RateSettings.Words)}, or a file with rates{Nearest.Hint(file, RateSettings.Words)}");
-        return RateFile.Read(path, graphs[0], prefersNames: new GraphReading { Edition = experiment.Reading }.UnifiesFormats);
+        return RateFile.Read(path, graphs[0], prefersNames: experiment.Follows(Editions.NumberedLabels));
     }
 }

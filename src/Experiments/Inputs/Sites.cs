@@ -34,8 +34,8 @@ internal static class Sites
     public static Experiment WithImpliedClients(Experiment experiment)
     {
         bool isOpen =
-            experiment is
-            { Problem: { Data: not null, ClientColumn: null, Split: null, IsOfNodes: false, Edition: not ReadingRules.First } };
+            experiment.Follows(Editions.UsersOfLeaf)
+            && experiment.Problem is { Data: not null, ClientColumn: null, Split: null, IsOfNodes: false };
         return isOpen && LeafFile.IsAt(experiment.Locate(experiment.Problem.Data!))
             ? experiment with
             {

@@ -29,7 +29,11 @@ internal static class SideWork
     /// <param name="gradients">The gradients of a node in a unit of time.</param>
     public static Experiment Limited(Experiment experiment, Problem problem, double gradients = 1)
     {
-        if (experiment.Reading == ReadingRules.First || experiment.Runtime.IsReal || WorkCount.Of(experiment, problem) is not { } work)
+        if (
+            !experiment.Follows(Editions.CheapMeasurements)
+            || experiment.Runtime.IsReal
+            || WorkCount.Of(experiment, problem) is not { } work
+        )
             return experiment;
         double training = gradients * work.Gradients + work.States;
         double time = experiment.Stop.Time ?? StopSettings.Default.Time!.Value;

@@ -1,3 +1,4 @@
+using Gossip.Core;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Support;
 
@@ -14,9 +15,6 @@ internal static class StaleUpdates
 
     /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
     private const double LeastTime = 20;
-
-    /// <summary>The first edition (the key <c>reading</c>) whose summaries have this advice.</summary>
-    private const int Edition = 5;
 
     /// <summary>The remedy for a run that ended far from its optimum. The <paramref name="usual"/> one stays only while the loss still falls.</summary>
     public static string Remedy(Experiment experiment, Outcome run, string usual)
@@ -75,7 +73,8 @@ internal static class StaleUpdates
     }
 
     /// <summary>A run writes both keys into the experiment that it stores.</summary>
-    private static bool IsStoredEarlier(Experiment experiment) => experiment.Reading < Edition && experiment.Source.IsGiven("folder");
+    private static bool IsStoredEarlier(Experiment experiment) =>
+        !experiment.Follows(Editions.StaleAdvice) && experiment.Source.IsGiven("folder");
 
     /// <summary>The error, or at sites the squared gradient relative to the first one; NaN where neither is measured.</summary>
     private static double ErrorOf(Row start, Row row) =>

@@ -12,12 +12,6 @@ internal sealed record ModelFormula
     /// <summary>The column that holds the sum of both counts of <c>cbind</c>.</summary>
     public const string TrialsColumn = "(trials)";
 
-    /// <summary>
-    /// The first edition of the rules of reading in which, as in R, truth values are factors, <c>factor</c> compares numbers by value,
-    /// a removed column drops the rows that lack it, and Cox's model ties near times and ignores <c>0 +</c>.
-    /// </summary>
-    public const int EditionOfR = 4;
-
     /// <param name="text">The formula.</param>
     /// <param name="place">Where it stands, for messages.</param>
     /// <exception cref="InputException">The text is no formula.</exception>
@@ -87,7 +81,7 @@ internal sealed record ModelFormula
     /// <summary>Whether a term has the site. As a stratum it needs no column, since risk sets stay within a site anyway.</summary>
     public bool NamesSite => Named.Variables.Concat(Named.Offsets).SelectMany(each => each.Names()).Any(name => name.Head == Site);
 
-    /// <summary>Whether files are read by <see cref="EditionOfR"/> or a later edition.</summary>
+    /// <summary>Whether <see cref="Core.Editions.FactorsOfR"/> holds, with the rules of its edition.</summary>
     public bool FollowsR { get; init; } = true;
 
     /// <summary>Whether a baseline hazard takes the place of the intercept.</summary>

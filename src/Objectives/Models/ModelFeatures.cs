@@ -96,7 +96,7 @@ internal static class ModelFeatures
     private static Entry Indicators(RawData data, int column, int first, string[] texts, double? gap, FeatureMap map, List<string> notes)
     {
         double[] values = data.Values;
-        Dictionary<double, int> known = Known(data, column, texts, map.Reading.IsLegacy);
+        Dictionary<double, int> known = Known(data, column, texts, !map.Reading.Follows(Editions.UnifiedTexts));
         int ofGaps = Array.IndexOf(texts, FeatureMap.Gap);
         IEnumerable<double> unknown = data.CellsOf(column)
             .Where(cell => !double.IsNaN(cell) && !known.ContainsKey(cell))

@@ -15,7 +15,7 @@ public static class ModelFile
 {
     private const string Expected = "model.json of a run";
 
-    /// <summary>The key by which a Cox model records <see cref="ModelFormula.EditionOfR"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
+    /// <summary>The key by which a Cox model records <see cref="Editions.NearTimes"/>, with or without a formula. Its <c>reading</c> is about codes.</summary>
     private const string TiesNearTimes = "ties_near_times";
 
     /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, or the ranges of the fifth.</summary>
@@ -43,7 +43,7 @@ public static class ModelFile
         if (model.Units.Count > 0) (json["format"], json["units"]) = (Gated, new JsonArray([.. model.Units.Select(unit => new JsonObject { ["gate"] = Output(unit.Gate), ["outputs"] = Outputs(unit.Terms) })]));
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
         json["preparation"] = PreparationOf(features, names);
-        if (model.Loss is CoxLoss && features.Reading.Edition >= ModelFormula.EditionOfR) json["preparation"]![TiesNearTimes] = true;
+        if (model.Loss is CoxLoss && features.Reading.Follows(Editions.NearTimes)) json["preparation"]![TiesNearTimes] = true;
         return json.ToJsonString(s_options) + "\n";
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
@@ -118,8 +118,8 @@ public static class ModelFile
                 AdmitsProportions = (bool?)preparation?["admits_proportions"] == true,
                 FirstIndex = (int?)preparation?["first_index"],
                 Encoding = (string?)preparation?["encoding"],
-                Edition = preparation is null ? ColumnOptions.LatestEdition
-                    : (bool?)preparation[TiesNearTimes] == true ? ModelFormula.EditionOfR
+                Edition = preparation is null ? Editions.Latest
+                    : (bool?)preparation[TiesNearTimes] == true ? Editions.NearTimes.Since
                     : (int?)preparation["reading"] ?? 1,
             },
         };
@@ -155,7 +155,7 @@ public static class ModelFile
         json["intercept"] = features.HasBias;
         if (reading.Encoding is { } encoding) json["encoding"] = encoding;
         // only codes are read otherwise by the later editions, so other models keep their files; a formula names its own edition
-        json["reading"] = Math.Min(reading.Edition, features.HasCodes ? Data.Formats.Codes.Edition : Data.Formats.Codes.Edition - 1);
+        json["reading"] = Math.Min(reading.Edition, features.HasCodes ? Editions.SpeltCodes.Since : Editions.SpeltCodes.Since - 1);
         return json;
     }
 
@@ -169,7 +169,7 @@ public static class ModelFile
             ["levels"] = new JsonObject(matrix.Levels.Select(column => new KeyValuePair<string, JsonNode?>(column.Key, Texts(column.Value)))),
             ["gaps_become"] = ByName([.. matrix.Fills.Keys], [.. matrix.Fills.Values]),
         };
-        if (matrix.Formula.FollowsR) json["reading"] = ModelFormula.EditionOfR;
+        if (matrix.Formula.FollowsR) json["reading"] = Editions.FactorsOfR.Since;
         if (matrix.Formula.Truths.Count > 0) json["truths"] = Texts(matrix.Formula.Truths);
         if (matrix.TrueFirst.Count > 0) json["true_first"] = Texts(matrix.TrueFirst);
         if (matrix.Formula is { FollowsR: true, Codes: [_, ..] codes }) json["codes"] = Texts(codes);
@@ -182,7 +182,7 @@ public static class ModelFile
             Carried = TextsOf(json["unchanged"]),
             Truths = TextsOf(json["truths"]),
             Codes = TextsOf(json["codes"]),
-            FollowsR = (int?)json["reading"] >= ModelFormula.EditionOfR,
+            FollowsR = (int?)json["reading"] >= Editions.FactorsOfR.Since,
             HasBaseline = hasBaseline,
         },
         TextsOf(json["columns"]),

@@ -72,7 +72,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
         RawData data = DataFile.ReadRaw(path, options, reading);
         FeatureMap map = model.Features;
         bool hasCodedClasses = Codes.AreSpelt(map.Classes);
-        if (map.Reading.Edition < Codes.Edition || !map.HasCodes)
+        if (!map.Reading.Follows(Editions.SpeltCodes) || !map.HasCodes)
             return data;
         // the site of a formula may be no column yet
         ModelColumns found = map.Matrix is null || data.Names is null ? ModelColumns.Of(data, model) : new([.. map.Sources.Select(data.Find)], [.. map.Targets.Select(data.Find).Where(k => k >= 0)], null);
@@ -160,7 +160,7 @@ public sealed record ModelRows(Table Rows, bool IsLabelled, IReadOnlyList<string
     private static double[] Survivals(RawData data, int[] columns, IPredictor model)
     {
         double[] events = Classes(data, columns[0], model), times = Numbers(data, [columns[1]]);
-        if (model.Features.Reading.Edition >= ModelFormula.EditionOfR) times = NearTimes.Tied(times);
+        if (model.Features.Reading.Follows(Editions.NearTimes)) times = NearTimes.Tied(times);
         return [.. events.Zip(times).SelectMany(row => (double[])[(1 + row.First) / 2, row.Second])];
     }
 

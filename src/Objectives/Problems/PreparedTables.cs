@@ -59,7 +59,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (source.PerNode && isAll && options.NodeNames is { } named && named.Count == source.Files.Count && source.Sites[0] != named[0] && !Path.GetFileName(source.Files[0]).StartsWith($"{named[0]}.", StringComparison.Ordinal))
             notes.Add($"data files are not named like the nodes of the graph, so nodes get them in their order: {Path.GetRelativePath(source.Folder, source.Files[0])} goes to {named[0]}");
         if (isAll && columns.IsEditionOpen && SiteOrder.Moved(options, source, tables) is { } moved)
-            notes.Add($"the nodes are {WordList.Of(moved, 3)}, in natural order{columns.Unlike(1, "sorts them letter by letter")}");
+            notes.Add($"the nodes are {WordList.Of(moved, 3)}, in natural order{columns.Contrast(Editions.SiteOrder)}");
         if (columns.ClientColumn is not null && options.NodeNames is { } nodes) tables = AtNodes(tables, nodes);
         if (options.TestShare is { } share) (tables, test) = HeldOut.Of(tables, share, options.Seed, own);
         if (isAll && !isOneFile && options.HasLabels) notes.AddRange(CompareClasses(tables, source, options));
@@ -88,7 +88,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (matrix is not null && sums is not null && options is { Standardise: true, Given: null }) sums = SiteProblem.SumsOfTerms(options, tables, own!);
         Standardisation? standard = options.Given is { } given ? Preparation.Standardise(all, given.For(tables[0].Columns))
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));
-        notes.AddRange(standard?.Notes.Select(note => note == SparseScaling.Note ? note + columns.Unlike(1, "centres them") : note) ?? []);
+        notes.AddRange(standard?.Notes.Select(note => note == SparseScaling.Note ? note + columns.Contrast(Editions.SparseRows) : note) ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
         if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));
         if (options.Gates is { } gates)
@@ -146,7 +146,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (cut == 0) return [];
         string found = $"{cut} clusters of '{columns.Cluster}' with rows in several values of the client column '{columns.ClientColumn}'";
         string instead = loss is CoxLoss ? $"write strata({columns.ClientColumn}) in problem.formula instead of problem.client-column" : "leave problem.client-column out";
-        return columns.Edition < ModelFormula.EditionOfR ? [$"the table has {found}, and each part counts as a cluster, so errors may be too small; {instead}"]
+        return !columns.Follows(Editions.WholeClusters) ? [$"the table has {found}, and each part counts as a cluster, so errors may be too small; {instead}{Editions.WholeClusters.Warning(columns.Edition)}"]
             : throw InputException.At(clients[0].Source, found, $"whole clusters; {instead}, or give the clusters of each client their own ids");
     }
 

@@ -171,7 +171,7 @@ public sealed record ProblemOptions
         {
             Start = model is not null ? [.. objectives.Select(_ => model)] : Bias || Gates is not null || loss == "softmax" ? null : CheckStart(facts?.Start, source, objectives),
             Notes = notes,
-            IsLegacy = Table.IsLegacy,
+            IsLegacy = !Table.Follows(Editions.FreshHessians),
             Owners = ClientColumn is null ? null : tables?.Nodes.Select(table => table.Owner).ToArray(),
             Test = test,
             Features = FeaturesOf(tables, loss),

@@ -76,7 +76,9 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
     )
     {
         // A stored run goes on as it began, with the note of Differences.
-        if (options.Table is { Edition: < ModelFormula.EditionOfR } and ({ Positive: not null } or { Formula.Response.IsComparison: true }))
+        if (
+            !options.Table.Follows(Editions.OneCoding) && options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
+        )
             return [];
         NodeShare<Coding>[] told = Told(sites);
         if (!MayConflict([.. told.Select(site => site.Value)], options))
@@ -110,8 +112,10 @@ internal sealed record SiteClasses(IReadOnlyList<string> Labels, Coding? Codes)
         // Many numbers differ in their rare values by chance.
         if (classes > FirstTable.MostClasses && !told.Any(site => told.Any(other => site.Value.Exceeds(other.Value))))
             return [];
+        bool conflicts = told.Any(site => told.Any(other => Conflict(site.Value, other.Value, options)));
+        string warning = conflicts ? Editions.OneCoding.Warning(options.Table.Edition) : "";
         return options.Table is { Positive: not null } or { Formula.Response.IsComparison: true }
-            ? [$"sites have different values in column '{column}' ({Listed(told)}); check that each means the same everywhere"]
+            ? [$"sites have different values in column '{column}' ({Listed(told)}); check that each means the same everywhere{warning}"]
             : throw InputException.At(
                 "problem.data",
                 $"{classes} classes in column '{column}' ({Listed(told)})",

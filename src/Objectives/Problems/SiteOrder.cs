@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Core;
 
 namespace Gossip.Objectives.Problems;
 
@@ -13,7 +14,7 @@ internal static class SiteOrder
     {
         if (source.PerNode)
         {
-            DataSource earlier = (options with { Table = options.Table with { Edition = 1 } }).Find();
+            DataSource earlier = (options with { Table = options.Table with { Edition = Editions.SiteOrder.Since - 1 } }).Find();
             return earlier.Files.SequenceEqual(source.Files) ? null : source.Sites;
         }
         if (options.ClientColumn is null)

@@ -28,9 +28,9 @@ internal sealed class AdjacencyList : GraphFormat
     {
         char usual = FirstSeparator(file);
         // names may have commas, so the separator is the one by which the whole file fits
-        char separator = to.Reading.UnifiesFormats ? ((char[])[usual, '\t', ';', ' ']).FirstOrDefault(each => Fits(file, each), usual) : usual;
+        char separator = to.Follows(Editions.SpacedNames) ? ((char[])[usual, '\t', ';', ' ']).FirstOrDefault(each => Fits(file, each), usual) : usual;
         bool isMultiline = Rows(file, separator).Any(row => row.Data != "");
-        if (to.Reading.UnifiesFormats) AddNodes(Rows(file, separator), isMultiline, to);
+        if (to.Follows(Editions.AdjacencyLines)) AddNodes(Rows(file, separator), isMultiline, to);
         HashSet<int> first = [];
         int node = 0, left = 0;
         foreach ((int line, string[] cells, string data) in Rows(file, separator))
@@ -60,7 +60,7 @@ internal sealed class AdjacencyList : GraphFormat
         foreach (string node in nodes) to.Node(node);
         IEnumerable<string> mentioned = rows.SelectMany(row => isMultiline ? row.Cells[..1] : row.Cells).Distinct();
         if (to.Reading.Edition is null && !nodes.All(node => node.All(char.IsAsciiDigit)) && !nodes.SequenceEqual(mentioned))
-            to.Notes.Add($"data are assigned to the nodes in the order of their lines{to.Reading.Earlier("goes by their first mention")}");
+            to.Notes.Add($"data are assigned to the nodes in the order of their lines{Editions.AdjacencyLines.Contrast(to.Reading.Edition)}");
     }
 
     /// <summary>Whether a separator gives links, and each neighbour a line of its own.</summary>

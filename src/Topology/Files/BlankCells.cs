@@ -1,3 +1,5 @@
+using Gossip.Core;
+
 namespace Gossip.Topology.Files;
 
 /// <summary>
@@ -40,7 +42,7 @@ internal sealed class BlankCells(GraphDraft draft, int[] links, Action<string> n
             string source = alike.Key ? $"it gets the {word} of the other links" : "its other numbers or its places stand in";
             note(
                 $"the link {draft.NameOf(alike.First())} has no {kind.ToString().ToLowerInvariant()}{others}, so {source}"
-                    + draft.Reading.Earlier("leaves the blank")
+                    + Editions.BlankCells.Contrast(draft.Reading.Edition)
             );
         }
     }

@@ -52,7 +52,9 @@ internal static partial class CellUnits
             }
         }
         if (example is not null && draft.Reading.Edition is null)
-            draft.Notes.Add($"cells such as '{example}' are read with their units{draft.Reading.Earlier("does not read them")}");
+            draft.Notes.Add(
+                $"cells such as '{example}' are read with their units{Editions.CellsWithUnits.Contrast(draft.Reading.Edition)}"
+            );
     }
 
     /// <summary>A comma before exactly three digits may group thousands, so such a cell is not read.</summary>

@@ -22,7 +22,7 @@ internal sealed partial class EdgeList : GraphFormat
         to.IsDirected = Directed().IsMatch(file.Start);
         if (GraphText.Number(Gradient().Match(file.Start).Groups[1].Value) is > 0 and < double.PositiveInfinity and var gradient) to.Gradient = gradient;
         int? count = NodeCount(file);
-        bool? areNumbered = to.IsLegacy ? true : null;
+        bool? areNumbered = !to.Follows(Editions.LinkTables) ? true : null;
         foreach ((int line, string text) in Rows(file).Skip(count is not null || BeginsWithCounts(file) ? 1 : 0))
         {
             to.Line = line;
@@ -31,7 +31,7 @@ internal sealed partial class EdgeList : GraphFormat
             if (columns == 0)
             {
                 columns = cells.Length;
-                if (Head(file, cells, to.IsLegacy) is var (a, b))
+                if (Head(file, cells, !to.Follows(Editions.LinkTables)) is var (a, b))
                 {
                     (head, from, end) = (cells, a, b);
                     NoteIgnored(to, [.. cells.Where((_, k) => k != a && k != b)]);
@@ -40,7 +40,7 @@ internal sealed partial class EdgeList : GraphFormat
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
             }
             if (cells.Length != columns) throw file.Wrong(line, $"{cells.Length} columns", $"{columns} as in the lines before");
-            if (!to.IsLegacy && (cells[from] == "" || cells[end] == "")) throw file.Wrong(line, "a link without a node", "a name or a number for both ends");
+            if (to.Follows(Editions.LinkTables) && (cells[from] == "" || cells[end] == "")) throw file.Wrong(line, "a link without a node", "a name or a number for both ends");
             to.Link(to.Node(Name(cells[from])), to.Node(Name(cells[end])));
             isOwn &= head is null && brace < 0;
             if (brace >= 0) Attributes(to, text[brace..]);

@@ -57,16 +57,13 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>Whether the name of the column of bandwidths, or its cells, state a unit.</summary>
     internal bool HasBandwidthUnit { get; set; }
 
-    /// <summary>See <see cref="GraphReading.IsLegacy"/>.</summary>
-    internal bool IsLegacy => Reading.IsLegacy;
-
-    /// <summary>See <see cref="GraphReading.ReadsMeasurements"/>.</summary>
-    internal bool ReadsMeasurements => Reading.ReadsMeasurements;
+    /// <inheritdoc cref="GraphReading.Follows"/>
+    internal bool Follows(EditionRule rule) => Reading.Follows(rule);
 
     /// <summary>The node of an id; a new one where it was not there before.</summary>
     public int Node(ReadOnlySpan<char> id)
     {
-        if (!IsLegacy) id = SameText.Normalise(id);
+        if (Follows(Editions.UnifiedTexts)) id = SameText.Normalise(id);
         if (_ids.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(id, out int known)) return known;
         Capacity.Require(Ids.Count, GraphFile.NumbersEach, Name);
         string text = id.ToString();
@@ -93,7 +90,7 @@ public sealed class GraphDraft(GraphText file)
         if (key == "label") Labels[node] = value;
         switch (key.ToLowerInvariant())
         {
-            case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = IsLegacy ? name : SameText.Normalise(name); break;
+            case "label" or "name" when string.Concat(WebUtility.HtmlDecode(value).ReplaceLineEndings(" ").Where(c => !char.IsControl(c))).Trim() is { Length: > 0 } name: Names[node] = Follows(Editions.UnifiedTexts) ? SameText.Normalise(name) : name; break;
             case "longitude" or "lon" or "lng" or "long": Places[node] = new(number, place.IsOnEarth ? place.Y : double.NaN, true); break;
             case "latitude" or "lat": Places[node] = new(place.IsOnEarth ? place.X : double.NaN, number, true); break;
             case "x" when !place.IsOnEarth: Places[node] = place with { X = number }; break;
@@ -130,7 +127,7 @@ public sealed class GraphDraft(GraphText file)
     internal LinkColumn? ColumnOf(string key)
     {
         if (!_columns.TryGetValue(key, out LinkColumn? column))
-            _columns[key] = column = LinkNumbers.Meaning(key) is { } weight ? new(weight, 1) : IsLegacy ? null : LinkColumn.Of(key);
+            _columns[key] = column = LinkNumbers.Meaning(key) is { } weight ? new(weight, 1) : Follows(Editions.LinkTables) ? LinkColumn.Of(key) : null;
         return column;
     }
 

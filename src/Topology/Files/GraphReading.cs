@@ -16,26 +16,11 @@ public sealed record GraphReading(
     [Key("the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252", Beside = "spec | schedule")]
     public string? Encoding { get; init; }
 
-    /// <summary>From this edition on, both directions of a link count, and so do failed measurements.</summary>
-    internal const int EditionOfMeasurements = 4;
-
-    /// <summary>From this edition on, the order of nodes, units in cells and blank cells are read alike in all formats.</summary>
-    private const int EditionOfFormats = 5;
-
     /// <summary>The key <c>reading</c> of a run; null where it is not given, which means the latest.</summary>
     internal int? Edition { get; init; }
 
-    /// <summary>Whether files are read by the rules of <c>reading: 1</c>, with which earlier releases stored their runs.</summary>
-    internal bool IsLegacy => Edition == 1;
-
-    /// <summary>Whether the rules of <see cref="EditionOfMeasurements"/> hold.</summary>
-    internal bool ReadsMeasurements => Edition is null or >= EditionOfMeasurements;
-
-    /// <summary>Whether the rules of <see cref="EditionOfFormats"/> hold.</summary>
-    internal bool UnifiesFormats => Edition is null or >= EditionOfFormats;
-
-    /// <summary>The end of a note on one of those rules, for users who have not chosen an edition.</summary>
-    internal string Earlier(string difference) => Edition is null ? $"; reading: {EditionOfFormats - 1} {difference}, as earlier releases did" : "";
+    /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
+    internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
 
     /// <summary>What holds where nobody says anything.</summary>
     public static readonly GraphReading Usual = new();

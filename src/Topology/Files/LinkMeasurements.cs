@@ -1,3 +1,4 @@
+using Gossip.Core;
 using static System.FormattableString;
 
 namespace Gossip.Topology.Files;
@@ -41,7 +42,7 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
     public void FindSilentLinks() => FindFailures(LinkWeight.Ignore);
 
     /// <summary>Finds the links that are down, and gives both directions of the others the numbers of an exchange.</summary>
-    /// <exception cref="Core.InputException">A number is neither a measurement nor the sign of a failed one.</exception>
+    /// <exception cref="InputException">A number is neither a measurement nor the sign of a failed one.</exception>
     public void Apply()
     {
         foreach (LinkWeight weight in (LinkWeight[])[.. s_measured, LinkWeight.Length, LinkWeight.Ignore])
@@ -64,13 +65,34 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
         int[] unused = [.. Enumerable.Range(0, draft.Links.Count).Where(link => IsDown(link) || IsLoop(link))];
         foreach (LinkWeight weight in Enum.GetValues<LinkWeight>().Where(weight => unused.Length > 0 && Of(weight) is not null))
             Array.ForEach(unused, link => draft.Numbers.Add(link, weight, 1));
-        if (reading.UnifiesFormats)
+        if (reading.Follows(Editions.BlankCells))
         {
             _blanks = new(draft, [.. Enumerable.Range(0, draft.Links.Count).Where(link => !IsDown(link) && !IsLoop(link))], note);
             _blanks.Fill();
         }
         if (Of(LinkWeight.Bandwidth) is { } speeds && Array.FindIndex(speeds, double.IsNaN) is >= 0 and var lacking)
             note($"the link {draft.NameOf(lacking)} has no bandwidth, so the costs of exchanges do not use that column");
+    }
+
+    /// <summary>Names a failed measurement and a pair of unlike directions, which an earlier edition reads wrongly. Changes no number.</summary>
+    public void WarnOfEarlierRules()
+    {
+        LinkWeight[] measured = [.. s_measured.Where(weight => Of(weight) is not null)];
+        IEnumerable<int> failed =
+            from weight in measured
+            from cell in draft.Numbers.Odd(weight)
+            where ValueOf(cell.Text) is { } value && IsFailure(weight, value)
+            select cell.Link;
+        foreach (int link in failed.Concat(WithoutBandwidth()).Where(link => !IsLoop(link)).Take(1))
+            note($"the link {draft.NameOf(link)} has a failed measurement{Editions.FailedLinks.Warning(reading.Edition)}");
+        (int[] Forth, int[] Back)[] pairs = Of(LinkWeight.Price) is null ? BothWays() : [];
+        IEnumerable<int> unlike =
+            from numbers in measured.Select(weight => Of(weight)!)
+            from pair in pairs
+            where Math.Abs(Math.Log(numbers[pair.Forth[0]] / numbers[pair.Back[0]])) >= Math.Log(Unlike)
+            select pair.Forth[0];
+        foreach (int link in draft.IsDirected || AreMost(pairs.Length) ? unlike.Take(1) : [])
+            note($"the two directions of {draft.NameOf(link)} differ{Editions.BothDirections.Warning(reading.Edition)}");
     }
 
     private double[]? Of(LinkWeight weight) => draft.Numbers.Of(weight, draft.Links.Count);
@@ -112,20 +134,26 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
         foreach ((int Link, int Line, string Text) cell in draft.Numbers.Odd(weight).Where(cell => !IsLoop(cell.Link)))
         {
             double value = ValueOf(cell.Text) ?? double.NaN;
-            bool isMeasured = weight is not (LinkWeight.Cost or LinkWeight.Ignore);
-            if (
-                (value == -1 && isMeasured) || (double.IsPositiveInfinity(value) && weight is not (LinkWeight.Bandwidth or LinkWeight.Cost))
-            )
+            if (IsFailure(weight, value))
                 _down.Add(cell.Link);
             else if (weight == LinkWeight.Cost)
                 throw draft.Numbers.Wrong(weight, cell, draft.NameOf);
-            else if (isMeasured && !double.IsNaN(value))
+            else if (weight != LinkWeight.Ignore && !double.IsNaN(value))
                 throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", or -1 for a link that is down");
         }
-        // A column of zeros says nothing.
-        if (weight == LinkWeight.Bandwidth && Of(weight) is { } speeds && speeds.Any(speed => speed > 0))
-            _down.UnionWith(Enumerable.Range(0, speeds.Length).Where(link => speeds[link] == 0 && !IsLoop(link)));
+        if (weight == LinkWeight.Bandwidth)
+            _down.UnionWith(WithoutBandwidth());
     }
+
+    private static bool IsFailure(LinkWeight weight, double value) =>
+        (value == -1 && weight is not (LinkWeight.Cost or LinkWeight.Ignore))
+        || (double.IsPositiveInfinity(value) && weight is not (LinkWeight.Bandwidth or LinkWeight.Cost));
+
+    /// <summary>The links with a bandwidth of 0. A column of zeros says nothing.</summary>
+    private IEnumerable<int> WithoutBandwidth() =>
+        Of(LinkWeight.Bandwidth) is { } speeds && speeds.Any(speed => speed > 0)
+            ? Enumerable.Range(0, speeds.Length).Where(link => speeds[link] == 0 && !IsLoop(link))
+            : [];
 
     /// <summary>The links of each pair of nodes that has both directions.</summary>
     private (int[] Forth, int[] Back)[] BothWays()

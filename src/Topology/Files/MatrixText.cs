@@ -11,7 +11,7 @@ internal sealed class MatrixText : GraphFormat
     public override void Read(GraphText file, GraphDraft to)
     {
         (LabelledMatrix? labelled, (string[]?, double[][])? square) = (LabelledMatrix.Of(file), Square(file));
-        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.ReadsMeasurements);
+        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
         (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : square!.Value;
         to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
         to.Nodes(rows.Length, from: 0);

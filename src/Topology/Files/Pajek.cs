@@ -49,13 +49,13 @@ internal sealed partial class Pajek : GraphFormat
 
             int Node(string cell) => file.NodeIndex(line, cell, to.Ids.Count);
 
-            IEnumerable<string[]> Attributes(int from) => to.Reading.UnifiesFormats ? cells.Skip(from).Chunk(2).Where(pair => pair.Length == 2) : [];
+            IEnumerable<string[]> Attributes(int from) => to.Follows(Editions.SpacedNames) ? cells.Skip(from).Chunk(2).Where(pair => pair.Length == 2) : [];
         }
         // NetworkX puts all nodes without a place at the origin
-        if (to.Reading.UnifiesFormats && to.Places.TrueForAll(place => place is { X: 0, Y: 0 })) CollectionsMarshal.AsSpan(to.Places).Fill(Place.Unknown);
+        if (to.Follows(Editions.SpacedNames) && to.Places.TrueForAll(place => place is { X: 0, Y: 0 })) CollectionsMarshal.AsSpan(to.Places).Fill(Place.Unknown);
     }
 
-    private static string[] Cells(string line, GraphReading reading) => reading.UnifiesFormats
+    private static string[] Cells(string line, GraphReading reading) => reading.Follows(Editions.SpacedNames)
         ? [.. EscapedCell().Matches(line).Select(cell => cell.Value is ['"', .. var text, '"'] ? Escape().Replace(text, "$1") : cell.Value)]
         : [.. Cell().Matches(line).Select(cell => cell.Value.Trim('"'))];
 

@@ -325,6 +325,7 @@ public sealed class FederatedSetup : Setup
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
+        if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)

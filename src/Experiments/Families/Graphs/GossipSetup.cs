@@ -47,7 +47,8 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem))];
+        bool hasFurtherVectors = rounds?.Method.Rounds.SelectMany(round => round).Any(step => step.Takes.Length > 1) == true;
+        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem), hasFurtherVectors)];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }

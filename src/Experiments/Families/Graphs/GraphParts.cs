@@ -129,7 +129,12 @@ internal sealed class GraphParts
     }
 
     /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>
-    public IEnumerable<string> Notes(IEnumerable<string> ofMethod, IEnumerable<string> ofTheory, IEnumerable<string> ofClip) =>
+    public IEnumerable<string> Notes(
+        IEnumerable<string> ofMethod,
+        IEnumerable<string> ofTheory,
+        IEnumerable<string> ofClip,
+        bool hasFurtherVectors = false
+    ) =>
         [
             .. Experiment.Choices,
             .. Graphs.SelectMany(graph => graph.Notes).Distinct(),
@@ -138,6 +143,11 @@ internal sealed class GraphParts
             .. Problem.Notes,
             .. Optimal?.Notes ?? [],
             .. Graphs.Distinct().SelectMany(graph => EdgeTimes.Notes(Experiment, graph, Problem.Dimension)).Distinct(),
+            .. Graphs
+                .Distinct()
+                .Select(graph => EdgeTimes.Warning(Experiment, graph, Problem.Dimension, hasFurtherVectors))
+                .OfType<string>()
+                .Distinct(),
             .. Networks.Notes(Schedule),
             .. Terms.Notes(Experiment),
             .. ofTheory,

@@ -17,7 +17,7 @@ internal static class GrowingDefault
     {
         if (
             experiment is not { Method: SeaOmd method, Problem.Stream.File: not null, Graph.Specs.Count: 0, Privacy: null }
-            || experiment.Reading == ReadingRules.First
+            || !experiment.Follows(Editions.GrowingDomain)
             || !LiveDefaults.IsPlain(experiment, method)
         )
             return experiment;
@@ -25,7 +25,7 @@ internal static class GrowingDefault
         Section section = experiment.Source.Root.Child("method");
         section.Fill("domain", Catalogue.NameOf(growing.Domain));
         section.Fill("map", Key.Text(growing.Map));
-        string earlier = experiment.Problem.Table.Unlike(ReadingRules.First, "keeps it in a ball of radius 1");
+        string earlier = experiment.Contrast(Editions.GrowingDomain);
         string[] notes = earlier == "" ? [] : [$"the domain of sea-omd is a box that grows{earlier}"];
         return experiment with { Method = growing, Choices = [.. experiment.Choices, .. notes] };
     }

@@ -50,7 +50,7 @@ internal sealed class OnlineSetup : Setup
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
         if (Method is GrowingMethod growing && account is null) Method = growing with { FirstRadii = table?.UnitCoefficients() };
-        SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Reading != ReadingRules.First
+        SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Follows(Editions.CheapMeasurements)
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         ModelStart? model = ModelStart.Of(experiment);
         Start = StartOf(experiment, model);

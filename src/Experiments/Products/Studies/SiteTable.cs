@@ -104,7 +104,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
             IsExample = nodes.Length > 1,
             // A study that an earlier release has set up goes on under the guards that it had.
             Groups =
-                guards.MinCount == 1 || (guards.HasToldRows && experiment.Reading < ModelFormula.EditionOfR)
+                guards.MinCount == 1 || (guards.HasToldRows && !experiment.Follows(Editions.SmallGroups))
                     ? []
                     : [.. nodes.Select(GroupsAt)],
         };

@@ -7,30 +7,29 @@ namespace Gossip.Objectives.Data.Formats;
 /// <summary>Keeps codes apart that are one number, such as 038 and 38. A number has lost its spelling, so their file is read again.</summary>
 internal static class Codes
 {
-    /// <summary>The first edition of the rules of reading that keeps the spelling of codes.</summary>
-    public const int Edition = 3;
-
     /// <summary>A text file with its categories as they are spelt. Earlier editions keep their numbers, and note what that merges.</summary>
     public static RawData InCategories(RawData data, ColumnOptions options, ReadOptions? reading)
     {
-        if (options.IsLegacy || options.TextLimit is not > 0)
+        if (options.TextLimit is not > 0)
             return data;
         int[] columns = [.. data.Words.Keys.Except([data.Client, .. options.Codes]).Where(k => data.Words[k].Any(IsNumber))];
         if (columns.Length == 0)
             return data;
         RawData spelt = DataFile.ReadRaw(data.Source, options with { Codes = [.. options.Codes, .. columns] }, reading);
-        if (options.Edition >= Edition)
+        if (options.Follows(Editions.SpeltCodes))
             return spelt;
         IEnumerable<string> notes = columns
             .Where(k => HasTwins(spelt.Words[k]))
-            .Select(k => $"column {data.NameOf(k)} has codes that are one number, like 038 and 38; reading: {Edition} keeps them apart");
+            .Select(k =>
+                $"column {data.NameOf(k)} has codes that are one number, like 038 and 38{Editions.SpeltCodes.Warning(options.Edition)}"
+            );
         return data with { Notes = [.. data.Notes, .. notes] };
     }
 
     /// <summary>Files that belong together, with the codes spelt that one file alone shows as plain numbers.</summary>
     public static RawData[] InGroup(RawData[] files, ColumnOptions options, Func<RawData, ColumnOptions, RawData> readAgain)
     {
-        if (options.Edition < Edition)
+        if (!options.Follows(Editions.SpeltCodes))
             return files;
         IEnumerable<string> ofTexts = options.TextLimit is > 0 ? files.SelectMany(file => file.Words.Keys.Select(file.FeatureOf)) : [];
         string[] categories = [.. ofTexts, .. options.Factors, .. options.Cluster is { } cluster ? [cluster] : (string[])[]];
@@ -51,8 +50,8 @@ internal static class Codes
 
     /// <summary>A file in which the columns of <c>problem.codes</c> have levels.</summary>
     public static RawData WithLevels(RawData data, ColumnOptions options) =>
-        options is { Edition: < Edition, CodeNames: [var first, ..] }
-            ? throw InputException.At("problem.codes", $"'{first}'", $"none, or reading: {Edition}")
+        options.CodeNames is [var first, ..] && !options.Follows(Editions.SpeltCodes)
+            ? throw InputException.At("problem.codes", $"'{first}'", $"none, or reading: {Editions.SpeltCodes.Since}")
             : options.CodeNames.Select(name => ColumnOf(data, name)).Aggregate(data, AsLevels);
 
     /// <summary>The cells of a column as levels, in place. Whole numbers that are all written as 1.0 lose the fraction.</summary>

@@ -20,7 +20,12 @@ internal static class ColumnOrder
                 continue;
             if (order is not null)
             {
-                roles[k] = Arrange(file, options.IsLegacy ? roles[k] : WithTargets(file, roles[k], options, order, targets), order, origin);
+                roles[k] = Arrange(
+                    file,
+                    options.Follows(Editions.MatchedFiles) ? WithTargets(file, roles[k], options, order, targets) : roles[k],
+                    order,
+                    origin
+                );
             }
             else if (k == 0)
             {

@@ -20,7 +20,7 @@ internal static class CsvFile
         using StreamReader reader = DataFile.OpenText(path, reading, decoding);
         List<(int Number, string Text)> comments = [];
         LineBlocks blocks = new(reader);
-        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments, AdmitsRowNames = !options.IsLegacy && options.Header != false }, blocks);
+        return Read(path, CsvLines.Read(blocks.Lines(), path, comments), options, HintsOf(options) with { Comments = comments, AdmitsRowNames = options.Follows(Editions.ExportedTables) && options.Header != false }, blocks);
     }
 
     /// <summary>What the user's keys say of the text of a table.</summary>
@@ -29,7 +29,7 @@ internal static class CsvFile
         HasHeader = options.Header,
         HasComma = options.Decimal == DecimalMark.Auto ? null : options.Decimal == DecimalMark.Comma,
         IsHeader = options.Target?.Names[0] is { } target && !TableShape.IsNumber(target) ? fields => fields.Contains(target) : null,
-        IsBare = options.IsLegacy,
+        IsBare = !options.Follows(Editions.SkippedLines),
     };
 
     /// <summary>Reads a table from its lines, with their numbers. Where the lines come from <paramref name="blocks"/>, plain rows are taken from there.</summary>
@@ -37,6 +37,8 @@ internal static class CsvFile
     {
         using TableText text = new(path, lines, hints);
         CsvDialect dialect = text.Dialect;
+        bool warns = !options.Follows(Editions.SkippedLines);
+        int? noSample = warns ? text.FindTitle() : null;
         List<Range> fields = [];
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         Cells cells = new(path, options.ClientColumn is null ? new NumberedNames(fields.Count) : Names(), options);
@@ -52,14 +54,17 @@ internal static class CsvFile
         List<(int Number, string Text)> last = text.WithoutRemarks([.. waiting]);
         foreach ((int k, (int Number, string Text) line) in last.Index())
         {
-            if (!hints.IsBare && k >= last.Count - SummaryRow.Most && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect)) text.Skip(line, "a row of totals or means");
+            bool isSummary = (!hints.IsBare || warns) && k >= last.Count - SummaryRow.Most && SummaryRow.Is(CsvLines.Fields(line.Text, dialect.Separator, fields), cells, dialect);
+            if (isSummary && warns) noSample ??= line.Number;
+            if (isSummary && !warns) text.Skip(line, "a row of totals or means");
             else Add(line, fields, path, dialect, cells);
         }
         CsvLines.Split(text.First.Text, dialect.Separator, fields);
         (bool isHeader, string? doubt) = CsvHeader.Of(text.First.Text, fields, cells, dialect, text.HasHeader || text.HasRowNames ? true : options.Header);
-        if (text.IsHeaderInComment && options.IsEditionOpen) doubt = $"the comment in line {text.First.Number} names the columns{options.Unlike(1, "calls them x1, x2, …")}";
+        if (text.IsHeaderInComment && options.IsEditionOpen) doubt = $"the comment in line {text.First.Number} names the columns{options.Contrast(Editions.HeaderInComment)}";
+        string? warning = noSample is null ? null : $"line {noSample} looks like a title, units or totals{Editions.SkippedLines.Warning(options.Edition)}";
         if (!isHeader) Add(text.First, fields, path, dialect, cells);
-        return cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with { HasComma = dialect.HasComma, HasRowNames = text.HasRowNames, Notes = [.. text.Notes.Append(doubt).OfType<string>()] };
+        return cells.Done(isHeader ? Names() : null, lastIsFirst: !isHeader) with { HasComma = dialect.HasComma, HasRowNames = text.HasRowNames, Notes = [.. text.Notes.Append(doubt).Append(warning).OfType<string>()] };
 
         string[] Names() => [.. fields.Select(field => CsvLines.Plain(text.First.Text.AsSpan(field)).ToString())];
     }

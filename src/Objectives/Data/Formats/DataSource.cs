@@ -35,7 +35,7 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
     internal static DataSource Find(string path, ColumnOptions options)
     {
         DataSource found = Find(path);
-        if (options.IsLegacy) return found with { Files = InOrderOfNumbers([.. found.Files.Order(StringComparer.Ordinal)]) };
+        if (!options.Follows(Editions.SiteOrder)) return found with { Files = InOrderOfNumbers([.. found.Files.Order(StringComparer.Ordinal)]) };
         bool isOneTable = options.ClientColumn is not null && Directory.Exists(path) && TableParts.AreParts(found.Folder, SiteFiles.Below(found.Folder));
         return isOneTable ? new([found.Folder], false, found.Folder) : found;
     }
@@ -55,7 +55,7 @@ public sealed record DataSource(IReadOnlyList<string> Files, bool PerNode, strin
 
     /// <summary>The same as <see cref="For(IReadOnlyList{string})"/>, by the rules of some options.</summary>
     internal DataSource For(IReadOnlyList<string> nodes, ColumnOptions options) =>
-        options.IsLegacy && Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) is null ? this : For(nodes);
+        !options.Follows(Editions.SiteOrder) && Arranged(nodes, Files.Select(file => Path.GetFileName(file).Split('.')[0])) is null ? this : For(nodes);
 
     /// <summary>The files of some nodes alone, told by the number in a file's name.</summary>
     public DataSource Of(IReadOnlyList<int> nodes)

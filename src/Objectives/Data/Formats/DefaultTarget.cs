@@ -12,7 +12,7 @@ internal static class DefaultTarget
         if (data.Names is not { } names)
             return last;
         int y = data.Find("y") is >= 0 and var found && isLeft(found) ? found : -1;
-        if (options.IsLegacy)
+        if (!options.Follows(Editions.NamedTarget))
             return y >= 0 ? y : last;
         int[] named = [.. Enumerable.Range(0, data.Width).Where(k => isLeft(k) && TargetNames.Contains(names[k]))];
         // Beside X, a column Y is a coordinate, and a column that the user lists as a feature is one.
@@ -25,7 +25,7 @@ internal static class DefaultTarget
             : likely.Length > 0 ? likely[^1]
             : last;
         int rival = named.FirstOrDefault(k => k != target, target == y ? target : last);
-        string earlier = y < 0 && target != last ? options.Unlike(1, "takes the last column") : "";
+        string earlier = y < 0 && target != last ? options.Contrast(Editions.NamedTarget) : "";
         if (rival != target)
             notes.Add($"the target is column {data.NameOf(target)}, not {data.NameOf(rival)}; problem.target selects another{earlier}");
         return target;

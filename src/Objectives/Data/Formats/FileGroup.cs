@@ -22,7 +22,8 @@ internal static class FileGroup
             if (hasComma && !files[k].HasComma && FileKind.Of(paths[k]) == FileKind.Csv)
                 files[k] = ReadWithCommas(files[k], options, reading);
         }
-        if (!options.IsLegacy)
+        notes.AddRange(GapWords.Warnings(files, options));
+        if (options.Follows(Editions.MatchedFiles))
             files = Matched(files, options, reading, notes);
         files = Array.ConvertAll(files, file => Codes.WithLevels(file, options));
         if (ModelFrame.WithTruths(options.Formula, files) is not { } formula)
@@ -72,7 +73,7 @@ internal static class FileGroup
     private static RawData ReadWithCommas(RawData file, ColumnOptions options, ReadOptions? reading)
     {
         RawData again = Parse(file.Source, options with { Decimal = DecimalMark.Comma }, reading);
-        return !options.IsLegacy && again.Found.Count > file.Found.Count ? file : again;
+        return options.Follows(Editions.MatchedFiles) && again.Found.Count > file.Found.Count ? file : again;
     }
 
     /// <summary>Refuses a sheet or an encoding that applies to none of the files.</summary>

@@ -26,7 +26,7 @@ internal static class JsonLinesFile
             using StreamReader reader = DataFile.OpenText(path, reading, decoding);
             Cells? cells = null;
             JsonElement[] values = [];
-            foreach ((int number, Row row) in Rows(reader, path, options.IsLegacy))
+            foreach ((int number, Row row) in Rows(reader, path, !options.Follows(Editions.ExportedTables)))
             {
                 string place = $"{path}, line {number}";
                 List<(string Name, JsonElement Value)> found = [.. Flat(row)];

@@ -23,7 +23,7 @@ internal static class SparseFiles
     public static RawData[] Settle(RawData[] files, int count, ColumnOptions options, List<string> notes)
     {
         SparseShape[] shapes = [.. files.Select(SparseShape.Of).OfType<SparseShape>()];
-        if (shapes.Length < files.Length || options.IsLegacy)
+        if (shapes.Length < files.Length || !options.Follows(Editions.SparseRows))
             return Array.ConvertAll(files, Dense);
         SparseShape all = options.Shape ?? SparseShape.Together(shapes[..count]);
         if (!all.StaysSparse())

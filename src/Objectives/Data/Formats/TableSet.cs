@@ -43,7 +43,7 @@ public sealed record TableSet(IReadOnlyList<Table> Tables, Table? Test, IReadOnl
         files = SparseFiles.Settle(files, count, options, notes);
         Formulas.ModelFormula? formula = ModelFrame.WithTruths(options.Formula, files);
         if (formula is { Truths: [_, ..] truths } && options.IsEditionOpen)
-            notes.Add($"true and false are the levels of a factor in {WordList.Of(truths)}{options.Unlike(Formulas.ModelFormula.EditionOfR - 1, "takes them for 1 and 0")}");
+            notes.Add($"true and false are the levels of a factor in {WordList.Of(truths)}{options.Contrast(Editions.TruthsAsFactor)}");
         TableMaker maker = new(files, options, notes);
         IReadOnlyList<Table>[] made = [.. files.Select(maker.MakeInPlace)];
         int width = made.Take(count).Max(tables => tables[0].Width);

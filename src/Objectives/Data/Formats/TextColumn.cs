@@ -57,7 +57,7 @@ internal sealed record TextColumn(string Name, string[] Texts, bool GapIsText, b
             throw new InputException($"{files[other].Found[places[other]]} in column {files[other].NameOf(places[other])}, expected a number as in {Path.GetFileName(files[k].Source)}");
         }
         // one site writes True and another TRUE
-        if (!options.IsLegacy && texts.Where(text => SameText.Truth(text) is not null).ToArray() is var flags && flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
+        if (options.Follows(Editions.UnifiedTexts) && texts.Where(text => SameText.Truth(text) is not null).ToArray() is var flags && flags.DistinctBy(text => SameText.Truth(text)).Count() < flags.Length)
         {
             texts.ExceptWith(flags);
             texts.UnionWith(flags.Select(text => $"{SameText.Truth(text)}"));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 
 namespace Gossip.Objectives;
@@ -22,7 +23,7 @@ internal static class TextValues
                 hasDates |= words.Remove(column);
             }
         }
-        if (!options.IsLegacy && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed, options.Codes);
+        if (options.Follows(Editions.UnifiedTexts) && !data.HasComma && options.TextLimit is null) ReadQuotedNumbers(data, words, mixed, options.Codes);
         // whoever says how many texts a column may have knows that some of them look like numbers
         if (options.TextLimit is > 0 and var limit)
         {

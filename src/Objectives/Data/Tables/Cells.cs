@@ -27,7 +27,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private const long OfText = 0x7FF8_0000_0000_0000;
 
     private readonly int _width = header.Count;
-    private readonly int _client = options.IsLegacy ? -1 : ClientOf(header, options.ClientColumn);
+    private readonly int _client = options.Follows(Editions.UnifiedTexts) ? ClientOf(header, options.ClientColumn) : -1;
     private readonly List<string> _gapWords = [];
     private readonly List<int> _lines = [];
     private readonly Dictionary<int, Dictionary<string, int>> _texts = [];
@@ -151,7 +151,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
         bool isName = HasNames(_column);
         if (IsPadded(field.TrimStart(" \""))) _padded.Add(_column);
         if (!isName && !TextNumbers.IsGap(field) && TextNumbers.TryRead(field, hasComma, out double value) && double.IsFinite(value)) Add(value);
-        else if (options.IsLegacy) AddText(CsvLines.Plain(field));
+        else if (!options.Follows(Editions.UnifiedTexts)) AddText(CsvLines.Plain(field));
         else if (!isName && TextNumbers.TryReadTypeset(field, hasComma, out value)) Add(value);
         // a code is the same at sites with decimal commas and with points
         else if (hasComma && !IsAtClient && isName && !field.Contains('.') && TextNumbers.TryRead(field, hasComma, out _)) AddText(CsvLines.Plain(field).ToString().Replace(',', '.'));
@@ -161,7 +161,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     /// <summary>Adds a text, or a gap where it stands for one.</summary>
     public void AddText(ReadOnlySpan<char> text)
     {
-        if (!options.IsLegacy) text = SameText.Normalise(text);
+        if (options.Follows(Editions.UnifiedTexts)) text = SameText.Normalise(text);
         // NA is also North America
         if (TextNumbers.IsGap(text) && !(IsAtClient && text is "NA" or "None"))
         {
@@ -223,7 +223,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
                 if (TextOf(values[at]) is { } text) values[at] = hasNumbers ? BitConverter.Int64BitsToDouble(OfText + place[text] + 1) : place[text];
             (hasNumbers ? mixed : words)[column] = column == _client ? ClientNames.WithoutFractions(sorted) : sorted;
         }
-        string[]? names = given is null ? null : options.IsLegacy ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
+        string[]? names = given is null ? null : !options.Follows(Editions.UnifiedTexts) ? [.. given] : [.. given.Select(name => FormulaGuard.Remove(SameText.Normalise(name)).ToString())];
         return new RawData(path, names, _width, new Numbers<double>(values), unit == Record ? null : lines) { Words = words, Mixed = mixed, Found = _found, Unreadable = _unreadable, Padded = _padded, Truths = _truths, HasGaps = _hasGaps, GapWords = _gapWords, Client = _client };
     }
 
@@ -274,7 +274,7 @@ internal sealed class Cells(string path, IReadOnlyList<string> header, ColumnOpt
     private bool TryFindTruth(Dictionary<string, int> texts, ReadOnlySpan<char> text, out int number)
     {
         number = 0;
-        if (options.IsLegacy || SameText.Truth(text) is not { } truth) return false;
+        if (!options.Follows(Editions.UnifiedTexts) || SameText.Truth(text) is not { } truth) return false;
         return texts.Keys.FirstOrDefault(known => SameText.Truth(known) == truth) is { } same && texts.TryGetValue(same, out number);
     }
 

@@ -10,9 +10,6 @@ public sealed record ColumnOptions
     /// <summary>The most different texts of a column that becomes indicators by itself.</summary>
     internal const int MostTexts = 100;
 
-    /// <summary>The edition of the rules of reading for new runs.</summary>
-    internal const int LatestEdition = 5;
-
     /// <summary>The target column, or several; null: a column called y, label or target, or else the last.</summary>
     public ColumnNames? Target { get; init; }
 
@@ -53,10 +50,7 @@ public sealed record ColumnOptions
     public ColumnNames? NotMissing { get; init; }
 
     /// <summary>The edition of the rules of reading, which is the key <c>reading</c>. Stored runs and models keep theirs.</summary>
-    internal int Edition { get; init; } = LatestEdition;
-
-    /// <summary>Whether files are read by the rules of <c>reading: 1</c>.</summary>
-    internal bool IsLegacy => Edition == 1;
+    internal int Edition { get; init; } = Editions.Latest;
 
     /// <summary>Whether an experiment names no edition, so that it may have been written for an earlier one.</summary>
     internal bool IsEditionOpen { get; init; }
@@ -91,8 +85,11 @@ public sealed record ColumnOptions
     /// <summary>Whether a target of two classes may be the share of the positive one.</summary>
     internal bool AdmitsProportions { get; init; }
 
-    /// <summary>What a note adds where an earlier edition would have read the files otherwise; nothing if the experiment names its edition.</summary>
-    internal string Unlike(int edition, string difference) => IsEditionOpen ? $"; reading: {edition} {difference}, as earlier releases did" : "";
+    /// <summary>Whether a rule holds in the <see cref="Edition"/>.</summary>
+    internal bool Follows(EditionRule rule) => rule.HoldsIn(Edition);
+
+    /// <inheritdoc cref="EditionRule.Contrast"/>
+    internal string Contrast(EditionRule rule) => rule.Contrast(IsEditionOpen ? null : Edition);
 
     /// <summary>The columns whose fields are texts even where they look like numbers; see <see cref="Data.Formats.Codes"/>.</summary>
     internal int[] Codes { get; init; } = [];

@@ -17,9 +17,6 @@ internal static class GapWords
     /// <summary>The word that is a category in every text column, as in "exercise: None".</summary>
     private const string Level = "None";
 
-    /// <summary>Earlier editions of the rules of reading take that word for a gap where gaps are expected.</summary>
-    private const int LevelEdition = 3;
-
     /// <summary>The words that are categories in a text column where the user expects no gaps.</summary>
     private static readonly string[] s_ambiguous = [Level, "NA", "Na", "na"];
 
@@ -54,7 +51,7 @@ internal static class GapWords
                     continue;
                 string[] levels =
                     areTexts ? words
-                    : options.Edition >= LevelEdition ? [.. words.Intersect([Level])]
+                    : options.Follows(Editions.NoneAmongTexts) ? [.. words.Intersect([Level])]
                     : [];
                 files[k] = AsTexts(files[k], column, levels);
                 if (options.NotMissing is null)
@@ -63,11 +60,28 @@ internal static class GapWords
                             .DistinctBy(word => word == Level)
                             .Select(word =>
                                 Note(word, name, levels.Contains(word))
-                                + (word == Level && !areTexts ? options.Unlike(LevelEdition - 1, "takes it for one") : "")
+                                + (word == Level && !areTexts ? options.Contrast(Editions.NoneAmongTexts) : "")
                             )
                     );
             }
         }
+    }
+
+    /// <summary>Names the columns of texts in which an earlier edition takes None for a gap.</summary>
+    public static IEnumerable<string> Warnings(RawData[] files, ColumnOptions options)
+    {
+        bool isSettled = options.NotMissing is not null && options.Follows(Editions.MatchedFiles);
+        if (options.Follows(Editions.NoneAmongTexts) || options.Missing == MissingValues.Refuse || isSettled)
+            return [];
+        IEnumerable<string> names =
+            from file in files
+            where file.GapWords.Contains(Level)
+            from column in file.Words.Keys
+            where WordsIn(file, column).Contains(Level)
+            select file.FeatureOf(column);
+        return from name in names.Distinct()
+            where options.Drop?.Names.Contains(name) != true && HasCategories(files, name, options)
+            select $"'{Level}' in column {name} need not be a missing value{Editions.NoneAmongTexts.Warning(options.Edition)}";
     }
 
     /// <summary>The table with some words of a column as texts. A column with numbers stays as it is.</summary>

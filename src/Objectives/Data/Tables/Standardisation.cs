@@ -1,15 +1,14 @@
+using Gossip.Core;
+
 namespace Gossip.Objectives;
 
 /// <summary>What gave features mean 0 and deviation 1: (feature − mean)·factor.</summary>
 internal sealed record Standardisation(double[] Means, double[] Factors, IReadOnlyList<string> Notes)
 {
-    /// <summary>The first edition of the rules of reading that knows a constant feature in any number of rows.</summary>
-    private const int ManyRowsEdition = 3;
-
     /// <summary>
     /// The deviation, as a share of a feature's size, up to which the feature is constant: each row may put the mean off by a rounding.
     /// Runs that were stored under earlier editions go on with the features that they had.
     /// </summary>
-    public static double Rounding(long rows, int edition = ManyRowsEdition) =>
-        Math.Max(1e-13, edition >= ManyRowsEdition ? 2e-16 * rows : 0);
+    public static double Rounding(long rows, int edition = Editions.Latest) =>
+        Math.Max(1e-13, Editions.ConstantColumns.HoldsIn(edition) ? 2e-16 * rows : 0);
 }

@@ -1,0 +1,298 @@
+using System.Reflection;
+
+namespace Gossip.Core;
+
+/// <summary>
+/// All rules that depend on the key <c>reading</c>. Code asks a rule whether it holds, and never compares editions itself. The table in
+/// docs/how-to/upgrading.md is made of these rows: <c>GOSSIP_APPROVE=1 ./test.sh -class '*The_editions'</c> rewrites it.
+/// </summary>
+internal static class Editions
+{
+    /// <summary>The edition of new runs.</summary>
+    public const int Latest = 6;
+
+    // Tables of data
+
+    public static readonly EditionRule SiteOrder = new(
+        2,
+        "sites such as `site-2` and `site-10`",
+        "sorts them letter by letter",
+        "takes their natural order"
+    );
+
+    public static readonly EditionRule NamedTarget = new(
+        2,
+        "the target without `problem.target`, and without a column `y`",
+        "takes the last column",
+        "first looks for `label` and `target`"
+    );
+
+    public static readonly EditionRule SkippedLines = new(2, "titles, units, totals and remarks", "may read them as samples", "skips them")
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule HeaderInComment = new(
+        SkippedLines.Since,
+        "columns below a first line `# a,b,y`",
+        "calls them x1, x2, …",
+        "takes their names from that line"
+    );
+
+    public static readonly EditionRule ExportedTables = new(
+        2,
+        "R's row names, empty columns without a name, and tables inside a JSON object",
+        "takes them for data",
+        "finds the table in them"
+    );
+
+    public static readonly EditionRule UnifiedTexts = new(
+        2,
+        "texts, and names of columns, sites and nodes",
+        "compares them as written",
+        "unifies blanks, Unicode forms and spellings of true and false"
+    );
+
+    public static readonly EditionRule MatchedFiles = new(
+        2,
+        "codes, gaps and targets in the files of several sites",
+        "reads each file alone",
+        "matches them among the files"
+    );
+
+    public static readonly EditionRule UsersOfLeaf = new(
+        2,
+        "the users of a LEAF data set",
+        "needs `client-column` for them",
+        "makes each a client"
+    );
+
+    public static readonly EditionRule SparseRows = new(
+        2,
+        "sparse rows with `standardise`",
+        "centres them",
+        "only scales them, and keeps them sparse"
+    );
+
+    public static readonly EditionRule NoneAmongTexts = new(
+        3,
+        "`None` among texts, where missing values are expected",
+        "takes it for one",
+        "makes it a category"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule SpeltCodes = new(3, "codes such as `038` and `38`", "merges them", "keeps them apart")
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule ConstantColumns = new(
+        3,
+        "a constant column of thousands of rows, with `standardise`",
+        "may make it a second intercept",
+        "makes it 0"
+    );
+
+    // Formulas and studies
+
+    public static readonly EditionRule FactorsOfR = new(
+        4,
+        "`1` and `1.0` in `factor(x)`, and `0 +` in Cox's model",
+        "makes two levels, and no reference level",
+        "follows R"
+    );
+
+    public static readonly EditionRule TruthsAsFactor = new(
+        FactorsOfR.Since,
+        "true and false in a formula",
+        "takes them for 1 and 0",
+        "makes a factor, with features such as `smoker=TRUE`"
+    );
+
+    public static readonly EditionRule RemovedColumns = new(
+        FactorsOfR.Since,
+        "rows that lack `x` in `y ~ . - x`",
+        "keeps them",
+        "drops them"
+    );
+
+    public static readonly EditionRule NearTimes = new(4, "times that differ only by rounding", "keeps them apart", "ties them");
+
+    public static readonly EditionRule WholeClusters = new(
+        4,
+        "clusters of related rows that `client-column` cuts",
+        "fits them",
+        "refuses them"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule OneCoding = new(4, "sites that code the outcome differently", "fits them", "refuses them")
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule SmallGroups = new(
+        4,
+        "`--min-count` in a study that is under way",
+        "keeps its first checks",
+        "checks more kinds of small groups"
+    );
+
+    // Graphs
+
+    public static readonly EditionRule LinkTables = new(
+        2,
+        "links in tables with titles, other encodings, or units in their header",
+        "takes plain lines only",
+        "reads them like tables of data"
+    );
+
+    public static readonly EditionRule BothDirections = new(
+        4,
+        "the two directions of a measured link",
+        "takes the better one",
+        "takes the mean of their times, and the smaller bandwidth"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule FailedLinks = new(
+        BothDirections.Since,
+        "a latency of −1 or `inf`, or a bandwidth of 0",
+        "takes it for a number or a gap",
+        "leaves the link out"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    public static readonly EditionRule NamedMatrices = new(
+        4,
+        "a matrix whose rows and columns have the same names",
+        "may take the names for weights",
+        "goes by the names"
+    );
+
+    public static readonly EditionRule DotDefaults = new(4, "an `edge` default, or a name with a unit, in DOT", "ignores it", "reads it");
+
+    public static readonly EditionRule NumberedLabels = new(
+        5,
+        "nodes whose labels are numbers, in GML, Pajek or a matrix",
+        "keeps the file's order",
+        "sorts them, as in the other formats"
+    );
+
+    public static readonly EditionRule AdjacencyLines = new(
+        5,
+        "the order of named nodes in an adjacency list",
+        "goes by their first mention",
+        "goes by their lines"
+    );
+
+    public static readonly EditionRule CellsWithUnits = new(
+        5,
+        "cells of links with a unit, such as `10 ms`",
+        "does not read them",
+        "reads them with their unit"
+    );
+
+    public static readonly EditionRule BlankCells = new(5, "a blank among the measurements of links", "leaves the blank", "fills it");
+
+    public static readonly EditionRule ZeroTimes = new(5, "a link's time of 0", "does not use the column", "counts it as at most 0.1 ms");
+
+    public static readonly EditionRule SpacedNames = new(
+        5,
+        "names of nodes with blanks or commas, and named attributes in Pajek",
+        "splits or ignores them",
+        "reads them"
+    );
+
+    public static readonly EditionRule LinkTimes = new(
+        5,
+        "round trips, bandwidths and a message's further vectors, in simulated times and plans",
+        "ignores them",
+        "counts them"
+    )
+    {
+        IsCorrection = true,
+    };
+
+    // Defaults of methods, and what a run reports
+
+    public static readonly EditionRule GrowingDomain = new(
+        2,
+        "`sea-omd` on a file, without a `domain`",
+        "keeps it in a ball of radius 1",
+        "takes a box that grows"
+    );
+
+    public static readonly EditionRule CheapMeasurements = new(
+        2,
+        "costly measurements, optima and comparators",
+        "computes all of them",
+        "keeps them cheap beside the training"
+    );
+
+    public static readonly EditionRule FreshHessians = new(
+        2,
+        "the search for the optimum of a small problem",
+        "keeps a Hessian for longer",
+        "renews it while the optimum is far"
+    );
+
+    public static readonly EditionRule LazyWeights = new(
+        4,
+        "given weights W with an eigenvalue near −1",
+        "uses them with short default steps",
+        "takes (I + W)/2"
+    );
+
+    public static readonly EditionRule MomentumStep = new(
+        5,
+        "the default step of `fedavg` with a server's momentum, all clients and exact gradients",
+        "shrinks it with the momentum",
+        "takes that of plain `fedavg`"
+    );
+
+    public static readonly EditionRule StaleAdvice = new(
+        5,
+        "why a stored run with stale updates has not arrived",
+        "lists it in `slowdown_causes`",
+        "gives it as `advice`"
+    );
+
+    /// <summary>All rules, the earliest first.</summary>
+    public static IEnumerable<EditionRule> All =>
+        typeof(Editions)
+            .GetFields(BindingFlags.Public | BindingFlags.Static)
+            .OrderBy(row => row.MetadataToken)
+            .Select(row => row.GetValue(null))
+            .OfType<EditionRule>()
+            .OrderBy(rule => rule.Since);
+}
+
+/// <summary>A rule that an edition has changed. Its methods take the edition that an experiment names, or null where it names none.</summary>
+/// <param name="Since">The first edition with the rule.</param>
+/// <param name="Subject">What the rule is about.</param>
+/// <param name="Before">What earlier editions do, as the end of a sentence that begins with "reading: 1".</param>
+/// <param name="After">What later editions do, in the same form.</param>
+internal sealed record EditionRule(int Since, string Subject, string Before, string After)
+{
+    /// <summary>Whether the changelog calls the earlier result wrong. A run that it concerns must then give the <see cref="Warning"/>.</summary>
+    public bool IsCorrection { get; init; }
+
+    public bool HoldsIn(int? edition) => edition is null || edition >= Since;
+
+    /// <summary>The end of a note that the rule has acted, since a file without an edition may be older than the rule; else empty.</summary>
+    public string Contrast(int? edition) => edition is null ? $"; reading: {Since - 1} {Before}, as earlier releases did" : "";
+
+    /// <summary>The end of a note that an earlier edition gives a wrong result; empty where the rule holds.</summary>
+    public string Warning(int? edition) =>
+        IsCorrection && !HoldsIn(edition) ? $"; reading: {edition} {Before}, which gives wrong results, and reading: {Since} {After}" : "";
+}

@@ -1,0 +1,86 @@
+using System.Text.RegularExpressions;
+using Gossip.Core;
+using Gossip.Experiments.Running;
+
+namespace Gossip.Experiments.Tests;
+
+public sealed partial class The_editions : IDisposable
+{
+    private const string Rows = "a,b,y\n1,0,1.1\n0,1,2\n1,1,2.9\n2,1,4.2\n1,2,5.1\n2,2,5.8\n";
+    private const string Timed = "graph=net.csv;links={ latencies: graph, gradient-ms: 20 }";
+
+    private readonly Bench _bench = new(
+        "problem: { data: rows.csv, loss: least-squares, l2: 0.1 }\ngraph: ring:3\nmethod: extra\nstop: { time: 20 }"
+    );
+
+    public The_editions() => _bench.Write("rows.csv", Rows);
+
+    public void Dispose() => _bench.Dispose();
+
+    [Fact]
+    public void Are_the_table_of_the_manual()
+    {
+        string path = Repository.PathOf("docs/how-to/upgrading.md");
+        IEnumerable<string> rows = Editions.All.Select(rule =>
+            $"| {(rule.IsCorrection ? $"**{rule.Subject}**" : rule.Subject)} | {rule.Since} | {rule.Before} | {rule.After} |\n"
+        );
+        string page = Table().Replace(File.ReadAllText(path), table => $"{table.Groups[1]}|---|---|---|---|\n{string.Concat(rows)}");
+        if (Environment.GetEnvironmentVariable("GOSSIP_APPROVE") == "1")
+            File.WriteAllText(path, page);
+
+        page.ShouldContain(rows.Last());
+        File.ReadAllText(path).ShouldBe(page, "GOSSIP_APPROVE=1 ./test.sh -class '*The_editions' writes the table anew");
+        Editions.All.ShouldAllBe(rule => rule.Since > 1 && rule.Since <= Editions.Latest);
+    }
+
+    [Theory]
+    [InlineData(nameof(Editions.SkippedLines), "rows.csv", Rows + "7,7,21.1\n", "")]
+    [InlineData(nameof(Editions.SpeltCodes), "rows.csv", "a,y\n038,1\n38,2\nV1,3\n038,4\n38,5\nV1,6\n", "problem.categories=9")]
+    [InlineData(nameof(Editions.NoneAmongTexts), "rows.csv", "a,y\nsome,1\nmuch,2\nNone,3\nsome,4\nmuch,5\n", "problem.missing=drop")]
+    [InlineData(nameof(Editions.BothDirections), "net.csv", "source,target,latency\n0,1,5\n1,0,9\n1,2,5\n2,1,5\n", "graph=net.csv")]
+    [InlineData(nameof(Editions.FailedLinks), "net.csv", "source,target,latency\n0,1,5\n1,2,5\n0,2,-1\n", "graph=net.csv")]
+    [InlineData(nameof(Editions.LinkTimes), "net.csv", "source,target,rtt,length\n0,1,300,9\n1,2,300,9\n", Timed)]
+    [InlineData(nameof(Editions.LinkTimes), "net.csv", "", "method=gradient-tracking;links={ bandwidth: 0.1, gradient-ms: 20 }")]
+    public void Warn_exactly_while_a_wrong_rule_holds(string name, string file, string text, string keys)
+    {
+        EditionRule rule = (EditionRule)typeof(Editions).GetField(name)!.GetValue(null)!;
+        string[] changes = keys.Split(';', StringSplitOptions.RemoveEmptyEntries);
+        _bench.Write(file, text);
+
+        foreach (int edition in Enumerable.Range(1, Editions.Latest))
+        {
+            string notes = Notes([.. changes, $"reading={edition}"]);
+            notes
+                .Contains($"reading: {edition} {rule.Before}, which gives wrong results")
+                .ShouldBe(edition < rule.Since, $"{edition}: {notes}");
+        }
+    }
+
+    [Fact]
+    public void Give_no_warning_to_a_run_that_no_wrong_rule_concerns()
+    {
+        _bench.Write("net.csv", "source,target,latency\n0,1,5\n1,0,5\n1,2,7\n2,1,7\n");
+
+        foreach (int edition in Enumerable.Range(1, Editions.Latest))
+            Notes([.. Timed.Split(';'), "links.bandwidth=1", $"reading={edition}"]).ShouldNotContain("reading");
+    }
+
+    [Fact]
+    public void Tell_a_file_without_an_edition_that_its_default_step_has_changed()
+    {
+        string[] server = ["graph=null", "clients=3", "method={ name: fedavg, server: nesterov }"];
+
+        Notes(server).ShouldContain("reading: 4 shrinks it with the momentum");
+        Notes([.. server, "reading=5"]).ShouldNotContain("reading");
+        Notes([.. server, "method.local.step-size=0.01"]).ShouldNotContain("reading");
+    }
+
+    private string Notes(string[] changes)
+    {
+        using Setup setup = Setup.Of(_bench.Read(changes));
+        return string.Join('\n', setup.Warnings);
+    }
+
+    [GeneratedRegex(@"(\| Subject \| Edition \|.*\n)(?:\|.*\n)*")]
+    private static partial Regex Table();
+}
