@@ -112,7 +112,8 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     {
         bool isWorkbook = LinkTable.IsWorkbook(text);
         if (reading.Sheet is { } sheet && !isWorkbook) throw InputException.At("sheet", sheet, $"no sheet: {Path.GetFileName(text.Name)} is not a workbook");
-        text = isWorkbook ? LinkTable.OfWorkbook(text, reading.Sheet) : reading.Follows(Editions.LinkTables) ? text.Decoded(reading.Encoding) : text;
+        text = isWorkbook ? LinkTable.OfWorkbook(text, reading) : reading.Follows(Editions.LinkTables) ? text.Decoded(reading.Encoding) : text;
+        text.Reading = reading;
         try
         {
             return Of(text, reading, isPart);
@@ -126,6 +127,7 @@ public sealed record GraphFile(Graph Graph, ImmutableArray<double>? Rates, Immut
     private static GraphFile Of(GraphText text, GraphReading reading, bool isPart)
     {
         GraphDraft draft = FormatChoice.Read(text, reading);
+        draft.RequireNamedColumns();
         if (text.SheetChoice is { } choice && reading.Sheet is null) draft.Notes.Add(choice);
         GraphFile file = draft.Rounds.IsEmpty ? new DraftRules(draft, reading).Apply() : draft.Rounds.Apply(draft, reading);
         if (file.Graph.Edges.IsEmpty) return isPart ? file : throw InputException.At(text.Name, "places without links", "a graph; 'gossip design' chooses links for places");

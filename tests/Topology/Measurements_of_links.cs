@@ -20,7 +20,7 @@ public class Measurements_of_links
     }
 
     [Theory]
-    [InlineData("source,target,latency|a,b,12 km|b,c,1", "a - b has no latency ('12 km' is not a plain number)")]
+    [InlineData("source,target,latency|a,b,12 km|b,c,far", "a - b has no latency ('12 km' is not a plain number)")]
     [InlineData("source,target,latency|a,b,3|a,b,-1|b,c,1", "failed measurements are ignored where a link has others")]
     [InlineData("source,target,bandwidth|a,b,10|b,a,1000|b,c,1|c,d,1", "a - b is listed both ways with unlike numbers")]
     public void What_does_not_count_as_it_seems_is_told(string text, string part) =>

@@ -18,7 +18,7 @@ internal static class Options
     };
 
     /// <summary>How a file's network becomes a graph, as the keys of an experiment's section <c>graph</c> say it too.</summary>
-    public static readonly Option<string?>[] Reading = [.. Catalogue.Section(typeof(GraphReading)).Keys.Select(key => new Option<string?>($"--{key.Name}") { Description = Sentence(key.Facts.Meaning), HelpName = string.Join('|', key.Options ?? ["NAME"]) })];
+    public static readonly Option<string?>[] Reading = [.. Catalogue.Section(typeof(GraphReading)).Keys.Select(key => new Option<string?>($"--{key.Name}") { Description = Sentence(key.Facts.Meaning), HelpName = string.Join('|', key.Options ?? [IsList(key) ? "NAME,NAME" : "NAME"]) })];
 
     public static readonly Option<bool> Json = new("--json") { Description = "Print one JSON object." };
 
@@ -70,8 +70,11 @@ internal static class Options
     private static object? Word(ParseResult parsed, Key key)
     {
         Option<string?> option = Reading.First(each => each.Name == $"--{key.Name}");
+        if (IsList(key)) return parsed.GetValue(option)?.Split(',', StringSplitOptions.TrimEntries);
         return !key.Type.IsEnum ? parsed.GetValue(option) : Word(parsed, option) is { } word ? Enum.Parse(key.Type, word, ignoreCase: true) : null;
     }
+
+    private static bool IsList(Key key) => key.Type == typeof(IReadOnlyList<string>);
 
     private static string Sentence(string meaning) => $"{char.ToUpperInvariant(meaning[0])}{meaning[1..]}.";
 

@@ -26,6 +26,14 @@ public sealed record LinkSettings(
     /// <summary>The seconds of a gradient on a node of speed 1.</summary>
     internal double GradientSeconds => (GradientMs ?? 1) / 1e3;
 
+    /// <summary>The two columns of the table in <see cref="Latencies"/> that have the ends of its links; null finds them by their names.</summary>
+    [Key("the two columns of that table that have the ends of its links; default: by their names", Beside = "latencies")]
+    public IReadOnlyList<string>? Ends { get; init; }
+
+    /// <summary>The only columns of that table whose numbers count; null for all whose names have a meaning.</summary>
+    [Key("the only columns of that table whose numbers count; an unknown name has round trips. Default: all with known names", Beside = "latencies")]
+    public IReadOnlyList<string>? Columns { get; init; }
+
     /// <summary>Whether it says how long messages take.</summary>
     internal bool HasDelays => Latency is not null || Latencies is not null || Bandwidth is not null;
 

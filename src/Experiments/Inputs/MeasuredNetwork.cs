@@ -41,7 +41,8 @@ internal static class MeasuredNetwork
     {
         string path = experiment.Locate(experiment.Links.Latencies!);
         // Earlier editions had no such tables.
-        GraphFile table = Read(path, new() { Edition = Math.Max(experiment.Reading, Editions.LinkTimes.Since) });
+        int edition = Math.Max(experiment.Reading, Editions.LinkTimes.Since);
+        GraphFile table = Read(path, new() { Edition = edition, Ends = experiment.Links.Ends, Columns = experiment.Links.Columns });
         (Graph graph, Graph measured) = (file.Graph, table.Graph);
         bool isByName = !graph.Names.IsEmpty && (!measured.Names.IsEmpty || graph.Names.All(name => measured.Find(name) >= 0));
         if (!isByName && measured.Nodes != graph.Nodes)

@@ -29,6 +29,8 @@ internal static class Networks
         string place = experiment.Source.Root.Place("graph");
         GraphFile[] files = RateUse.Noted(experiment, GraphDraws.Of(experiment, place));
         if (files.Length == 1 && MeasuredNetwork.IsNamedBy(experiment)) files = [MeasuredNetwork.Attach(experiment, files[0])];
+        else if (experiment.Links is not { Ends: null, Columns: null })
+            throw experiment.Refusal("links.latencies", "a table with a header, beside links.ends or links.columns; the graph's own file takes graph.ends and graph.columns");
         if (files is [var only]) return [only.Rounds is null || experiment.Profile.MixesInStep ? only : WithoutRounds(only, experiment)];
         files = AlternatingGraphs.OnSameNodes([.. files.Select(file => file.Rounds is null ? file : WithoutRounds(file, null) with { Rates = null, HasMeanRates = false })], place);
         if (experiment.Profile.IsInRounds && !experiment.Profile.Is(Traits.NeedsConnected) || files.All(file => file.Graph.IsConnected())) return files;

@@ -24,6 +24,7 @@ internal sealed class DraftRules(GraphDraft draft, GraphReading reading)
         int[] position = Numbered();
         if (reading.Follows(Editions.BothDirections)) measured.Apply();
         else measured.WarnOfEarlierRules();
+        measured.RequireNumbers();
         LinkBundles links = new(draft.Links, position, measured);
         if (links.Count == 0 && !draft.Places.Any(place => place.IsKnown)) throw InputException.At(draft.Name, "no edges", "lines of i j [rate] [cost], or a graph file of another program");
         if (links.Loops > 0) Note($"links from a node to itself are ignored ({links.Loops})");

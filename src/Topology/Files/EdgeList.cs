@@ -16,7 +16,7 @@ internal sealed partial class EdgeList : GraphFormat
 
     public override void Read(GraphText file, GraphDraft to)
     {
-        string[]? head = null;
+        LinkHeader? head = null;
         int columns = 0, from = 0, end = 1;
         bool isOwn = true;
         to.IsDirected = Directed().IsMatch(file.Start);
@@ -31,10 +31,9 @@ internal sealed partial class EdgeList : GraphFormat
             if (columns == 0)
             {
                 columns = cells.Length;
-                if (Head(file, cells, !to.Follows(Editions.LinkTables)) is var (a, b))
+                if ((head = LinkHeader.Of(file, to, cells)) is not null)
                 {
-                    (head, from, end) = (cells, a, b);
-                    NoteIgnored(to, [.. cells.Where((_, k) => k != a && k != b)]);
+                    (from, end, to.HasHeader) = (head.From, head.To, true);
                     continue;
                 }
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
@@ -46,7 +45,7 @@ internal sealed partial class EdgeList : GraphFormat
             if (brace >= 0) Attributes(to, text[brace..]);
             for (int k = 0; k < columns; k++)
             {
-                if (head is not null) to.OfLink(head[k], cells[k]);
+                if (head is not null) to.OfLink(to.Links.Count - 1, head.Columns[k], cells[k]);
                 else if (k > 1) Unnamed(file, to, k == 2 ? LinkWeight.Ignore : LinkWeight.Cost, cells[k]);
             }
         }
@@ -62,12 +61,9 @@ internal sealed partial class EdgeList : GraphFormat
     private static bool HasFractions(GraphText file, int from, int end) =>
         Rows(file).Select(row => LineCells.Of(row.Text)).Any(cells => cells.Length > Math.Max(from, end) && (GraphText.Number(cells[from]) % 1 > 0 || GraphText.Number(cells[end]) % 1 > 0));
 
-    /// <summary>Names the columns whose numbers do not count: those of unknown meaning, and all but the last of one meaning.</summary>
-    private static void NoteIgnored(GraphDraft to, string[] names)
-    {
-        string[] ignored = [.. names.Where((name, k) => name != "" && (to.ColumnOf(name) is not { } column || names.Skip(k + 1).Any(later => to.ColumnOf(later)?.Weight == column.Weight)))];
-        if (ignored.Length > 0) to.Notes.Add($"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time or rtt (round trip), latency (one way), bandwidth and length counts, also with a unit as in rtt_ms");
-    }
+    /// <summary>The cells of the rows below a line.</summary>
+    internal static IEnumerable<string[]> CellsBelow(GraphText file, int line) =>
+        Rows(file).Where(row => row.Line > line).Select(row => LineCells.Of(BraceIn(row.Text) is >= 0 and var brace ? row.Text[..brace] : row.Text));
 
     /// <summary>The number of nodes, where it stands alone in the first line.</summary>
     private static int? NodeCount(GraphText file) =>

@@ -54,6 +54,9 @@ public sealed class GraphDraft(GraphText file)
     /// <summary>The labels that nodes have. In GML and Pajek, NetworkX writes a node there, and numbers the ids itself.</summary>
     internal Dictionary<int, string> Labels { get; } = [];
 
+    /// <summary>Whether the links come from a table with a header.</summary>
+    internal bool HasHeader { get; set; }
+
     /// <summary>Whether the name of the column of bandwidths, or its cells, state a unit.</summary>
     internal bool HasBandwidthUnit { get; set; }
 
@@ -112,10 +115,13 @@ public sealed class GraphDraft(GraphText file)
     public void OfLink(string key, string value) => OfLink(Links.Count - 1, key, value);
 
     /// <summary>The same of any link. All formats read their attributes here.</summary>
-    internal void OfLink(int link, string key, string value)
+    internal void OfLink(int link, string key, string value) => OfLink(link, ColumnOf(key), value);
+
+    /// <summary>The same of a column whose meaning is known; null for one that does not count.</summary>
+    internal void OfLink(int link, LinkColumn? column, string value)
     {
-        if (ColumnOf(key) is not (var weight, var factor) column || string.IsNullOrWhiteSpace(value)) return;
-        HasBandwidthUnit |= weight == LinkWeight.Bandwidth && (column.HasUnit || key.Equals("LinkSpeedRaw", StringComparison.OrdinalIgnoreCase));
+        if (column is not (var weight, var factor) || string.IsNullOrWhiteSpace(value)) return;
+        HasBandwidthUnit |= weight == LinkWeight.Bandwidth && column.Value.HasUnit;
         if (factor != 1 && GraphText.Number(value) * factor is >= 0 and < double.PositiveInfinity and var scaled) Numbers.Add(link, weight, scaled);
         else Numbers.Add(link, weight, value, Line);
     }
@@ -127,8 +133,18 @@ public sealed class GraphDraft(GraphText file)
     internal LinkColumn? ColumnOf(string key)
     {
         if (!_columns.TryGetValue(key, out LinkColumn? column))
-            _columns[key] = column = LinkNumbers.Meaning(key) is { } weight ? new(weight, 1) : Follows(Editions.LinkTables) ? LinkColumn.Of(key) : null;
+            _columns[key] = column = Reading.Columns is not null ? LinkColumn.OfTable(key, Reading) : LinkColumn.OfWord(key) ?? (Follows(Editions.LinkTables) ? LinkColumn.Of(key) : null);
         return column;
+    }
+
+    /// <summary>Refuses keys that name columns which a file without a header does not have.</summary>
+    internal void RequireNamedColumns()
+    {
+        if (HasHeader) return;
+        if (Reading.Ends is not null) throw InputException.At(Name, "no table of links with a header", "such a table, or no 'ends'");
+        foreach (string name in Reading.Columns ?? [])
+            if (!_columns.Any(each => each.Value is not null && each.Key.Equals(name, StringComparison.OrdinalIgnoreCase)))
+                throw InputException.At(Name, $"'{name}' in 'columns'", "an attribute of its links, whose meaning its name or 'weight' tells");
     }
 
     /// <summary>The same where it is known what the number is.</summary>

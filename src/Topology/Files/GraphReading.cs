@@ -16,6 +16,20 @@ public sealed record GraphReading(
     [Key("the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252", Beside = "spec | schedule")]
     public string? Encoding { get; init; }
 
+    /// <summary>The two columns of a table that have the ends of its links; null finds them by their names.</summary>
+    [Key("the two columns of a table that have the ends of its links; default: by their names, such as source and destination", Beside = "spec | schedule")]
+    public IReadOnlyList<string>? Ends { get; init; }
+
+    /// <summary>The only columns or attributes whose numbers count; null for all whose names have a meaning.</summary>
+    [Key("the only columns or attributes of links whose numbers count; 'weight' gives an unknown name its meaning. Default: all with known names, such as rtt_ms", Beside = "spec | schedule")]
+    public IReadOnlyList<string>? Columns { get; init; }
+
+    /// <summary>Whether the user has named columns.</summary>
+    internal bool NamesColumns => Ends is not null || Columns is not null;
+
+    /// <summary>Whether a table's columns are found by their names, as they are in every edition once a key names some.</summary>
+    internal bool GoesByNames => NamesColumns || Follows(Editions.NamedColumns);
+
     /// <summary>The key <c>reading</c> of a run; null where it is not given, which means the latest.</summary>
     internal int? Edition { get; init; }
 

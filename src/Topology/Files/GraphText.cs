@@ -48,8 +48,11 @@ public sealed class GraphText(string name, byte[] bytes)
     /// <summary>Which sheet of a workbook this is, and which others there are; null where there is no choice.</summary>
     internal string? SheetChoice { get; set; }
 
+    /// <summary>How the user wants the file to be read. That decides which line is a header, and so the format.</summary>
+    internal GraphReading Reading { get; set; } = GraphReading.Usual;
+
     /// <summary>The same file with other lines, which keep their numbers.</summary>
-    internal GraphText WithLines(IReadOnlyList<(int Line, string Text)> lines, IEnumerable<string> notes) => new(name, bytes) { _lines = lines, Notes = [.. Notes, .. notes] };
+    internal GraphText WithLines(IReadOnlyList<(int Line, string Text)> lines, IEnumerable<string> notes) => new(name, bytes) { _lines = lines, Reading = Reading, Notes = [.. Notes, .. notes] };
 
     /// <summary>The same file in UTF-8, from the encoding of a name, or from the one that is assumed. XML and binary files state their own.</summary>
     internal GraphText Decoded(string? encoding)

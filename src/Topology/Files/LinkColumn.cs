@@ -10,19 +10,53 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
     /// <summary>Whether the name states a unit.</summary>
     public bool HasUnit { get; private init; }
 
+    /// <summary>Whether the numbers are the least or the greatest of several measurements.</summary>
+    public bool IsExtreme { get; private init; }
+
+    /// <summary>Reads a name that has no unit beside its word.</summary>
+    public static LinkColumn? OfWord(string name) =>
+        LinkNumbers.Meaning(name) is { } weight
+            ? new(weight, 1) { HasUnit = name.Equals("LinkSpeedRaw", StringComparison.OrdinalIgnoreCase) }
+            : null;
+
     /// <summary>Reads a name such as <c>latency_ms</c>, <c>RTT (µs)</c> or <c>bandwidthMbps</c>; null where the meaning or the unit is unknown.</summary>
-    public static LinkColumn? Of(string name)
+    public static LinkColumn? Of(string name) => Of(name, WordsOf(name), LinkNumbers.Meaning);
+
+    /// <summary>The same with the spellings of tools that measure networks, and with the user's keys <c>columns</c> and <c>weight</c>.</summary>
+    public static LinkColumn? OfTable(string name, GraphReading reading)
     {
-        string[] words =
-        [
-            .. Word()
-                .Matches(name)
-                .Select(word => word.Value.ToLowerInvariant())
-                .Where(word => word is not ("avg" or "mean" or "average" or "in")),
-        ];
+        if (reading.Columns?.Contains(name, StringComparer.OrdinalIgnoreCase) == false)
+            return null;
+        string[] words = [.. WordsOf(name).Where(word => word != "median")];
+        if ((OfWord(name) ?? Of(name, words, MeaningInTools)) is { } known)
+            return known;
+        string[] plain = [.. words.Where(word => word is not ("min" or "minimum" or "max" or "maximum" or "best" or "worst"))];
+        if (Of(name, plain, MeaningInTools) is { Weight: LinkWeight.Time or LinkWeight.Latency } extreme)
+            return extreme with { IsExtreme = true };
+        if (reading is not { Columns: not null, Weight: { } weight })
+            return null;
+        return Enumerable.Range(0, words.Length).Select(k => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(each => each > 0) is { } factor
+            ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
+            : new(weight, 1);
+    }
+
+    private static LinkWeight? MeaningInTools(string word) =>
+        word switch
+        {
+            "ping" or "pingtime" or "pingrtt" or "roundtrip" or "roundtriptime" or "responsetime" => LinkWeight.Time,
+            "owd" or "onewaydelay" or "onewaylatency" => LinkWeight.Latency,
+            "throughput" or "goodput" or "bitrate" or "bw" => LinkWeight.Bandwidth,
+            _ => LinkNumbers.Meaning(word),
+        };
+
+    private static string[] WordsOf(string name) =>
+        [.. Word().Matches(name).Select(word => word.Value.ToLowerInvariant()).Where(word => word is not ("avg" or "mean" or "average" or "in"))];
+
+    private static LinkColumn? Of(string name, string[] words, Func<string, LinkWeight?> meaning)
+    {
         for (int count = words.Length; count > 0; count--)
         {
-            if (LinkNumbers.Meaning(string.Concat(words[..count])) is not { } weight)
+            if (meaning(string.Concat(words[..count])) is not { } weight)
                 continue;
             string unit = string.Concat(words[count..]);
             // A rate in bits is a bandwidth, not a rate of exchanges.

@@ -74,6 +74,23 @@ internal sealed class LinkMeasurements(GraphDraft draft, GraphReading reading, A
             note($"the link {draft.NameOf(lacking)} has no bandwidth, so the costs of exchanges do not use that column");
     }
 
+    /// <summary>Refuses a text in a column of measurements, since the whole column would be lost for it.</summary>
+    public void RequireNumbers()
+    {
+        foreach (LinkWeight weight in (LinkWeight[])[LinkWeight.Time, LinkWeight.Latency, LinkWeight.Length, LinkWeight.Bandwidth])
+        {
+            // A column without any number is about something else, as speed: fast is.
+            if (Of(weight)?.Where((_, link) => !IsDown(link) && !IsLoop(link)).Any(double.IsFinite) != true)
+                continue;
+            foreach ((int Link, int Line, string Text) cell in draft.Numbers.Odd(weight).Where(cell => ValueOf(cell.Text) is null).Take(1))
+            {
+                if (reading.Follows(Editions.UnreadableCells))
+                    throw draft.Numbers.Wrong(weight, cell, draft.NameOf, ", a blank for no measurement, or -1 for a link that is down");
+                note($"the link {draft.NameOf(cell.Link)} has '{cell.Text}'{Editions.UnreadableCells.Warning(reading.Edition)}");
+            }
+        }
+    }
+
     /// <summary>Names a failed measurement and a pair of unlike directions, which an earlier edition reads wrongly. Changes no number.</summary>
     public void WarnOfEarlierRules()
     {

@@ -21,11 +21,11 @@ internal static class LinkTable
     public static bool HasOnlyNumbers(GraphText file) => !file.Bytes.AsSpan().ContainsAnyExcept(s_plainNumbers);
 
     /// <summary>The plain lines of a workbook's sheet.</summary>
-    public static GraphText OfWorkbook(GraphText file, string? sheet)
+    public static GraphText OfWorkbook(GraphText file, GraphReading reading)
     {
         TableHints hints = new() { Dialect = Workbook.Dialect };
-        Workbook book = Workbook.Read(new MemoryStream(file.Bytes), file.Name, sheet, hints);
-        GraphText text = new(file.Name, string.Join('\n', book.Lines.Select(line => line.Text)));
+        Workbook book = Workbook.Read(new MemoryStream(file.Bytes), file.Name, reading.Sheet, hints);
+        GraphText text = new(file.Name, string.Join('\n', book.Lines.Select(line => line.Text))) { Reading = reading };
         GraphText plain = Tidy(text, book.Lines, hints) ?? text.WithLines(book.Lines, []);
         plain.SheetChoice = book.Choice("'sheet'");
         return plain;
@@ -60,7 +60,7 @@ internal static class LinkTable
             source,
             hints with
             {
-                IsHeader = fields => NamesEnds(fields) || PlaceTable.IsHeader(fields),
+                IsHeader = fields => NamesEnds(file, fields) || PlaceTable.IsHeader(fields),
             }
         );
         char separator = table.Dialect.Separator;
@@ -79,7 +79,7 @@ internal static class LinkTable
             table.Skip(lines[^1], "a row of totals");
             lines.RemoveAt(lines.Count - 1);
         }
-        bool isKnown = NamesEnds(first) || PlaceTable.IsHeader(first);
+        bool isKnown = NamesEnds(file, first) || PlaceTable.IsHeader(first);
         bool hasOddLines = lines.Exists(line => IsOdd(line.Text, separator));
         bool isPlain =
             !table.Notes.Any() && !hasOddLines && separator != '|' && !file.Start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase);
@@ -94,7 +94,8 @@ internal static class LinkTable
             return null;
         List<string> notes = [.. table.Notes];
         rows = WithoutEmptyColumns(rows);
-        if (hasHeader && !isKnown && AreNumberedLinks(rows))
+        bool isNamed = file.Reading.GoesByNames && LinkHeader.IsNamed(rows[0], file.Reading);
+        if (hasHeader && !isKnown && !isNamed && AreNumberedLinks(rows))
             (rows[0][0], rows[0][1]) = ("source", "target");
         UseDecimalPoints(rows, separator, notes);
         return file.WithLines([.. lines.Select((line, k) => (line.Number, CsvLines.Join(rows[k], '\t')))], notes);
@@ -104,7 +105,8 @@ internal static class LinkTable
     private static bool IsOdd(string line, char separator) =>
         separator == ',' ? line.AsSpan().ContainsAny("\n;\t") || line.Contains('"') : line.AsSpan().ContainsAny('\n', ',');
 
-    private static bool NamesEnds(string[] fields) => EdgeList.Ends(fields) is not null;
+    private static bool NamesEnds(GraphText file, string[] fields) =>
+        EdgeList.Ends(fields) is not null || (file.Reading.GoesByNames && LinkEnds.AreNamedIn(fields, file.Reading));
 
     /// <summary>A comment such as "# i j rate time" describes the usual columns, which need no header.</summary>
     private static bool AddsMeaning(string[] names) =>

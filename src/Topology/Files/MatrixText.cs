@@ -38,7 +38,7 @@ internal sealed class MatrixText : GraphFormat
                 if (cells.Length < 3) return null;
                 bool isHead = cells[0].Length == 0 || cells.All(cell => double.IsNaN(GraphText.Number(cell)));
                 columns = cells.Length;
-                if (isHead && EdgeList.Head(file, cells) is not null) return null;
+                if (isHead && (EdgeList.Head(file, cells) is not null || file.Reading.GoesByNames && LinkEnds.AreNamedIn(cells, file.Reading))) return null;
                 if (isHead) names = cells[0].Length == 0 ? cells[1..] : cells;
                 if (isHead) continue;
             }
