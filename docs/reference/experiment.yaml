@@ -403,6 +403,10 @@ graph:                      # the communication graph. With online learners, eac
                             #   time | price
   sheet: null               # (spec | schedule) the sheet of a workbook with links, by its name or its number from 1; default: the first visible one
   encoding: null            # (spec | schedule) the encoding of a graph file in text, such as windows-1250; default: UTF-8, or else Windows-1252
+  ends: null                # (spec | schedule) the two columns of a table that have the ends of its links; default: by their names, such as source
+                            #   and destination
+  columns: null             # (spec | schedule) the only columns or attributes of links whose numbers count; 'weight' gives an unknown name its
+                            #   meaning. Default: all with known names, such as rtt_ms
   draws: null               # so many draws of a random graph, or of the schedule, take turns; default 1, with link-failure 50
   link-failure: null        # the probability that a link is down for the duration of a draw
 
@@ -524,6 +528,9 @@ links:                      # simulated links; a real cluster accepts them only 
   bandwidth: null           # the bandwidth of every link, in Mbit/s; default: unlimited
   timing: null              # (gradient-ms) makes nodes wait for messages and gradients as real ones do, and reports simulated_seconds
                             #   (docs/how-to/forecast.md). Its only value: cluster
+  ends: null                # (latencies) the two columns of that table that have the ends of its links; default: by their names
+  columns: null             # (latencies) the only columns of that table whose numbers count; an unknown name has round trips. Default: all with known
+                            #   names
 
 replay-events:              # replay the events of a file instead of random ones
   file: null                # an events.csv of an earlier run

@@ -27,4 +27,29 @@ public sealed class A_stored_experiment : IDisposable
         Runner.Run(stored, new() { Folder = _bench["again"], Predicts = false }).Summary.Digest.ShouldBe(first.Digest);
         Should.Throw<InputException>(() => _bench.Read("problem.split.alpha=2")).Message.ShouldContain("does not apply with alpha");
     }
+
+    /// <summary>A server's momentum has another default step in edition 4, so the recorded one must be what gives the same run there.</summary>
+    [Theory]
+    [InlineData("problem.l", "method=dadao")]
+    [InlineData("method.step-size", "method=extra")]
+    [InlineData("method.step-size", "method={ name: ad-psgd, outer: { kind: nesterov, step-size: 0.5 } }")]
+    [InlineData("method.step-size", "method=gradient-tracking;graph=base:2,1")]
+    [InlineData("method.local.step-size", "graph=null;clients=2;method={ name: fedavg, server: nesterov }")]
+    [InlineData("method.gradient-bound", "graph=null;stop=null;method=ogd;problem={ stream: { file: rows.csv, loss: least-squares } }")]
+    public void Has_the_values_that_were_computed_from_the_data_and_stays_the_same_run(string key, string keys)
+    {
+        _bench.Write("rows.csv", Enumerable.Range(0, 20).Select(row => (double[])[Math.Sin(row), Math.Cos(row)]));
+        string[] changes = keys.Split(';');
+        Summary first = _bench.Run(changes);
+        string[] derived =
+        [
+            .. File.ReadLines(_bench["out/experiment.yaml"]).SkipWhile(line => line != "derived:").Skip(1).Select(line => line.Trim().Replace(": ", "=")),
+        ];
+        using Setup given = Setup.Of(_bench.Read(changes));
+        using Setup stored = Setup.Of(Experiment.Read(_bench["out/experiment.yaml"]));
+
+        stored.Identity.ChangesFrom(given.Identity).ShouldBeEmpty();
+        derived.ShouldContain(change => change.StartsWith($"{key}=", StringComparison.Ordinal));
+        _bench.Run([.. changes, .. derived, "reading=4"]).Digest.ShouldBe(first.Digest);
+    }
 }

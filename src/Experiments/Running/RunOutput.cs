@@ -21,7 +21,8 @@ internal static class RunOutput
             MakeRoom(folder, options, keepsResult: setup.Study is not null, keepsNodes);
         ListFiles(setup, folder, isNew);
         string stamp = setup.Study is { } study ? RunFiles.Stamp(study) : "";
-        folder.Write(RunFolder.Experiment, text => text.Write(stamp + setup.Experiment.ResolvedFor(folder.Path)));
+        string resolved = setup.Experiment.ResolvedFor(folder.Path) + setup.Experiment.Source.Derived.Text();
+        folder.Write(RunFolder.Experiment, text => text.Write(stamp + resolved));
         (setup.Folder, setup.Notice) = (folder, options.Notice);
         // A site has given its warnings before it waited for the others.
         foreach (string note in setup.Study is null ? setup.Warnings : [])

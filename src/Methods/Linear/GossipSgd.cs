@@ -28,10 +28,13 @@ public sealed record GossipSgd([Key("the step size; default 1/(2L), less for sma
     /// <inheritdoc/>
     public override double? StepSize => Rate;
 
+    /// <summary>The default step size is shorter by this factor, since an outer step goes further.</summary>
+    internal double Damping => Math.Max(1, Outer?.Gain ?? 1);
+
     /// <inheritdoc/>
     public override LinearMethod Build(IGossipFacts facts)
     {
-        double gain = Outer?.Gain ?? 1, γ = Rate ?? facts.Step(0.5) / Math.Max(1, gain);
+        double gain = Outer?.Gain ?? 1, γ = Rate ?? facts.Step(0.5) / Damping;
         LinearMethod method = Outer?.Create(γ) ?? Create(γ);
         // an outer step that goes further amplifies h, and one that holds back delays the answer to it
         return Memory ? DriftMemory.AddTo(method, Kappa ?? DriftMemory.Kappa(γ * Math.Max(gain, 1 / gain), facts.Chi2 * facts.Haste)) : method;

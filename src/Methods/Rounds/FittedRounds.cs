@@ -17,6 +17,9 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
 
     private const int MostHalvings = 30;
 
+    /// <summary>The default step size is shorter than usual by this factor.</summary>
+    internal double Damping { get; private init; } = 1;
+
     /// <summary>
     /// A method that bears changing graphs takes one round for each gossip step, and its default step size is halved until it is stable, if it is linear.
     /// A method that needs one symmetric matrix takes the product of a cycle.
@@ -35,7 +38,7 @@ public sealed record FittedRounds(RoundMethod Method, MixingRounds Rounds, int H
         if (!first.HasChosenStep || !method.IsLinear || !method.Rounds[^1].Any(step => step.Kind == StepKind.Gossip)) return new(method, rounds, 1, null);
         double share = 1;
         for (int k = 0; k < MostHalvings && StabilityProbe.Grows(With(Margin * share), cycle, 1 / facts.Step(1)); k++) share /= 2;
-        return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} may diverge with these weights at its usual step size, so it takes 1/{1 / share:0} of that"));
+        return new(With(share), rounds, 1, share == 1 ? null : FormattableString.Invariant($"{options.Name} may diverge with these weights at its usual step size, so it takes 1/{1 / share:0} of that")) { Damping = 1 / share };
 
         RoundMethod With(double factor) => options.Build(new Facts(facts, first.Range, factor));
     }

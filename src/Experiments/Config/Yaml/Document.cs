@@ -47,6 +47,9 @@ public sealed partial class Document
     /// <summary>The experiment that was read from it, which tells copies with other values from it; null before that.</summary>
     internal object? AsRead { get; set; }
 
+    /// <summary>The defaults that were computed when the experiment was set up.</summary>
+    internal DerivedValues Derived { get; } = new();
+
     /// <summary>The plug-ins that it names.</summary>
     internal IReadOnlyList<Plugin> Plugins { get; private set; } = [];
 
@@ -78,6 +81,7 @@ public sealed partial class Document
         if (root is YamlScalarNode { Value: null or "" }) root = new YamlMappingNode();
         if (root is not YamlMappingNode tree)
             throw InputException.At($"{name}:{root.Start.Line}", Describe(root), "keys with values, such as 'graph: ring:16'");
+        tree.Children.Remove(DerivedValues.Section);
         Document document = new(name, tree) { With = more => Parse(text, name, [.. changes, .. more], inside) };
         document.IsResolvedByFirstRelease = HasDefaultsOfFirstRelease(tree);
         OldNames.Replace(document, tree, isWhole: false);

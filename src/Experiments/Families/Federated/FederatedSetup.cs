@@ -137,6 +137,7 @@ public sealed class FederatedSetup : Setup
         double[]? point = StartingPoints.OfServer(experiment, problem);
         double? earlierRate = LocalUpdates.EarlierRate(experiment, problem, federation, point, options.Sites);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
+        RecordDefaults(experiment, federation.Method);
         federation = federation with { Method = Protocols.In(experiment, federation) };
         if (own is null && !options.OnlyPredicts && experiment.Stop.Goals?.ContainsKey("rounds") != true)
             experiment = SideWork.Limited(experiment, problem, Enumerable.Range(0, times.Clients).Average(c => federation.Method.Local.StepsOf(c) / times.Mean(c)));
@@ -150,6 +151,14 @@ public sealed class FederatedSetup : Setup
         options.Begin("hashing the data");
         _ = setup.Fingerprint;
         return setup;
+    }
+
+    private static void RecordDefaults(Experiment experiment, FederatedMethod method)
+    {
+        (ServerOptions options, Config.Yaml.DerivedValues derived) = ((ServerOptions)experiment.Method, experiment.Source.Derived);
+        if (options.Local.Rate is null) derived.Add("method.local.step-size", method.Local.Rate);
+        if (options.Local.Correction is { PullsHarder: true, Pull: null }) derived.Add("method.local.proximal", method.Local.Correction.Proximal);
+        if (options is { ServerRate: null, Server.SlowsWhenStale: true }) derived.Add("method.server-step-size", method.ServerRate);
     }
 
     /// <inheritdoc/>

@@ -14,6 +14,9 @@ namespace Gossip.Experiments.Running;
 /// <param name="weights">The graphs with the weights of gossip steps; null for methods without rounds.</param>
 internal sealed class GossipFacts(Experiment experiment, Curvature curvature, double chi1, Func<double> chi2, TimeVaryingGraph? weights = null) : IGossipFacts
 {
+    /// <summary>The last answer of <see cref="Step"/>; null while no method has asked.</summary>
+    private double? _step;
+
     public double Mu => Constants().Mu;
 
     public double L => Constants().L;
@@ -34,8 +37,20 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
     public LaplacianRange Range => LaplacianRange.Of(weights!.Graphs);
 
     /// <summary>A node with a set of its own holds back the steps of all n. Unless the set is convex, only a step up to 1/L is sure to be projected back to the optimum.</summary>
-    public double Step(double share) => double.IsFinite(curvature.L) ? curvature.Step(share) / (weights is not null && Terms.IsLocalAndNotConvex(experiment) ? weights.Nodes : 1)
-        : throw Problems.NoStepSize(experiment, "step-size");
+    public double Step(double share)
+    {
+        if (!double.IsFinite(curvature.L)) throw Problems.NoStepSize(experiment, "step-size");
+        _step = curvature.Step(share) / (weights is not null && Terms.IsLocalAndNotConvex(experiment) ? weights.Nodes : 1);
+        return _step.Value;
+    }
+
+    /// <summary>Records the default step size of the method that was built last, which has divided <see cref="Step"/> by a number.</summary>
+    public void RecordStep(double divisor)
+    {
+        if (_step is not { } step || experiment.Method is Methods.Rounds.Nids { LargestStepSize: not null }) return;
+        bool hasKey = Catalogue.Of<GossipOptions>().Any(entry => entry.Name == experiment.Method.Name && entry.Keys.Any(key => key.Name == "step-size"));
+        if (hasKey) experiment.Source.Derived.Add("method.step-size", step / divisor);
+    }
 
     public double Accelerated(double tolerance) => curvature.ForAcceleration(tolerance);
 
@@ -51,6 +66,8 @@ internal sealed class GossipFacts(Experiment experiment, Curvature curvature, do
             : experiment.Problem is { Network: null, OfRows: not NonlinearLoss } ? "l2 above zero, such as problem.l2 = 0.01" : "a method for any loss, such as a2cid2 or ad-psgd: no l2 makes a network convex");
         if (!double.IsFinite(l)) throw InputException.At(place, "no l: the smoothness of this loss is unknown", "problem.l, or another method with a step size, such as method: { name: extra, step-size: 0.01 }");
         if (mu > l) throw InputException.At(place, FormattableString.Invariant($"mu = {mu} above L = {l}"), "mu ≤ l");
+        if (experiment.Problem.Mu is null) experiment.Source.Derived.Add("problem.mu", mu);
+        if (experiment.Problem.L is null) experiment.Source.Derived.Add("problem.l", l);
         return (mu, l);
     }
 }

@@ -283,6 +283,7 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
+        facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);
         return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule, Distrust = experiment.Distrust };
     }
 }

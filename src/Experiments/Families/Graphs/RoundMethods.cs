@@ -18,6 +18,7 @@ internal static class RoundMethods
         GossipFacts facts = new(experiment, curvature, schedule.Chi1, () => schedule.Chi2, weights) { Objectives = objectives };
         FittedRounds? fitted = schedule.Rounds is { } given ? Fitted(experiment, options, facts, given) : null;
         RoundMethod method = (fitted?.Method ?? options.Build(facts)).Checked();
+        facts.RecordStep(fitted?.Damping ?? 1);
         if (!method.IsLinear) RefuseBesideRules(experiment);
         return new()
         {

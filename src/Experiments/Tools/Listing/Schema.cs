@@ -21,6 +21,7 @@ public static class Schema
         JsonObject experiment = Section(Catalogue.Section(typeof(Experiment)));
         // learners that are compared on one live stream
         experiment["properties"]!["method"]!["anyOf"]!.AsArray().Add(new JsonObject { ["type"] = "array" });
+        experiment["properties"]![Config.Yaml.DerivedValues.Section] = new JsonObject { ["description"] = Config.Yaml.DerivedValues.Meaning, ["type"] = "object" };
         return new JsonObject
         {
             ["$schema"] = "http://json-schema.org/draft-07/schema#",
