@@ -24,6 +24,12 @@ internal sealed unsafe class DenseDesign : Design
     private readonly AlignedMatrix _a;
     private int _first = -1;
 
+    /// <summary>Where the rows of the block after <see cref="_first"/> begin. They are only hints, so it does no harm if the table moves.</summary>
+    private readonly nint[] _next = new nint[Block];
+
+    /// <summary>The numbers of each of these rows that <see cref="AddGram"/> has asked for.</summary>
+    private int _prefetched;
+
     public DenseDesign(Table table, int[] columns)
     {
         (Rows, Width, Stride) = (table.Rows, columns.Length, (columns.Length + Pair - 1) & -Pair);
@@ -36,6 +42,9 @@ internal sealed unsafe class DenseDesign : Design
     public override int Width { get; }
 
     public override int Stride { get; }
+
+    /// <summary>How many numbers of a row are asked for. It may begin anywhere in a line of the cache.</summary>
+    private int Reach => Math.Min(_table.Width + 7, NumbersAhead);
 
     public override void CopyRow(int row, Span<double> features)
     {
@@ -118,6 +127,9 @@ internal sealed unsafe class DenseDesign : Design
         double* room = stackalloc double[Block * Pair + 8];
         double* panel = (double*)(((nint)room + 63) & -64);
         double* a = _a.Pointer;
+        for (int r = 0; _prefetched == 0 && r < Block; r++)
+            _next[r] = (nint)StartOf(Math.Min(first + Block + r, Rows - 1));
+        fixed (nint* next = _next)
         fixed (double* to = gram)
         {
             for (int k = 0; k < Stride; k += Pair)
@@ -127,8 +139,12 @@ internal sealed unsafe class DenseDesign : Design
                     (Load(a + r * _a.Stride + k) * c[r]).Store(panel + r * Pair);
                     (Load(a + r * _a.Stride + k + 8) * c[r]).Store(panel + r * Pair + 8);
                 }
+                // A tile waits for no memory, so meanwhile it asks for one line of the cache of each row of the next block.
                 for (int i = 0; i < Math.Min(k + Pair, Width); i += 8)
-                    AddGramTile(a + i, panel, to + i * Stride + k);
+                {
+                    AddGramTile(a + i, panel, to + i * Stride + k, (double**)next, Math.Min(_prefetched, Reach - 1));
+                    _prefetched = Math.Min(_prefetched + 8, Reach);
+                }
             }
         }
         GC.KeepAlive(this);
@@ -153,26 +169,40 @@ internal sealed unsafe class DenseDesign : Design
     {
         if (first == _first)
             return;
-        _first = first;
+        bool isPrefetched = first == _first + Block && _prefetched == Reach;
+        (_first, _prefetched) = (first, 0);
         int count = CountFrom(first);
         for (int r = 0; r < count; r++)
         {
-            if (Sse.IsSupported && first + r + RowsAhead < Rows)
-                Prefetch(_table.Row(first + r + RowsAhead));
+            if (Sse.IsSupported && !isPrefetched && first + r + RowsAhead < Rows)
+                Prefetch(StartOf(first + r + RowsAhead));
             ReadOnlySpan<double> row = _table.Row(first + r);
             foreach ((int from, int to, int length) in _runs)
-                row.Slice(from, length).CopyTo(_a[r][to..]);
+                Copy(row.Slice(from, length), _a.Pointer + r * _a.Stride + to);
         }
         for (int r = count; r < Block; r++)
             _a[r].Clear();
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void Prefetch(Span<double> row)
+    private double* StartOf(int row) => (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(_table.Row(row)));
+
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Prefetch(double* row)
     {
-        double* start = (double*)Unsafe.AsPointer(ref MemoryMarshal.GetReference(row));
-        for (int k = 0; k < Math.Min(row.Length + 7, NumbersAhead); k += 8)
-            Sse.Prefetch1(start + k);
+        for (int k = 0, reach = Reach; k < reach; k += 8)
+            Sse.Prefetch1(row + k);
+    }
+
+    /// <summary>A call for each short row would cost more than the copy.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static void Copy(ReadOnlySpan<double> from, double* to)
+    {
+        int k = 0;
+        for (; k + 8 <= from.Length; k += 8)
+            LoadUnsafe(in from[k]).Store(to + k);
+        for (; k < from.Length; k++)
+            to[k] = from[k];
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
@@ -184,7 +214,7 @@ internal sealed unsafe class DenseDesign : Design
 
     /// <summary>toⱼ ← toⱼ + Σᵣ aᵣⱼ·panelᵣ, for eight lines j of sixteen numbers, over the rows of a block.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void AddGramTile(double* a, double* panel, double* to)
+    private void AddGramTile(double* a, double* panel, double* to, double** next, nint ahead)
     {
         (nint down, nint across) = (_a.Stride, Stride);
         (Vector512<double> left0, Vector512<double> right0) = (default, default);
@@ -197,6 +227,8 @@ internal sealed unsafe class DenseDesign : Design
         (Vector512<double> left7, Vector512<double> right7) = (default, default);
         for (double* end = panel + Block * Pair; panel < end; panel += Pair, a += down)
         {
+            if (Sse.IsSupported)
+                Sse.Prefetch1(*next++ + ahead);
             Vector512<double> left = Load(panel);
             Vector512<double> right = Load(panel + 8);
             AddProducts(a[0], left, right, ref left0, ref right0);

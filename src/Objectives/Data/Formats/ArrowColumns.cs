@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Numerics;
 using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Unicode;
 using Apache.Arrow;
@@ -99,8 +100,11 @@ internal static class ArrowColumns
         (row, to) =>
         {
             ReadOnlySpan<T> values = all.Values.Slice(row, to.Length);
-            for (int k = 0; k < to.Length; k++)
-                to[k] = double.CreateTruncating(values[k]);
+            if (typeof(T) == typeof(double))
+                MemoryMarshal.Cast<T, double>(values).CopyTo(to);
+            else
+                for (int k = 0; k < to.Length; k++)
+                    to[k] = double.CreateTruncating(values[k]);
             if (all.NullCount == 0)
                 return;
             for (int k = 0; k < to.Length; k++)

@@ -13,11 +13,11 @@ namespace Gossip.Objectives;
 /// <summary>Apache Parquet, decoded by Apache's own library. A column that cannot be read is refused only where it is used.</summary>
 internal static class ParquetFile
 {
-    /// <summary>So many numbers are decoded at a time; they stay in the processor's cache.</summary>
-    private const int BatchNumbers = 1 << 17;
+    /// <summary>So many numbers are decoded at a time. With fewer, a column's dictionary leaves the processor's cache after little use.</summary>
+    private const int BatchNumbers = 1 << 19;
 
     /// <summary>A column holds some megabytes of pages while it is read, so threads take a few columns at a time. Each group reads the footer anew.</summary>
-    private const int GroupColumns = 16, MostGroups = 16;
+    private const int GroupColumns = 8, MostGroups = 16;
 
     private delegate FileReader Opener(ReaderProperties? bytes, ArrowReaderProperties? values);
 
