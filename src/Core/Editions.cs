@@ -213,9 +213,25 @@ internal static class Editions
         "reads them"
     );
 
-    public static readonly EditionRule NamedColumns = new(6, "the ends and the measurements in a table of links", "guesses them by their position", "finds them by their names, or refuses the table") { IsCorrection = true };
+    public static readonly EditionRule NamedColumns = new(
+        6,
+        "the ends and the measurements in a table of links",
+        "guesses them by their position",
+        "finds them by their names, or refuses the table"
+    )
+    {
+        IsCorrection = true,
+    };
 
-    public static readonly EditionRule UnreadableCells = new(6, "a text among the measurements of links, such as `#DIV/0!`", "drops the whole column", "refuses that cell") { IsCorrection = true };
+    public static readonly EditionRule UnreadableCells = new(
+        6,
+        "a text among the measurements of links, such as `#DIV/0!`",
+        "drops the whole column",
+        "refuses that cell"
+    )
+    {
+        IsCorrection = true,
+    };
 
     public static readonly EditionRule LinkTimes = new(
         5,

@@ -43,7 +43,10 @@ public sealed class A_stored_experiment : IDisposable
         Summary first = _bench.Run(changes);
         string[] derived =
         [
-            .. File.ReadLines(_bench["out/experiment.yaml"]).SkipWhile(line => line != "derived:").Skip(1).Select(line => line.Trim().Replace(": ", "=")),
+            .. File.ReadLines(_bench["out/experiment.yaml"])
+                .SkipWhile(line => line != "derived:")
+                .Skip(1)
+                .Select(line => line.Trim().Replace(": ", "=")),
         ];
         using Setup given = Setup.Of(_bench.Read(changes));
         using Setup stored = Setup.Of(Experiment.Read(_bench["out/experiment.yaml"]));

@@ -42,7 +42,15 @@ internal static class MeasuredNetwork
         string path = experiment.Locate(experiment.Links.Latencies!);
         // Earlier editions had no such tables.
         int edition = Math.Max(experiment.Reading, Editions.LinkTimes.Since);
-        GraphFile table = Read(path, new() { Edition = edition, Ends = experiment.Links.Ends, Columns = experiment.Links.Columns });
+        GraphFile table = Read(
+            path,
+            new()
+            {
+                Edition = edition,
+                Ends = experiment.Links.Ends,
+                Columns = experiment.Links.Columns,
+            }
+        );
         (Graph graph, Graph measured) = (file.Graph, table.Graph);
         bool isByName = !graph.Names.IsEmpty && (!measured.Names.IsEmpty || graph.Names.All(name => measured.Find(name) >= 0));
         if (!isByName && measured.Nodes != graph.Nodes)

@@ -35,7 +35,9 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
             return extreme with { IsExtreme = true };
         if (reading is not { Columns: not null, Weight: { } weight })
             return null;
-        return Enumerable.Range(0, words.Length).Select(k => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(each => each > 0) is { } factor
+        return
+            Enumerable.Range(0, words.Length).Select(k => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(each => each > 0)
+                is { } factor
             ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
             : new(weight, 1);
     }
@@ -50,7 +52,12 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
         };
 
     private static string[] WordsOf(string name) =>
-        [.. Word().Matches(name).Select(word => word.Value.ToLowerInvariant()).Where(word => word is not ("avg" or "mean" or "average" or "in"))];
+        [
+            .. Word()
+                .Matches(name)
+                .Select(word => word.Value.ToLowerInvariant())
+                .Where(word => word is not ("avg" or "mean" or "average" or "in")),
+        ];
 
     private static LinkColumn? Of(string name, string[] words, Func<string, LinkWeight?> meaning)
     {

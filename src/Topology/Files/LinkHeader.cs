@@ -47,18 +47,28 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
             : throw file.Wrong(line, $"no column '{name}'", $"one of {WordList.Of(names)} in '{key}'{Nearest.Hint(name, names)}");
 
     private bool Uses(int column) =>
-        column == From || column == To || (Columns[column] is { } own && !Columns.Skip(column + 1).Any(later => later?.Weight == own.Weight));
+        column == From
+        || column == To
+        || (Columns[column] is { } own && !Columns.Skip(column + 1).Any(later => later?.Weight == own.Weight));
 
     private static LinkHeader? ByNames(GraphText file, int line, string[] names, bool isHeader)
     {
         GraphReading reading = file.Reading;
         IEnumerable<string[]> rows = EdgeList.CellsBelow(file, line).Where(row => row.Length == names.Length);
         // Nodes may have any names, but those come again in further links.
-        if (!isHeader && !reading.NamesColumns && (!IsNamed(names, reading) || rows.Any(row => row.Take(2).Intersect(names.Take(2)).Any(name => name != ""))))
+        if (
+            !isHeader
+            && !reading.NamesColumns
+            && (!IsNamed(names, reading) || rows.Any(row => row.Take(2).Intersect(names.Take(2)).Any(name => name != "")))
+        )
             return null;
         foreach (string name in reading.Columns ?? [])
             if (LinkColumn.OfTable(names[Require(file, line, names, name, "columns")], reading) is null)
-                throw file.Wrong(line, $"'{name}' in 'columns'", "a name that tells the meaning, such as rtt_ms, or that meaning in 'weight'");
+                throw file.Wrong(
+                    line,
+                    $"'{name}' in 'columns'",
+                    "a name that tells the meaning, such as rtt_ms, or that meaning in 'weight'"
+                );
         LinkColumn?[] columns = [.. names.Select(name => LinkColumn.OfTable(name, reading))];
         // This is how ping sums up its round trips.
         if (reading.Columns is null && IndexOf(names, "mdev") >= 0 && IndexOf(names, "avg") is >= 0 and var mean)
@@ -95,7 +105,8 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
     private static bool AreTimeStamps(IEnumerable<string> cells)
     {
         IEnumerable<string> filled = cells.Where(cell => cell != "");
-        return filled.Any() && filled.All(cell => GraphText.Number(cell) is >= LeastStamp and < double.PositiveInfinity || Stamp().IsMatch(cell));
+        return filled.Any()
+            && filled.All(cell => GraphText.Number(cell) is >= LeastStamp and < double.PositiveInfinity || Stamp().IsMatch(cell));
     }
 
     /// <summary>The rule of earlier editions: unknown ends are the first two columns, and the last column of a meaning counts.</summary>
@@ -114,7 +125,9 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
             LinkHeader named = edition is null ? header! : ByNames(file, line, names, isHeader: true)!;
             string[] used = [.. names.Where((_, k) => named.Uses(k))];
             // The first edition knows no units, and says so of the columns that it ignores.
-            bool isSame = names.Where((_, k) => earlier.Uses(k)).SequenceEqual(used) || (edition == 1 && (named.From, named.To) == (earlier.From, earlier.To));
+            bool isSame =
+                names.Where((_, k) => earlier.Uses(k)).SequenceEqual(used)
+                || (edition == 1 && (named.From, named.To) == (earlier.From, earlier.To));
             return isSame ? null : $"the header names the columns {WordList.Of(used)}{rule.Contrast(edition)}{rule.Warning(edition)}";
         }
         catch (InputException)

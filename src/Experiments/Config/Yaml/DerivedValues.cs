@@ -12,7 +12,8 @@ internal sealed class DerivedValues
     /// <summary>The name of the section.</summary>
     public const string Section = "derived";
 
-    public const string Meaning = "The defaults that the run computed from its data. This is only a record: to change a value, set its key.";
+    public const string Meaning =
+        "The defaults that the run computed from its data. This is only a record: to change a value, set its key.";
 
     private readonly ConcurrentDictionary<string, double> _values = [];
 
