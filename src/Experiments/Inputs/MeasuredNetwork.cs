@@ -1,6 +1,5 @@
 using System.Globalization;
 using Gossip.Core;
-using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Topology;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Gossip.Core;
 using Gossip.Core.Texts;
-using Gossip.Objectives.Formulas;
 
 namespace Gossip.Objectives.Shares;
 

@@ -1,5 +1,4 @@
 using Gossip.Core;
-using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;

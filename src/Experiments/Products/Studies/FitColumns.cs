@@ -2,7 +2,6 @@ using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
