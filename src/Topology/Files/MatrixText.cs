@@ -11,7 +11,7 @@ internal sealed class MatrixText : GraphFormat
     public override void Read(GraphText file, GraphDraft to)
     {
         (LabelledMatrix? labelled, (string[]?, double[][])? square) = (LabelledMatrix.Of(file), Square(file));
-        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.ReadsMeasurements);
+        bool goesByName = square is null || (labelled is { HasSameNames: true } && to.Follows(Editions.NamedMatrices));
         (string[]? names, double[][] rows) = goesByName ? labelled!.Read(to.Reading.Weight) : square!.Value;
         to.HasBandwidthUnit = to.Reading.Weight == LinkWeight.Bandwidth && goesByName && labelled!.HasUnits;
         to.Nodes(rows.Length, from: 0);
@@ -38,7 +38,7 @@ internal sealed class MatrixText : GraphFormat
                 if (cells.Length < 3) return null;
                 bool isHead = cells[0].Length == 0 || cells.All(cell => double.IsNaN(GraphText.Number(cell)));
                 columns = cells.Length;
-                if (isHead && EdgeList.Head(file, cells) is not null) return null;
+                if (isHead && (EdgeList.Head(file, cells) is not null || file.Reading.GoesByNames && LinkEnds.AreNamedIn(cells, file.Reading))) return null;
                 if (isHead) names = cells[0].Length == 0 ? cells[1..] : cells;
                 if (isHead) continue;
             }

@@ -137,6 +137,7 @@ public sealed class FederatedSetup : Setup
         double[]? point = StartingPoints.OfServer(experiment, problem);
         double? earlierRate = LocalUpdates.EarlierRate(experiment, problem, federation, point, options.Sites);
         federation = federation with { Outbox = experiment.Outbox, Compression = experiment.Compression, Method = method with { Local = LocalUpdates.Of(experiment, problem, federation, point, options.Sites), Distrust = experiment.Distrust } };
+        RecordDefaults(experiment, federation.Method);
         federation = federation with { Method = Protocols.In(experiment, federation) };
         if (own is null && !options.OnlyPredicts && experiment.Stop.Goals?.ContainsKey("rounds") != true)
             experiment = SideWork.Limited(experiment, problem, Enumerable.Range(0, times.Clients).Average(c => federation.Method.Local.StepsOf(c) / times.Mean(c)));
@@ -150,6 +151,14 @@ public sealed class FederatedSetup : Setup
         options.Begin("hashing the data");
         _ = setup.Fingerprint;
         return setup;
+    }
+
+    private static void RecordDefaults(Experiment experiment, FederatedMethod method)
+    {
+        (ServerOptions options, Config.Yaml.DerivedValues derived) = ((ServerOptions)experiment.Method, experiment.Source.Derived);
+        if (options.Local.Rate is null) derived.Add("method.local.step-size", method.Local.Rate);
+        if (options.Local.Correction is { PullsHarder: true, Pull: null }) derived.Add("method.local.proximal", method.Local.Correction.Proximal);
+        if (options is { ServerRate: null, Server.SlowsWhenStale: true }) derived.Add("method.server-step-size", method.ServerRate);
     }
 
     /// <inheritdoc/>
@@ -325,6 +334,7 @@ public sealed class FederatedSetup : Setup
             yield return "simulated_time is an estimate: links stretch all local rounds as much as the slowest, and do not change who arrives first";
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
+        if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)

@@ -47,7 +47,8 @@ public sealed class GossipSetup : Setup
         using StateVectors start = StartState();
         Theory = Theories.Of(this, start);
         _forecast = new(() => Forecasts.Beside(this));
-        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem))];
+        bool hasFurtherVectors = rounds?.Method.Rounds.SelectMany(round => round).Any(step => step.Takes.Length > 1) == true;
+        Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem), hasFurtherVectors)];
         Fingerprint = Fingerprint.Of(this, start);
         if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
@@ -282,6 +283,7 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
+        facts.RecordStep(options is Methods.Linear.GossipSgd sgd ? sgd.Damping : 1);
         return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule, Distrust = experiment.Distrust };
     }
 }

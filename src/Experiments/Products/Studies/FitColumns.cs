@@ -2,7 +2,6 @@ using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
-using Gossip.Objectives.Formulas;
 using Gossip.Objectives.Likelihoods;
 using Gossip.Objectives.Models;
 
@@ -67,7 +66,7 @@ internal sealed class FitColumns
                 "a weight of 0 or more"
             );
         double[]? times = AsInFile(table, Time);
-        if (times is not null && Features.Reading.Edition >= ModelFormula.EditionOfR)
+        if (times is not null && Features.Reading.Follows(Editions.NearTimes))
             times = NearTimes.Tied(times);
         return new(Design.Of(table, Kept), table.Targets)
         {
