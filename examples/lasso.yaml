@@ -4,7 +4,8 @@ problem:
   loss: least-squares
   data: data/diabetes.csv
   standardise: true
-  bias: true                  # the intercept is not penalised
+  bias: true
+  free-intercept: true        # the intercept is not penalised, and the target is centred
   test: 0.2
   regulariser: { l1: 10 }
 graph: ring:8

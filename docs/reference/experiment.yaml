@@ -350,7 +350,8 @@ problem:                    # the objective and its data
                             #   not name have the factor 0 (required)
     quadrics: null          # quadrics: a table without a header, with a row per equation: Q row by row or its diagonal, then a, then b (required)
     simplex: null           # simplex: the sum of all coordinates; default 1
-  free-intercept: null      # for newton and lbfgs: true leaves the intercept out of l2, as scikit-learn and glmnet do
+  free-intercept: null      # true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does
+                            #   not matter
   offset: null              # for newton and lbfgs: a column that is added to each prediction with the coefficient 1, such as the logarithm of an
                             #   exposure
   row-weights: null         # for newton and lbfgs: a column with the weight of each row, 0 or more, as weights in R's glm
@@ -438,8 +439,9 @@ clients:                    # the clients of a server; weights also applies to t
 start:                      # the starting point
   kind: zero                # zero: all rows but x are zero | gradient: one local gradient first; with non-IID data the error may rise before it falls
                             #   | a file: zero, from that file
-  from: auto                # x0: auto (from problem.json or the network, or else the origin; for averaging, the optima of the nodes' own objectives)
-                            #   | origin (also start: zero) | a CSV file, one row per node | for loss: torch, the model.safetensors of an earlier run
+  from: auto                # x0: auto (from problem.json or the network; the mean target for a standardised regression; the nodes' own optima for
+                            #   averaging; else the origin) | origin (also start: zero) | a CSV file, one row per node | the model.json of an earlier
+                            #   run, or its model.safetensors
 
 runtime:                    # the runtime. In virtual time, all runtimes compute the same bits
   kind: sequential          # sequential: one loop, one thread | actors: Akka.NET actors on all cores | cluster: processes (docs/how-to/cluster.md;

@@ -260,6 +260,13 @@ internal static class Editions
         "takes that of plain `fedavg`"
     );
 
+    public static readonly EditionRule StartAtMean = new(
+        6,
+        "a regression with `standardise` and `bias`",
+        "starts from 0",
+        "starts from the mean target, so that errors do not depend on its zero"
+    );
+
     public static readonly EditionRule StaleAdvice = new(
         5,
         "why a stored run with stale updates has not arrived",

@@ -76,6 +76,32 @@ public class Sites_beside_one_process
         ((double)sites.Json("graz/out/summary.json")["r2"]!).ShouldBe(0.5, 1e-4);
     }
 
+    [FullTheory]
+    [InlineData("l2: 0", "")]
+    [InlineData("l2: 1, free-intercept: true", "clients: { count: 3, weights: samples }\nmethod: fedavg\nexchange: { secure: true }")]
+    public void Reach_their_goal_only_with_the_slope_of_a_target_far_from_zero(string penalty, string server)
+    {
+        using ThreeSites sites = new(apart: false);
+        foreach ((int site, string name) in ThreeSites.Names.Index())
+        {
+            // The feature has the mean 0 and the deviation 1, and the sites' targets have the pooled mean 1,000,003.
+            IEnumerable<string> rows = Enumerable
+                .Range(0, 20 << site)
+                .Select(r => $"{2 * (r % 2) - 1},{1_000_000 + 6 * (r % 2) + (site == 2 ? 3 : -4)}\n");
+            File.WriteAllText(sites[$"{name}/{sites.Data}"], $"a,y\n{string.Concat(rows)}");
+        }
+        string method = server == "" ? $"{Graph}clients: {{ weights: samples }}\nmethod: {{ name: dadao, constants: tuned }}" : server;
+        sites.Invite(
+            $"problem: {{ data: tables, loss: least-squares, standardise: true, bias: true, {penalty} }}\n{method}\nstop: {{ error: 1.0e-4 }}"
+        );
+
+        sites.ShouldAllEndWell([.. ThreeSites.Names.Select(name => sites.Join(name))]);
+
+        JsonNode model = JsonNode.Parse(sites.TheModel(ThreeSites.Names))!["outputs"]![0]!;
+        ((double)model["coefficients"]!["a"]!).ShouldBe(penalty == "l2: 0" ? 3 : 2, 0.03);
+        ((double)model["intercept"]!).ShouldBe(1_000_003, 0.03);
+    }
+
     private static void ShouldShowOneAccuracy(ThreeSites sites)
     {
         JsonNode summary = sites.Json("bern/out/summary.json");

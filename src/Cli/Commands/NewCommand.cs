@@ -36,9 +36,9 @@ internal static class NewCommand
         string path = parsed.GetValue(Out) ?? $"{Path.GetFileName(Path.TrimEndingDirectorySeparator(data)).Split('.')[0]}.yaml", folder = Path.GetDirectoryName(Path.GetFullPath(path))!;
         if (File.Exists(path)) throw InputException.At("--out", $"'{path}', which exists", "another name, or no such file");
         string? target = parsed.GetValue(Target) ?? Ask("Which column is to be predicted?", () => ColumnsOf(data));
-        int nodes = DataSource.Find(data) is { PerNode: true } source ? source.Files.Count : 8;
+        DataSource source = DataSource.Find(data);
         string? method = parsed.GetValue(Method);
-        string usual = FirstMethod.UsualNetwork(method, nodes);
+        string usual = FirstMethod.UsualNetwork(method, source.PerNode ? source.Files.Count : 8, source.PerNode);
         string network = parsed.GetValue(Network) ?? Ask("Which graph connects the nodes? server:8 is a server with 8 clients.", () => usual) ?? usual, time = parsed.GetValue(Time) ?? Ask("At what time does the run stop?", () => "1000") ?? "1000";
         if (!double.TryParse(time, NumberStyles.Float, CultureInfo.InvariantCulture, out double end) || !(end > 0)) throw InputException.At("--time", $"'{time}'", "a number above 0");
 

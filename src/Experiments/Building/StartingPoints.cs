@@ -1,7 +1,10 @@
 using System.Globalization;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Settings;
+using Gossip.Methods;
 using Gossip.Objectives;
+using Gossip.Objectives.Models;
 
 namespace Gossip.Experiments.Running;
 
@@ -13,7 +16,7 @@ internal static class StartingPoints
     {
         StartSettings.Auto => Common(problem.Start),
         StartSettings.Origin => null,
-        string file => Model(file, experiment, problem.Objectives.First(f => f is not RemoteObjective)) ?? Read(file, experiment, 1, problem.Dimension)[0],
+        string file => Model(experiment, problem) ?? Read(file, experiment, 1, problem.Dimension)[0],
     };
 
     /// <summary>The one point that all start from; null where they have points of their own, or none.</summary>
@@ -27,18 +30,41 @@ internal static class StartingPoints
     {
         StartSettings.Auto => problem.Start,
         StartSettings.Origin => null,
-        string file => Model(file, experiment, problem.Objectives[0]) is { } model
+        string file => Model(experiment, problem) is { } model
             ? [.. own.Select(_ => model)]
             : Read(file, experiment, nodes, problem.Dimension) is var all ? [.. own.Select(node => all[node])] : null,
     };
 
-    /// <summary>The parameters in a file of named arrays, where it is one.</summary>
-    private static double[]? Model(string file, Experiment experiment, IObjective objective)
+    /// <summary>
+    /// Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there. A free intercept
+    /// needs no such start, since its targets are centred. A private run must not use the mean.
+    /// </summary>
+    public static bool AreAtMean(Experiment experiment) =>
+        experiment is { Privacy: null, Problem: { Standardise: true, Bias: true, FreeIntercept: not true } problem }
+        && (problem.Stream?.OfRows ?? problem.OfRows) is { FollowsShifts: true } loss
+        && (loss.IsCurved || problem.L2 is null or 0)
+        && (experiment.Start.From == StartSettings.Auto || experiment.Start.IsModel)
+        && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages))
+        && experiment.Follows(Editions.StartAtMean);
+
+    /// <summary>The file with the named parameters that a network starts from; null where the start is no such file, and no model.json of one.</summary>
+    public static string? ParametersFile(Experiment experiment)
     {
-        if (!file.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase)) return null;
-        return Minibatch.WholeOf(Composite.SmoothOf(objective)) is INamedParameters network
-            ? Safetensors.Read(experiment.Locate(file), network.Parameters)
-            : throw InputException.At(experiment.Source.Root.Place("start"), $"'{file}'", $"a CSV file: only a network (loss: {ProblemOptions.Network}) has named parameters");
+        string path = experiment.Locate(experiment.Start.From);
+        if (experiment.Start.IsModel)
+            return ModelFile.ReadNetwork(path) is var (_, parameters) ? Path.Combine(Path.GetDirectoryName(path)!, parameters) : null;
+        return path.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase) ? path : null;
+    }
+
+    /// <summary>The parameters of an earlier run's model; null where the start is no model.</summary>
+    private static double[]? Model(Experiment experiment, Problem problem)
+    {
+        (string place, string found) = (experiment.Source.Root.Place("start"), $"'{experiment.Start.From}'");
+        var network = Minibatch.WholeOf(Composite.SmoothOf(problem.Objectives.First(f => f is not RemoteObjective))) as INamedParameters;
+        if (ParametersFile(experiment) is { } file)
+            return network is not null ? Safetensors.Read(file, network.Parameters)
+                : throw InputException.At(place, found, $"a CSV file, or the model.json of a linear model: only a network (loss: {ProblemOptions.Network}) has named parameters");
+        return ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension);
     }
 
     private static double[][] Read(string file, Experiment experiment, int nodes, int dimension)

@@ -44,7 +44,7 @@ public sealed record ProblemSettings(
     public ConvexSet? Domain { get; init; }
 
     /// <summary>Whether l2 leaves the intercept alone; null for no.</summary>
-    [Key("for newton and lbfgs: true leaves the intercept out of l2, as scikit-learn and glmnet do", Not = typeof(LearnerOptions))]
+    [Key("true leaves the intercept out of l2, as scikit-learn and glmnet do, and centres a numeric target, so that its zero does not matter")]
     public bool? FreeIntercept { get; init; }
 
     /// <summary>The column that is added to each prediction; null for none.</summary>
@@ -119,6 +119,9 @@ public sealed record ProblemSettings(
 
     /// <summary>The edition of the <see cref="ReadingRules"/>; null where the experiment names none.</summary>
     internal int? Edition { get; init; }
+
+    /// <summary>Whether free intercepts leave the loss without strong convexity, so that μ is only assumed.</summary>
+    internal bool AssumesMu => this is { FreeIntercept: true, L2: > 0, OfRows.IsCurved: false };
 
     /// <summary>Whether the nodes look for a price.</summary>
     internal bool IsDispatch => Loss == "dispatch";

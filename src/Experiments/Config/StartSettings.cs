@@ -6,7 +6,7 @@ namespace Gossip.Experiments.Settings;
 /// <summary>The section <c>start</c>.</summary>
 public sealed record StartSettings(
     [Key("zero: all rows but x are zero | gradient: one local gradient first; with non-IID data the error may rise before it falls | a file: zero, from that file")] string Kind = StartSettings.Zero,
-    [Key("x0: auto (from problem.json or the network, or else the origin; for averaging, the optima of the nodes' own objectives) | origin (also start: zero) | a CSV file, one row per node | for loss: torch, the model.safetensors of an earlier run", Name = "from", Scope = KeyScope.Member)] string? Source = null)
+    [Key("x0: auto (from problem.json or the network; the mean target for a standardised regression; the nodes' own optima for averaging; else the origin) | origin (also start: zero) | a CSV file, one row per node | the model.json of an earlier run, or its model.safetensors", Name = "from", Scope = KeyScope.Member)] string? Source = null)
 {
     /// <summary>The problem's own x₀ where it comes with one, the origin otherwise.</summary>
     public const string Auto = "auto";
@@ -23,8 +23,11 @@ public sealed record StartSettings(
     /// <summary>Where x₀ comes from: <see cref="Auto"/>, <see cref="Origin"/> or a file.</summary>
     public string From => Source ?? Auto;
 
+    /// <summary>Whether the run starts from a model.json.</summary>
+    internal bool IsModel => From.EndsWith(".json", StringComparison.OrdinalIgnoreCase);
+
     /// <summary>Whether all nodes of a network or a program start from the same model.</summary>
-    internal bool IsCommon => From is Auto or Origin || From.EndsWith(Objectives.Safetensors.Ending, StringComparison.OrdinalIgnoreCase);
+    internal bool IsCommon => From is Auto or Origin || IsModel || From.EndsWith(Objectives.Safetensors.Ending, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The same with the kind and the place told apart where one word says both.</summary>
     internal StartSettings Settled(Section start, bool isWord)

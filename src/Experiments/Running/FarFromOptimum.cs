@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Experiments.Products;
+using Gossip.Experiments.Support;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
 using Gossip.Methods.Fits;
@@ -39,21 +40,25 @@ internal static class FarFromOptimum
     /// <summary>A sentence if a run's time has ended far from the optimum; else null.</summary>
     public static string? After(Setup setup, Outcome run, Summary summary, CancellationToken stop)
     {
+        if (setup.Experiment.Problem.FreeIntercept == true && HasOtherAim(setup.Experiment.Profile))
+            return $"{summary.Method} {FirstMethod.FarAim}";
         if (!Applies(setup) || run.Reason != StopReason.Time || summary.Error <= Near)
             return null;
         string remedy = StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
-        if (summary.Error > Far || IsBeyondChance(setup, summary, summary.Suboptimality))
+        if (summary.Error > Far || IsBeyondChance(setup.Data!, summary.Loss, summary.Suboptimality))
             return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {remedy}";
-        double excess = !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup, ended.Model, summary.Time, stop) : double.NaN;
-        return IsBeyondChance(setup, summary, excess)
+        double excess =
+            !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop) : double.NaN;
+        return IsBeyondChance(setup.Data!, summary.Loss, excess)
             ? $"the model is far from the optimum, whose loss is lower by at least {NumberFormat.Number(excess)}; {remedy}"
             : null;
     }
 
     private static bool Applies(Setup setup) =>
         setup is { Data: not null, Experiment: { Privacy: null, Nodes.Attack: null, Problem.Network: null } }
-        && !setup.Experiment.Profile.Is(Traits.Averages)
-        && !setup.Experiment.Profile.Is(Traits.ChangesProblem);
+        && !HasOtherAim(setup.Experiment.Profile);
+
+    private static bool HasOtherAim(MethodProfile method) => method.Is(Traits.Averages) || method.Is(Traits.ChangesProblem);
 
     private static string Remedy(Setup setup)
     {
@@ -70,19 +75,19 @@ internal static class FarFromOptimum
     }
 
     /// <summary>Whether an excess loss is larger than the one that sampling the rows causes, which is d/2 in log-likelihood.</summary>
-    private static bool IsBeyondChance(Setup setup, Summary summary, double excess)
+    public static bool IsBeyondChance(Problem problem, double? loss, double excess)
     {
-        if (GlmFamily.Of(setup.Data!.OfRows) is not { } family)
+        if (GlmFamily.Of(problem.OfRows) is not { } family)
             return false;
-        double rows = setup.Data.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
-        double scale = family.HasDispersion ? 2 * summary.Loss ?? double.NaN : 1;
-        return rows * excess / scale > setup.Dimension / 2.0 && excess > 1e-3 * Math.Abs(summary.Loss ?? 0);
+        double rows = problem.Objectives.Select(Minibatch.WholeOf).OfType<IFiniteSum>().Sum(f => (double)f.Rows);
+        double scale = family.HasDispersion ? 2 * loss ?? double.NaN : 1;
+        return rows * excess / scale > problem.Dimension / 2.0 && excess > 1e-3 * Math.Abs(loss ?? 0);
     }
 
     /// <summary>How much a few steps of L-BFGS lower the loss of a model; NaN where they cannot be taken.</summary>
-    private static double Excess(Setup setup, double[] model, double time, CancellationToken stop)
+    public static double Excess(Problem problem, double[] model, double time, CancellationToken stop)
     {
-        if (setup.Data is not { Term: null } problem || GlmFamily.Of(problem.OfRows) is not { } family || time < LeastTime)
+        if (problem.Term is not null || GlmFamily.Of(problem.OfRows) is not { } family || time < LeastTime)
             return double.NaN;
         int d = problem.Dimension;
         ModelShape shape = new(d, 1, 0);

@@ -19,7 +19,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
     private readonly double[] _mean = new double[Padding.Of(problem.Dimension)];
     private ModelMetrics _score;
 
-    /// <summary>The squared distance to x* at the start, which errors are relative to; 1 where the start is the optimum itself. Set by the first measurement, or from a checkpoint.</summary>
+    /// <summary>The squared distance to x* at the start, which errors are relative to; 1 where the start is the optimum itself. A run from a model.json takes that of the usual start, so that its goals mean the same. Set by the first measurement, or from a checkpoint.</summary>
     public double Origin { get; set; } = double.NaN;
 
     /// <summary>Whether F is measured in any case; else only where the optimum is not known.</summary>
@@ -57,7 +57,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize, State = name => FirstNumber(name, 0), MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)) };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
-        if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(distance);
+        if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(setup.Experiment.Start.IsModel ? SquaredDistance(Padding.Copy(setup.Data?.Start?[0] ?? new double[d]), optimum) : distance);
         return setup.Columns.Row(
         [
             ("time", time), .. counts, ("consensus_distance", spread / models),

@@ -3,13 +3,17 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
+using Gossip.Methods.Federated;
 
 namespace Gossip.Experiments.Support;
 
 /// <summary>Rules about graphs, ends, records and simulated links that belong to no family and no feature.</summary>
 internal static class CommonRules
 {
-    public static Rule[] All => [.. Rule.At(Moment.Keys, OfKeys()), .. OfPlaces()];
+    public static Rule[] All => [.. Rule.At(Moment.Keys, [.. OfKeys(), .. OfIntercepts()]), .. OfPlaces()];
+
+    /// <summary>Whether a method applies the penalty by itself. A free intercept then only centres a numeric target.</summary>
+    public static bool HasOwnPenalty(Experiment e) => e.Profile.Is(Traits.ChangesProblem) || e.Method is FedAvg { Protocol: not null };
 
     private static Rule[] OfKeys() =>
         [
@@ -70,6 +74,39 @@ internal static class CommonRules
                             e.Links.HasDelays
                                 ? "latencies: graph or bandwidth as well: other latencies are in gradients"
                                 : "latencies: graph, bandwidth or nodes.overlap: false as well"
+                        )
+                        : null,
+            },
+        ];
+
+    private static Rule[] OfIntercepts() =>
+        [
+            new Rule<MethodOptions>("free-intercept-without-bias", Reason.NoEffect)
+            {
+                Example = Example.Graph("problem.free-intercept=true", "problem.bias=false"),
+                Check = (e, _) =>
+                    e.Problem is { FreeIntercept: true, Bias: false }
+                        ? new("problem.free-intercept", "a linear model with problem.bias: true")
+                        : null,
+            },
+            new Rule<MethodOptions>("free-intercept-of-live-stream", Reason.NoEffect)
+            {
+                Example = Example.Learner(
+                    "problem={ stream: { input: stdin, loss: logistic, features: 2 }, bias: true, free-intercept: true }"
+                ),
+                Check = (e, _) =>
+                    e.Problem is { FreeIntercept: true, Stream.File: null }
+                        ? new("problem.free-intercept", "none: a stream without a file has no l2, and no known mean")
+                        : null,
+            },
+            new Rule<MethodOptions>("free-intercept-beside-own-penalty", Reason.NotBuilt)
+            {
+                Example = Example.Graph("method=bo-rep", "problem.loss=logistic", "problem.bias=true", "problem.free-intercept=true"),
+                Check = (e, method) =>
+                    e.Problem is { FreeIntercept: true, OfRows: not { FollowsShifts: true } } && HasOwnPenalty(e)
+                        ? new(
+                            "problem.free-intercept",
+                            $"none: {(method is FedAvg ? "method.protocol" : method.Name)} applies its own penalty to all parameters"
                         )
                         : null,
             },

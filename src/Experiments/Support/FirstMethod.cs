@@ -13,7 +13,10 @@ using Line = (string Text, string Why);
 
 namespace Gossip.Experiments.Support;
 
-/// <summary>The lines of a first experiment that depend on its method. They aim at the model that the pooled rows would give.</summary>
+/// <summary>
+/// The lines of a first experiment that depend on its method. All methods get one problem, whose optimum is the model of the pooled rows.
+/// Only Newton's method takes R's instead, for its standard errors.
+/// </summary>
 /// <param name="L2">The line after the loss: <c>problem.l2</c>, or the model of a network. A stream has none.</param>
 /// <param name="OfProblem">Further lines of <c>problem</c>.</param>
 /// <param name="OfRun">The lines after the graph or the clients.</param>
@@ -22,8 +25,22 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>What a network with a server begins with.</summary>
     public const string Server = "server:";
 
+    /// <summary>What is said of a method that averages or learns something else than the optimum of the problem.</summary>
+    public const string FarAim = "does not aim at the fit of all rows; 'gossip new' without --method writes that fit";
+
     /// <summary>Among more nodes, one that is slow or away would too often hold up a sum.</summary>
     private const int MostForSums = 100;
+
+    /// <summary>A learner passes over a small table until it has played so many rounds.</summary>
+    private const int LeastRounds = 20_000;
+
+    /// <summary>The radius of a learner's ball: in deviations of a numeric target, and for classes.</summary>
+    private const double RadiusOfNumbers = 3,
+        RadiusOfClasses = 10;
+
+    private static readonly Line s_free = ("  free-intercept: true", "leaves it out of l2, so that the target's zero does not matter");
+
+    private static readonly Line s_centred = (s_free.Text, "centres a numeric target, so that its zero does not matter");
 
     private static readonly Line s_weights = ("clients: { weights: samples }", "every row counts the same, as in one pooled table");
 
@@ -38,15 +55,18 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     /// <summary>Whether the model is for estimates and tests, as R's: then it has only complete rows, and all of them.</summary>
     public bool IsForInference { get; private init; }
 
-    /// <summary>Whether the rows come as a stream.</summary>
-    public bool IsOfStream { get; private init; }
+    /// <summary>How often a learner passes over the rows; null where they do not come as a stream.</summary>
+    public long? Passes { get; private init; }
 
-    /// <summary>The network of somebody who names none. It is empty for a learner, which learns alone.</summary>
-    public static string UsualNetwork(string? method, int nodes) =>
+    /// <summary>Whether the clients of a server differ in speed, as a named method may expect.</summary>
+    public bool HasUnevenClients { get; private init; }
+
+    /// <summary>The network of somebody who names none. It is empty for a learner of one file, which learns alone.</summary>
+    public static string UsualNetwork(string? method, int nodes, bool hasFilePerNode = false) =>
         Find(method) switch
         {
             ServerOptions => $"{Server}{nodes}",
-            LearnerOptions => "",
+            LearnerOptions when !hasFilePerNode => "",
             _ => $"{(nodes < 3 ? "complete" : "ring")}:{nodes}",
         };
 
@@ -72,7 +92,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     {
         long rows = tables.Nodes.Sum(table => (long)table.Rows);
         if (asked is not null)
-            return Of(asked, rows, tables.Nodes.Count, network, time);
+            return Of(asked, rows, tables, network, time);
         if (HasServer(network))
             return WithServer(rows, time);
         GraphFile[] graphs =
@@ -90,14 +110,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         return WithSums(rows, name, why, time);
     }
 
-    private static FirstMethod Of(MethodOptions method, long rows, int nodes, string network, double time)
+    private static FirstMethod Of(MethodOptions method, long rows, PreparedTables tables, string network, double time)
     {
+        int nodes = tables.Nodes.Count;
         const string OfTime = "every node takes about one gradient in a time of 1";
         if (HasServer(network) && method is not ServerOptions)
             throw InputException.At("--network", $"'{network}'", $"a graph such as ring:{nodes}: {method.Name} has no server");
         if (!HasServer(network) && method is ServerOptions { Trigger: BufferTrigger })
             throw InputException.At("--network", $"'{network}'", $"{Server}{nodes}: {method.Name} needs one server");
-        string keys = $"'gossip list {method.Name}' shows its keys";
+        bool hasOtherAim = method is GossipOptions own && (own.Is(Traits.Averages) || own.Is(Traits.ChangesProblem));
+        string keys = hasOtherAim ? FarAim : $"'gossip list {method.Name}' shows its keys";
         Line named = (
             method switch
             {
@@ -112,25 +134,53 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
         {
             FitOptions => WithSums(rows, method.Name, keys, time),
             Dadao => WithClocks(rows, "any graph", time),
-            LearnerOptions => new(default, [], [named]) { IsOfStream = true },
+            LearnerOptions => OfLearner(method, keys, rows, tables, isAlone: network == ""),
             PeerMethod => new(("  model: mlp", "a small neural network"), [], [named, (Stop(time), OfTime)]),
-            ServerOptions => new(L2Of(rows), [], [named, (Stop(time), "a local round of the slowest client takes 1")]),
+            ServerOptions => new(L2Of(rows), [s_free], [named, (Stop(time), "a local round of the slowest client takes 1")])
+            {
+                HasUnevenClients = true,
+            },
             GossipOptions onGraph when onGraph.Is(Traits.Averages) => new(
                 L2Of(rows),
-                [],
+                [s_free],
                 [named, (Stop(time), "the nodes average their own optima")]
             ),
-            _ => new(L2Of(rows), [], [named, (Stop(time), OfTime)]),
+            GossipOptions onGraph when onGraph.Is(Traits.ChangesProblem) => new(
+                L2Of(rows, "shrinking the intercept too"),
+                tables.Features.Classes.Count == 0 ? [s_centred] : [],
+                [named, (Stop(time), OfTime)]
+            ),
+            _ => new(L2Of(rows), [s_free], [s_weights, named, (Stop(time), OfTime)]),
         };
+    }
+
+    /// <summary>A single <c>sea-omd</c> finds its own domain. Other learners get a ball in the units of the target.</summary>
+    private static FirstMethod OfLearner(MethodOptions method, string keys, long rows, PreparedTables tables, bool isAlone)
+    {
+        ColumnSums targets = ColumnSums.Of(tables.Nodes.SelectMany(table => table.Targets));
+        double radius =
+            tables.Features.Classes.Count > 0 ? RadiusOfClasses : RadiusOfNumbers * (targets.Squares > 0 ? targets.Deviation : 1);
+        radius = double.Parse(radius.ToString("G2", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+        Line[] named =
+            method is SeaOmd && isAlone
+                ? [($"method: {method.Name}", keys)]
+                :
+                [
+                    ("method:", ""),
+                    ($"  name: {method.Name}", keys),
+                    ($"  domain: {{ ball: {Key.Text(radius)} }}", "the greatest length of the coefficients"),
+                ];
+        Line[] averaged = isAlone ? [("record: { average-from: 0.5 }", "the model is the mean of the later half of its points")] : [];
+        return new(default, [s_centred], [.. named, .. averaged]) { Passes = (LeastRounds + rows - 1) / rows };
     }
 
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>
         new(
             name == "newton"
                 ? ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and no p-values are shown")
-                : L2Of(rows, "as scikit-learn's C = 1"),
+                : L2Of(rows),
             [
-                ("  free-intercept: true", "leaves it out of l2"),
+                s_free,
                 .. name == "newton" ? (Line[])[("  reference: first", "the levels of a text column are compared with its first")] : [],
             ],
             [s_weights, ($"method: {name}", why), (Stop(time), "the most passes over the rows; the fit ends by itself at the optimum")]
@@ -143,12 +193,16 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
     private static bool HasServer(string network) => network.StartsWith(Server, StringComparison.Ordinal);
 
     private static FirstMethod WithServer(long rows, double time) =>
-        new(L2Of(rows), [], [("method: fedavg", "'gossip list methods' shows the others"), s_privacy, (Stop(time), "a round takes 1")]);
+        new(
+            L2Of(rows),
+            [s_free],
+            [("method: fedavg", "'gossip list methods' shows the others"), s_privacy, (Stop(time), "a round takes 1")]
+        );
 
     private static FirstMethod WithClocks(long rows, string why, double time) =>
         new(
             L2Of(rows),
-            [],
+            [s_free],
             [
                 s_weights,
                 ("method: { name: dadao, constants: tuned, falling-mu: true }", $"suits {why}, since it has no common rounds"),
@@ -157,7 +211,7 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             ]
         );
 
-    private static Line L2Of(long rows, string remark = "shrinking the intercept too") =>
+    private static Line L2Of(long rows, string remark = "as scikit-learn's C = 1") =>
         (
             string.Create(CultureInfo.InvariantCulture, $"  l2: {1.0 / rows:0.0#####e+0}"),
             $"1/N for {rows} training rows, {remark}; 0 for no penalty"

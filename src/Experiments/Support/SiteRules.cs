@@ -9,7 +9,7 @@ internal static class SiteRules
 {
     /// <summary>The cure for a study that nothing would end.</summary>
     public const string NeedsTime =
-        "a time: at sites, stop.error needs exact gradients and a strongly convex loss, such as one with problem.l2";
+        "a time: at sites, stop.error needs exact gradients and a strongly convex loss, such as one with problem.l2 that also shrinks the intercept";
 
     private const string NoCounts = "with privacy, nothing that is counted in a site's rows leaves it";
 
@@ -71,7 +71,8 @@ internal static class SiteRules
             Where = RunsOn.Sites,
             Example = Example.Graph("method=ad-psgd", "problem={ data: rows.csv, loss: logistic }", "stop={ error: 0.001 }"),
             Check = (e, _) =>
-                e is { Stop: { Time: null, Goals: null }, Privacy: null, Profile.EndsByItself: false } && IsNeverStronglyConvex(e)
+                e is { Stop: { Time: null, Goals: null }, Privacy: null, Profile.EndsByItself: false }
+                && (IsNeverStronglyConvex(e) || e.Problem is { AssumesMu: true, Mu: null })
                     ? new("stop.time", NeedsTime)
                     : null,
         },

@@ -24,7 +24,9 @@ internal static class DeviceRows
         WeightedRows? weighted = whole as WeightedRows;
         IObjective plain = weighted?.Plain ?? whole;
         object data = plain is DeviceObjective linear ? linear.Device : plain;
-        return data is IKeepsRows { CanKeep: true } device ? (device, new((IFiniteSum)plain, weighted?.Weight ?? 1, batches)) : null;
+        return data is IKeepsRows { CanKeep: true } device
+            ? (device, new((IFiniteSum)plain, weighted?.Weight ?? 1, batches) { Free = FreeIntercepts.Of(whole) })
+            : null;
     }
 }
 
@@ -43,6 +45,9 @@ internal interface IKeepsRows
 /// <param name="Batches">Draws the batches; null takes all rows.</param>
 internal sealed record WeightedMean(IFiniteSum Sum, double Weight, Minibatch? Batches)
 {
+    /// <summary>The intercepts that l2·x leaves out.</summary>
+    public FreeIntercepts Free { get; init; }
+
     /// <summary>The factor of Σ∇φᵣ(x).</summary>
     public double Scale => Weight / (Batches?.Batch ?? Sum.Rows);
 

@@ -19,6 +19,9 @@ public sealed class GrowingLearner : IOnlineLearner
     private readonly Optimism _optimism;
     private readonly double[] _firstRadii;
     private readonly double[] _radii;
+    private readonly double[] _centre;
+
+    /// <summary>x̂, as seen from the centre of the box.</summary>
     private readonly double[] _hidden;
     private readonly double[] _played;
     private readonly double[] _hint;
@@ -38,10 +41,14 @@ public sealed class GrowingLearner : IOnlineLearner
         (Dimension, _optimism) = (dimension, method.Optimism);
         (_firstRadii, _hidden, _hint) = (new double[length], new double[length], new double[length]);
         (_deviations, _largest, _steps) = (new double[length], new double[length], new double[length]);
-        start.CopyTo(_hidden);
+        (_centre, _played) = (new double[length], new double[length]);
+        method.Centre.CopyTo(_centre, 0);
+        (start.IsEmpty ? _centre : start).CopyTo(_played);
+        for (int k = 0; k < dimension; k++)
+            _hidden[k] = _played[k] - _centre[k];
         for (int k = 0; k < dimension; k++)
             _firstRadii[k] = Math.Max(method.FirstRadii?[k] ?? 1, Math.Abs(_hidden[k]));
-        (_radii, _played) = ([.. _firstRadii], [.. _hidden]);
+        _radii = [.. _firstRadii];
     }
 
     /// <inheritdoc/>
@@ -60,7 +67,7 @@ public sealed class GrowingLearner : IOnlineLearner
         Descend(gradient);
         _optimism.Predict(gradient, _hint);
         for (int k = 0; k < _played.Length; k += Vector256<double>.Count)
-            (At(_hidden, k) - At(_steps, k) * At(_hint, k)).CopyTo(_played, k);
+            (At(_hidden, k) - At(_steps, k) * At(_hint, k) + At(_centre, k)).CopyTo(_played, k);
         Rounds++;
     }
 
@@ -74,7 +81,9 @@ public sealed class GrowingLearner : IOnlineLearner
         for (int k = 0; k < Dimension; k++)
         {
             double phases = 1 + Math.ILogB(_radii[k] / _firstRadii[k]);
-            sum += Math.Sqrt(_largest[k] + _deviations[k]) * ((1 / C + 2 * C) * _radii[k] + (1 + 2 / C) * phases * Math.Abs(u[k]));
+            sum +=
+                Math.Sqrt(_largest[k] + _deviations[k])
+                * ((1 / C + 2 * C) * _radii[k] + (1 + 2 / C) * phases * Math.Abs(u[k] - _centre[k]));
         }
         return sum;
     }

@@ -9,6 +9,9 @@ public sealed record GrowingMethod : OnlineMethod
     /// <summary>The first radius of each coordinate, above 0; null takes 1. For a linear model, 1/max|feature| suits.</summary>
     public IReadOnlyList<double>? FirstRadii { get; init; }
 
+    /// <summary>The centre of the box, which is also the usual start; empty for the origin.</summary>
+    internal double[] Centre { get; init; } = [];
+
     /// <inheritdoc/>
     /// <exception cref="ArgumentException">The domain is not all space, or the radii do not fit.</exception>
     public override GrowingLearner Start(int dimension, ReadOnlySpan<double> start = default)

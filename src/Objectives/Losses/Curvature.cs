@@ -54,7 +54,7 @@ public sealed class Curvature(double mu, double l, Func<IReadOnlyList<IObjective
 
     /// <summary>The same for the pooled objectives of some nodes. Their batches are no noisier, so what is known of batches still holds.</summary>
     internal Curvature For(Pooling pooling) =>
-        new(pooling.Bound(mu), pooling.Bound(l), objectives) { Sites = Sites, Pooling = pooling, _noise = _noise, _batch = _batch };
+        new(pooling.LowerBound(mu), pooling.Bound(l), objectives) { Sites = Sites, Pooling = pooling, _noise = _noise, _batch = _batch };
 
     /// <summary>The greatest over the nodes' batches, exact where it is above <paramref name="enough"/>.</summary>
     private double Greatest(string topic, double enough, Func<IRowHessians, int, double, double> bound) =>

@@ -51,7 +51,7 @@ internal sealed class DeviceObjective(IRowHessians host, IGradientsOnDevice devi
         objective switch
         {
             DeviceObjective onDevice => onDevice.Host,
-            WeightedRows { Plain: DeviceObjective onDevice } weighted => new WeightedRows(onDevice.Host, weighted.Weight),
+            WeightedRows { Plain: DeviceObjective onDevice } weighted => new WeightedRows(onDevice.Host, weighted.Weight, weighted.Free),
             _ => objective,
         };
 

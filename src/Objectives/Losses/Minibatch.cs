@@ -1,6 +1,7 @@
 using System.Buffers;
 using Gossip.Core;
 using Gossip.Objectives.Contracts;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Objectives;
 
@@ -45,7 +46,7 @@ public sealed unsafe class Minibatch : ISampledHessian
     /// is what is sure, and the point is not asked for. Null where nothing is known of single rows.
     /// </summary>
     public (double Rate, bool IsExact)? StableRate(Func<double[]> near) => Full is not IRowHessians rows ? null
-        : BatchThreshold.Of(rows, Batch, near) is { } exact ? (exact, true)
+        : FreeIntercepts.Of(rows).AreNone && BatchThreshold.Of(rows, Batch, near) is { } exact ? (exact, true)
         : (2 / BatchNoise.Smoothness(rows, Batch, 0), false);
 
     /// <summary>The row that estimate number <paramref name="draw"/> takes as its k-th, 0 ≤ k &lt; B.</summary>
@@ -78,6 +79,7 @@ public sealed unsafe class Minibatch : ISampledHessian
         int d = Dimension;
         double[] factors = ArrayPool<double>.Shared.Rent(rows.Outputs * d);
         for (int k = 0; k < d; k++) result[k] += rows.L2 * v[k];
+        FreeIntercepts.Of(rows).Release(1, v, result);
         for (int r = 0; r < Batch; r++)
         {
             rows.RowFactors(x, Row(draw, r), factors.AsSpan(0, rows.Outputs * d));

@@ -10,7 +10,8 @@ namespace Gossip.Objectives.Losses;
 /// </summary>
 /// <param name="MeanWeight">w̄, above zero.</param>
 /// <param name="L2">The factor of |x|²/2.</param>
-internal sealed record Pooling(double MeanWeight, double L2)
+/// <param name="Free">The intercepts that this penalty leaves out.</param>
+internal sealed record Pooling(double MeanWeight, double L2, FreeIntercepts Free = default)
 {
     /// <summary>Changes nothing.</summary>
     public static Pooling None { get; } = new(1, 0);
@@ -22,10 +23,10 @@ internal sealed record Pooling(double MeanWeight, double L2)
     private double OfLoss => Math.Min(1, 1 / MeanWeight);
 
     /// <summary>The pooling for a mean weight; <see cref="None"/> where that is 1 but for rounding, or where no row counts.</summary>
-    public static Pooling Of(double meanWeight, double l2) =>
-        meanWeight > 0 && Math.Abs(meanWeight - 1) > 1e-12 ? new(meanWeight, l2) : None;
+    public static Pooling Of(double meanWeight, double l2, FreeIntercepts free = default) =>
+        meanWeight > 0 && Math.Abs(meanWeight - 1) > 1e-12 ? new(meanWeight, l2, free) : None;
 
-    /// <summary>The gradient of a node's pooled objective is the sum of its own gradient and its point x, with these factors.</summary>
+    /// <summary>The gradient of a node's pooled objective is the sum of its own gradient and its penalised part of x, with these factors.</summary>
     public (double OfGradient, double OfPoint) Factors => (OfLoss, (OfPenalties - OfLoss) * L2);
 
     /// <summary>Turns a node's gradient at x into that of its pooled objective.</summary>
@@ -36,11 +37,15 @@ internal sealed record Pooling(double MeanWeight, double L2)
         (double a, double rest) = Factors;
         for (int k = 0; k < gradient.Length; k++)
             gradient[k] = a * gradient[k] + rest * x[k];
+        Free.Release(OfPenalties - a, x, gradient);
     }
 
     /// <summary>What becomes of a lower or upper bound on the nodes' curvature, such as μ or L.</summary>
     public double Bound(double curvature) =>
         MeanWeight == 1 ? curvature : OfLoss * Math.Max(0, curvature - L2) + OfPenalties * Math.Min(curvature, L2);
+
+    /// <summary>What becomes of μ. Beside free intercepts, the penalty has no known share of it.</summary>
+    public double LowerBound(double mu) => Free.AreNone ? Bound(mu) : Math.Min(OfLoss, OfPenalties) * mu;
 
     /// <summary>b·r.</summary>
     public IProximal Scaled(IProximal term) => MeanWeight < 1 ? new ScaledTerm(term, OfPenalties) : term;

@@ -21,6 +21,9 @@ public abstract record RowsLoss
     /// <summary>What a prediction says of a target that is a number.</summary>
     public virtual ResponseFunction Response => ResponseFunction.Identity;
 
+    /// <summary>Whether a constant that is added to a target moves only the intercept of the best model, by as much.</summary>
+    internal bool FollowsShifts => this is SquareLoss or MultiOutputLoss or Huber;
+
     /// <summary>The names of those that take several targets a row.</summary>
     internal static IEnumerable<string> Several => Catalogue.Of<RowsLoss>().Select(choice => choice.Name).Where(name => Named(name).Labels == Labels.Vectors);
 

@@ -1,3 +1,5 @@
+using Gossip.Objectives.Losses;
+
 namespace Gossip.Objectives.Measures;
 
 /// <summary>Measures a model by its loss and accuracy, on the nodes' rows and on those that are held out.</summary>
@@ -55,7 +57,7 @@ public sealed class ModelEvaluator(Problem problem)
             stop.ThrowIfCancellationRequested();
             (IObjective f, double weight) = _objectives[i];
             (double value, double right) = f is IMeasured measured ? (Add(measured, x, weight, named), double.NaN) : Of(f, x);
-            loss += weight * value;
+            loss += weight * (value - FreeIntercepts.Of(problem.Objectives[i]).Penalty(x));
             accuracy += weight * right;
         }
         return (loss, accuracy);

@@ -36,6 +36,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
     /// <summary>Of a model that a service has learned, the range to which each number is cut, by column; null for other models.</summary>
     internal IReadOnlyDictionary<string, (double Low, double High)>? Ranges { get; init; }
 
+    /// <summary>What was subtracted from each target for the training, and belongs to its intercept; empty for nothing.</summary>
+    internal IReadOnlyList<double> TargetShifts { get; init; } = [];
+
     /// <summary>Whether the spelling of numbers matters in new rows, since some levels or classes are codes.</summary>
     internal bool HasCodes => Data.Formats.Codes.AreSpelt(Classes) || (Matrix?.Levels ?? Categories).Values.Any(Data.Formats.Codes.AreAmong);
 
@@ -65,6 +68,9 @@ public sealed record FeatureMap(IReadOnlyList<string> Columns, IReadOnlyList<str
 
     /// <summary>The columns that features come from, each once.</summary>
     internal IReadOnlyList<string> Sources => Categories.Count + Fills.Count == 0 ? Columns : [.. Origins.Select(origin => origin.Column).Distinct()];
+
+    /// <summary>What was subtracted from an output's target.</summary>
+    internal double TargetShift(int output) => output < TargetShifts.Count ? TargetShifts[output] : 0;
 
     /// <summary>The range to which the numbers of a column are cut.</summary>
     internal (double Low, double High) RangeOf(string column) =>

@@ -25,12 +25,12 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
         double[][] rows = [.. x[..(outputs * each)].ToArray().Chunk(each)];
         IEnumerable<GatedUnit> units = features.Gates.Select((g, p) =>
             new GatedUnit(InUnits($"gate{p + 1}", g), [.. rows.Select((w, o) => InUnits(NameOf(o), w.AsSpan(width + p * g.Length, g.Length)))]));
-        return new(loss, features, [.. rows.Select((w, o) => InUnits(NameOf(o), w))])
+        return new(loss, features, [.. rows.Select((w, o) => InUnits(NameOf(o), w, features.TargetShift(o)))])
         {
             Units = [.. units.Where(unit => unit.Terms.Any(term => term.Intercept != 0 || term.Coefficients.Any(c => c != 0)))],
         };
 
-        LinearOutput InUnits(string name, ReadOnlySpan<double> w)
+        LinearOutput InUnits(string name, ReadOnlySpan<double> w, double shift = 0)
         {
             double intercept = features.HasBias ? w[^1] : 0;
             double[] coefficients = new double[width];
@@ -39,7 +39,7 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
                 coefficients[k] = w[k] * features.Factors[k];
                 intercept -= coefficients[k] * features.Shifts[k];
             }
-            return new(name, intercept, coefficients);
+            return new(name, shift == 0 ? intercept : intercept + shift, coefficients);
         }
 
         string NameOf(int output) => loss.Labels switch
@@ -94,7 +94,7 @@ public sealed record TrainedModel(RowsLoss Loss, FeatureMap Features, IReadOnlyL
     /// <summary>The parameters x that <see cref="Of"/> has made it of, with so many gates.</summary>
     public double[] Parameters(int gates) => [.. Terms.SelectMany((term, o) =>
     {
-        double[] plain = AsTrained(term);
+        double[] plain = AsTrained(term with { Intercept = term.Intercept - Features.TargetShift(o) });
         IEnumerable<double> gated = Enumerable.Range(1, gates).SelectMany(p => AsTrained(TermAt(p, o)));
         return plain[..Features.Columns.Count].Concat(gated).Concat(plain[Features.Columns.Count..]);
     })];

@@ -1,3 +1,4 @@
+using Gossip.Objectives.Losses;
 using Gossip.Objectives.Programs;
 
 namespace Gossip.Objectives.Privacy;
@@ -13,6 +14,7 @@ public sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanis
     private readonly IClippedRows _rows = RowByRow.Of(plain) ?? throw new ArgumentException("the objective has no rows", nameof(plain));
     private readonly double _weight = WeightedRows.Split(Minibatch.WholeOf(plain)).Weight;
     private readonly double _l2 = L2Of(plain);
+    private readonly FreeIntercepts _free = FreeIntercepts.Of(plain);
 
     /// <summary>The objective without privacy.</summary>
     public IObjective Plain => plain;
@@ -49,6 +51,7 @@ public sealed class PrivateGradient(IObjective plain, GaussianMechanism mechanis
         mechanism.Release(_rows, x, draw, Dimension, gradient);
         double scale = Scale;
         for (int k = 0; k < gradient.Length; k++) gradient[k] = scale * gradient[k] + _l2 * x[k];
+        _free.Release(1, x, gradient);
     }
 
     /// <inheritdoc/>

@@ -17,6 +17,9 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// <summary>How many rows a node has on average, over all nodes.</summary>
     internal double MeanRows { get; private init; }
 
+    /// <summary>The <see cref="TargetSums"/> of all nodes' rows, as the files have them; empty where no intercept needs them.</summary>
+    internal IReadOnlyDictionary<string, ColumnSums> Targets { get; private init; } = new Dictionary<string, ColumnSums>();
+
     /// <summary>The sums of a fit's first table, by site; one share stands for all where sites have added them up. Empty where there are none.</summary>
     internal IReadOnlyList<NodeShare<FirstTable>> Described { get; init; } = [];
 
@@ -71,6 +74,7 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (columns is { Missing: MissingValues.Mean or MissingValues.Median } and ({ IsOfFit: true } or { Formula: not null })) notes.AddRange(Gaps.NoteOfLevels(read.Categories, truths.Where(fills.ContainsKey)));
         ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) with { Fills = fills } : null;
         if (matrix is not null) (tables, test) = ([.. tables.Select(matrix.Apply)], test is null ? null : matrix.Apply(test));
+        IReadOnlyDictionary<string, ColumnSums> targets = options.SumsTargets && sums is not null ? sums.Columns : TargetSums.Of(options.SumsTargets && isAll ? tables : [], options.HasLabels);
         IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
         IReadOnlyList<string>? ofFit = columns.Positive is not null ? null
             : columns.AdmitsProportions ? new ClassLabels(all, true, notes, sums).FromProportions()
@@ -90,21 +94,25 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));
         notes.AddRange(standard?.Notes.Select(note => note == SparseScaling.Note ? note + columns.Contrast(Editions.SparseRows) : note) ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
-        if (options is { Bias: true, Standardise: true, L2: > 0 and var l2 } && isAll && loss?.Name.EndsWith("least-squares", StringComparison.Ordinal) == true) notes.AddRange(Intercept.Shrinkage(tables, l2));
+        if (options is { Bias: true, FreeIntercept: false } && isAll && loss is { FollowsShifts: true }) notes.AddRange(Intercept.OfFarTargets(tables, options.Standardise && loss.IsCurved ? options.L2 ?? 0 : 0, isStartFar: advises && options is { StartsAtMean: false, IsPrivate: false } && !columns.IsOfFit));
         if (options.Gates is { } gates)
         {
             Capacity.Require(all.Sum(table => (long)table.Rows), (gates + 1L) * features.Width, "problem.features.gates");
             features = features with { Gates = options.GateDirections is { } directions ? Gates.Read(Path.Combine(options.Folder, directions), gates, features.Width) : Gates.Draw(gates, features.Width, options.Seed) };
             if (standard is null) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
         }
-        (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
+        if (options is { StartsAtMean: true, SumsTargets: true }) notes.AddRange(Intercept.OfMeanStart(columns));
+        if (options.FreeIntercept) features = features with { TargetShifts = TargetSums.Means(targets) };
+        (tables, test) = ([.. tables.Select(Finished)], test is null ? null : Finished(test));
         if (!options.Bias && loss is not (null or NonlinearLoss or CoxLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
         if (!options.Standardise && options.Gates is null && !columns.IsOfFit && !hasCoordinates && advises) notes.AddRange(Sizes.Note(tables));
         // Each node is a stratum of Cox's model, and strata that were dealt at random would change its answer.
         if (isOneFile && loss is CoxLoss) tables = [tables[0], .. Enumerable.Range(1, (options.Nodes ?? 1) - 1).Select(_ => tables[0].Part([]))];
         else if (isOneFile && columns.Cluster is not null) tables = ByClusters(tables[0], options.Nodes!.Value);
         else if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
-        return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes, Described = described };
+        return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes, Described = described, Targets = targets };
+
+        Table Finished(Table rows) => features.Widen(rows).WithTargetsLess(features.TargetShifts);
     }
 
     /// <summary>A model of coordinates has no model.json that could say how its features were made, so they must be the file's own numbers.</summary>

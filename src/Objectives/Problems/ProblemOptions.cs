@@ -3,6 +3,7 @@ using Gossip.Objectives.Contracts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Losses;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 using Gossip.Objectives.Shares;
 
 namespace Gossip.Objectives;
@@ -124,6 +125,18 @@ public sealed record ProblemOptions
     /// <summary>Whether the method has its step size, so that other processes need not be asked for μ and L.</summary>
     internal bool HasStepSize { get; init; }
 
+    /// <summary>Whether l2 leaves the intercepts out, and numeric targets are centred for the training.</summary>
+    internal bool FreeIntercept { get; init; }
+
+    /// <summary>Whether l2 applies to free intercepts all the same, and pulls them towards the targets' means.</summary>
+    internal bool KeepsPenalty { get; init; }
+
+    /// <summary>Whether a regression starts from the best model that has only an intercept.</summary>
+    internal bool StartsAtMean { get; init; }
+
+    /// <summary>Whether the intercept needs the <see cref="TargetSums"/> of all nodes. A private run must do without them, and a fit finds its intercept at once.</summary>
+    internal bool SumsTargets => !IsPrivate && !Table.IsOfFit && (StartsAtMean || FreeIntercept && (LossOfRow is { FollowsShifts: true } || HasLabels && L2 > 0));
+
     /// <summary>The loss of a row; null for a network.</summary>
     internal RowsLoss? LossOfRow => LossOfRows(Loss!);
 
@@ -165,7 +178,7 @@ public sealed record ProblemOptions
         bool apply = facts is not null && Describes(facts, loss, l2);
         if (facts is not null && !apply)
             notes.Add($"mu and L of {ProblemFacts.FileName} are ignored: they belong to other settings");
-        double mu = Mu ?? (apply ? facts!.Mu : null) ?? objectives.Min(f => f.Mu);
+        double mu = Mu ?? (apply ? facts!.Mu : null) ?? AssumedMu(tables) ?? objectives.Min(f => f.Mu);
         // a smoothness that is given stands for what batches show as well
         var problem = new Problem(objectives, mu, L ?? (apply ? facts!.L : null), curvature: L is { } l ? new(mu, l) : null)
         {
@@ -227,7 +240,7 @@ public sealed record ProblemOptions
     {
         if (!isPart || Table.Missing == MissingValues.Median || Table.Formula is not null && Standardise || mine.Files.Any(DataFile.IsSparse) || RowSums.TryRead(mine.Folder, nodes, RowSums.SettingsOf(this)) is not { } sums) return null;
         foreach ((int k, int node) in own.Index())
-            if (sums[node].ToJson() != RowSums.Of(this, mine.Files[k], node, reading).ToJson())
+            if (!RowSums.Of(this, mine.Files[k], node, reading).Match(sums[node], needsTargets: FreeIntercept))
                 throw InputException.At(mine.Files[k], "other rows than in the sums of this node", "the same; write them again with 'gossip data --sums'");
         return this with { Table = Table with { All = new(sums) { RowsByNode = sums.Index().ToDictionary(node => node.Index, node => node.Item.Rows) } } };
     }
@@ -240,11 +253,12 @@ public sealed record ProblemOptions
         bool apply = facts is not null && Describes(facts, loss, l2);
         double? mu = Mu ?? (apply ? facts!.Mu : null) ?? (loss is "quadratic" or Network || (OfRows ?? RowsLoss.Named(loss)).IsCurved ? null : l2), l = L ?? (apply ? facts!.L : null);
         bool knows = loss == Network || !needsConstants || (mu is not null && l is not null);
-        if (!knows || Table.All is null && (Standardise || IsWeighted || (HasClasses(loss) && Classes is null)) || mine.Files.Any(DataFile.IsSparse)) return null;
+        if (!knows || Table.All is null && (Standardise || IsWeighted || SumsTargets || (HasClasses(loss) && Classes is null)) || mine.Files.Any(DataFile.IsSparse)) return null;
 
         List<string> notes = [];
         if (PreparedTables.Of(this, mine, LossOfRows(loss), own, reading) is not { } tables) return null;
         (IObjective[] objectives, IObjective? test, double[]? model) = FromTables(tables, loss, l2, notes, own);
+        mu = Mu ?? AssumedMu(tables) ?? mu;
         if (loss == Network) (mu, l) = (mu ?? objectives[0].Mu, l ?? objectives[0].L);
         double[][]? start = Bias || Gates is not null || HasClasses(loss) ? null : facts?.Start;
         if (start is not null && start.Length != Nodes)
@@ -262,6 +276,17 @@ public sealed record ProblemOptions
         return new(objectives, mu, l, model is null ? null : [.. own.Select(_ => model)], notes) { Features = FeaturesOf(tables, Loss!), OfRows = LinearLoss(Loss!), Test = test };
     }
 
+    /// <summary>
+    /// The μ that methods take where free intercepts leave the loss without strong convexity; else null. Near the optimum, a class with the
+    /// share p gives its intercept a curvature of up to p(1 − p), and DADAO is fastest with at most a quarter of that.
+    /// </summary>
+    internal double? AssumedMu(PreparedTables? tables)
+    {
+        if (tables is null || !FreeIntercept || L2 is not (> 0 and var l2) || LossOfRow is not { IsCurved: false }) return null;
+        double p = TargetSums.RarestShare(tables.Targets);
+        return IsPrivate ? l2 : Math.Min(l2, p * (1 - p) / 4);
+    }
+
     private RowsLoss? LinearLoss(string loss) => LossOfRows(loss) is var rows and not NonlinearLoss ? rows : null;
 
     private bool HasClasses(string? loss) => loss == "softmax" || loss == Network && OfModel == Labels.Classes;
@@ -271,6 +296,7 @@ public sealed record ProblemOptions
     private string NeedsAll(DataSource mine) =>
         IsWeighted ? $"all of them: clients.weights needs the rows of all nodes{OrSums}"
         : Standardise ? $"all of them: standardise needs the rows of all nodes{OrSums}"
+        : SumsTargets ? $"all of them: free-intercept needs the rows of all nodes{OrSums}"
         : HasClasses(Loss) && Classes is null ? $"problem.classes as well: nodes do not know each other's labels"
         : mine.Files.Any(DataFile.IsSparse) ? "all of them: sparse files do not define the number of features"
         : TableSet.Read(mine, null, Table, null).NeedsAll ? $"all of them: text columns and gaps need the rows of all nodes{OrSums}"
@@ -303,7 +329,7 @@ public sealed record ProblemOptions
         notes.AddRange(data.Notes);
         IObjective[] objectives = [.. data.Nodes.Select((table, k) => Sampled(Weighted(OfNode(Flipped?.Contains(Node(k)) == true ? Flip(table, rows?.Labels ?? OfModel, data.Classes) : table, Node(k)), Node(k), data), Node(k)))];
         notes.AddRange(model?.Notes ?? Devices?.Notes ?? []);
-        return (objectives, data.Test is null ? null : OnDevice(Objective(data.Test, 0, 0), data.Test, Node(0)), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed));
+        return (objectives, data.Test is null ? null : OnDevice(Objective(data.Test, 0, 0), data.Test, Node(0)), model?.Start ?? (rows as NonlinearLoss)?.Start(data.Nodes[0].Width, Seed) ?? MeanModel(data, l2));
 
         int Node(int k) => own?[k] ?? k;
 
@@ -318,6 +344,16 @@ public sealed record ProblemOptions
         }
     }
 
+    /// <summary>The least-squares model of standardised rows that has only intercepts; null where the run starts at the origin.</summary>
+    private double[]? MeanModel(PreparedTables data, double l2)
+    {
+        if (!StartsAtMean || TargetSums.Means(data.Targets) is not [_, ..] means) return null;
+        int width = data.Features.Width;
+        double[] x = new double[means.Length * width];
+        foreach ((int output, double mean) in means.Index()) x[(output + 1) * width - 1] = mean * 2 / (2 + l2);
+        return x;
+    }
+
     private static Table Flip(Table table, Labels labels, int classes)
     {
         double top = labels switch { Labels.Classes => classes - 1, Labels.Counts => table.Targets.Max(), _ => 0 };
@@ -325,13 +361,15 @@ public sealed record ProblemOptions
         return table;
     }
 
-    /// <summary>The objective times n pᵢ, as the nodes of a graph all count 1/n.</summary>
+    /// <summary>The objective times n pᵢ, as the nodes of a graph all count 1/n, and without the penalty of free intercepts.</summary>
     private IFiniteSum Weighted(IFiniteSum rows, int node, PreparedTables data)
     {
-        if (!IsWeighted) return rows;
+        FreeIntercepts free = FreeIntercept && !KeepsPenalty && rows.L2 > 0 ? new(data.Features.Width, rows.Dimension / data.Features.Width, rows.L2) : default;
+        if (!free.AreNone && rows is not IRowHessians) throw InputException.At("problem.free-intercept", "true", "false: this loss does not tell its intercept");
+        if (!IsWeighted) return free.AreNone ? rows : new WeightedRows((IRowHessians)rows, 1, free);
         if (Weights is { } given && given.Count != Nodes && Nodes is not null) throw InputException.At("clients.weights", $"{given.Count} numbers", $"{Nodes}, one for each node");
         return rows is not IRowHessians known ? throw InputException.At("clients.weights", "weights", "uniform: networks on a graph do not support weights")
-            : new WeightedRows(known, Weights is { } weights ? weights.Count * weights[node] : rows.Rows / data.MeanRows);
+            : new WeightedRows(known, Weights is { } weights ? weights.Count * weights[node] : rows.Rows / data.MeanRows, free);
     }
 
     private IObjective Sampled(IFiniteSum full, int node) =>

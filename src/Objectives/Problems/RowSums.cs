@@ -2,6 +2,7 @@ using System.Text.Json;
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives;
 
@@ -45,6 +46,7 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
             counts[text] = sparse?.EntriesOf(k) ?? values.LongCount(value => value == 1);
             columns[column] = new((columns.GetValueOrDefault(column)?.Count ?? 0) + counts[text], 0, 0, counts);
         }
+        foreach ((string name, ColumnSums sums) in options.SumsTargets ? TargetSums.Of(table, options.HasLabels) : []) columns.TryAdd(name, sums);
         double[] labels = table.Outputs > 1 ? [] : [.. table.Targets.Distinct().Order().Take(ClassLabels.MostClasses + 1)];
         bool areClasses = labels.Length <= ClassLabels.MostClasses && Array.TrueForAll(labels, double.IsInteger);
         return new(SettingsOf(options), table.Rows, columns, !areClasses ? [] : [.. labels.Select(label => table.Texts?[(int)label] ?? FormattableString.Invariant($"{label}"))]);
@@ -88,6 +90,14 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
             if (all[node].Settings != settings) throw InputException.At(path, "sums for other settings of problem", "those of this experiment; write them again with 'gossip data --sums'");
         }
         return all;
+    }
+
+    /// <summary>Whether these are the stored sums. Those of earlier releases lack the targets, which only a free intercept cannot do without.</summary>
+    internal bool Match(RowSums stored, bool needsTargets)
+    {
+        Dictionary<string, ColumnSums> shared = Columns.Where(each => needsTargets || stored.Columns.ContainsKey(each.Key) || !TargetSums.Has(each.Key)).ToDictionary();
+        Dictionary<string, ColumnSums> used = stored.Columns.Where(each => Columns.ContainsKey(each.Key) || !TargetSums.Has(each.Key)).ToDictionary();
+        return (this with { Columns = shared }).ToJson() == (stored with { Columns = used }).ToJson();
     }
 
     /// <summary>The same as text; equal for equal rows.</summary>

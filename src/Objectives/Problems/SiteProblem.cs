@@ -121,7 +121,7 @@ internal static class SiteProblem
             : ["problem.test: a file is not measured where sites have their own data; use a share, or 'gossip score'"];
         LocalProblem part = options.Part(tables, options.L2 ?? 0, notes, sites.Own);
         bool asks = needsConstants && options.Loss != ProblemOptions.Network;
-        double mu = options.Mu ?? (asks ? sites.Min("mu", () => part.Objectives.Min(f => f.Mu)) : part.Mu);
+        double mu = options.Mu ?? options.AssumedMu(tables) ?? (asks ? sites.Min("mu", () => part.Objectives.Min(f => f.Mu)) : part.Mu);
         double l = options.L ?? (asks ? sites.Max("L", () => part.Objectives.Max(f => f.L)) : part.L);
         bool batchesCount = asks && options is { Batch: not null, L: null };
         return part with

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Streams;
 
@@ -36,6 +37,16 @@ public sealed record TableReader(Table Table, RowLoss Loss, IReadOnlyList<string
         if (bias) table = Preparation.WithBias(table);
         else notes.AddRange(Intercept.Note([table], loss.Labels, classes));
         return new(table, loss.OfRow(classes), notes, features);
+    }
+
+    /// <summary>The count, the mean and the squared deviations of each target.</summary>
+    internal ColumnSums[] Targets => [.. Enumerable.Range(0, Table.Outputs).Select(output => TargetSums.SumsOf(Table, output))];
+
+    /// <summary>The same rows with targets of the mean 0.</summary>
+    internal TableReader Centred()
+    {
+        double[] means = [.. Targets.Select(target => target.Mean)];
+        return this with { Table = Table.WithTargetsLess(means), Features = Features with { TargetShifts = means } };
     }
 
     /// <summary>G for models of |x| up to <paramref name="reach"/>, over all rows.</summary>

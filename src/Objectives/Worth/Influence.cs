@@ -1,3 +1,4 @@
+using Gossip.Objectives.Losses;
 using static Gossip.Objectives.PaddedLayout;
 
 namespace Gossip.Objectives;
@@ -33,7 +34,7 @@ public sealed class Influence(Problem problem, IFiniteSum validation, double[] w
     {
         (IFiniteSum f, double weight) = Part(node);
         double[] g = new double[w.Length];
-        double ridge = f.L2 * Dot(w, p);
+        double ridge = f.L2 * PenalisedDot(p);
         return [.. Enumerable.Range(0, f.Rows).Select(row =>
         {
             Array.Clear(g);
@@ -43,15 +44,19 @@ public sealed class Influence(Problem problem, IFiniteSum validation, double[] w
     }
 
     /// <summary>dV/d ln l2: above zero, a smaller l2 does better.</summary>
-    public double OfL2(double[] p) => -Part(0).Rows.L2 * Dot(w, p);
+    public double OfL2(double[] p) => -Part(0).Rows.L2 * PenalisedDot(p);
 
     /// <summary>By how much V truly rises without a node. This needs the rows of all nodes in one place.</summary>
     public double Retrained(int node)
     {
         (IFiniteSum Rows, double Weight)[] others = [.. Enumerable.Range(0, problem.Nodes).Where(i => i != node).Select(Part)];
-        Problem without = new([.. others.Select(each => each.Rows)], weights: [.. others.Select(each => each.Weight / (1 - Part(node).Weight))]);
+        Problem without = new([.. others.Select(each => Free.AreNone ? each.Rows : new WeightedRows((IRowHessians)each.Rows, 1, Free))], weights: [.. others.Select(each => each.Weight / (1 - Part(node).Weight))]);
         return validation.Value(without.Optimum.Point) - LossAtOptimum;
     }
+
+    private FreeIntercepts Free => FreeIntercepts.Of(problem.Objectives[0]);
+
+    private double PenalisedDot(double[] p) => Dot(w, p) - Free.Dot(w, p);
 
     private int First(int node) => (int)((long)node * validation.Rows / problem.Nodes);
 

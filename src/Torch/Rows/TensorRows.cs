@@ -97,6 +97,9 @@ internal sealed class TensorRows : IRowStore
             using torch.Tensor gradient = Vector(WorkVector.Gradient);
             (double ofGradient, double ofPoint) = pooling.Factors;
             gradient.copy_(x).Scale(ofGradient * _objective.Sum.L2 + ofPoint);
+            if (_objective.Free is { AreNone: false, Width: var width })
+                using (torch.Tensor intercepts = gradient.slice(0, width - 1, Dimension, width))
+                    intercepts.zero_();
             _loss.AddGradients(x, _objective.BatchOf(draw), ofGradient * _objective.Scale, gradient);
             // The download of one number waits for the device. The pace of a run follows from how long gradients take.
             return Run(() => gradient.narrow(0, 0, 1).Download()[0]);

@@ -27,6 +27,7 @@ public sealed class Rows_on_a_device : OnTheStandIn
             $"{Linear}method: dadao",
             $"{Linear}method: {{ name: dadao, constants: tuned, falling-mu: true }}\nclients: {{ weights: [0.1, 0.2, 0.3, 0.4] }}",
             $"{Linear}method: {{ name: ad-psgd, memory: true }}",
+            "problem: { data: rows.csv, loss: softmax, l2: 0.5, bias: true, free-intercept: true }\ngraph: ring:4\nmethod: dadao",
             $"{Mlp}method: {{ name: a2cid2, step-size: 0.05, decay: 1 }}",
             $"{Mlp}method: {{ name: ad-psgd, step-size: 0.05, outer: nesterov }}",
         ];

@@ -71,6 +71,7 @@ internal sealed class MemberDescription(MemberModel model, bool isInvited) : Run
         [
             .. run.Missing.Length > 0 ? [$"{run.Missing}; all measures refer to the other {Node}s"] : (string[])[],
             "the run was in real time: results vary between runs",
+            .. Theories.FasterKeys(Experiment, summary.Time),
         ];
 
     public override IEnumerable<ReportEntry> Facts(Outcome run, Summary summary) =>

@@ -56,7 +56,8 @@ internal sealed class MemberMeter
         bool hasKnownSets = Terms.KeyOf(_experiment) != "local.domain" && Terms.AreConvex(_experiment);
         if (_score is null || _isNetwork || _model.Learner is not null || !hasKnownSets)
             return null;
-        return await Mean(round, [.. _model.Starts?.Select(Padded) ?? []], _model.Own.Count);
+        double[][]? starts = _experiment.Start.IsModel ? _model.Problem!.Start : _model.Starts;
+        return await Mean(round, [.. starts?.Select(Padded) ?? []], _model.Own.Count);
     }
 
     /// <summary>The mean of the members' models; null while there is none.</summary>
@@ -110,7 +111,7 @@ internal sealed class MemberMeter
         List<(string, double)> measures = [.. _score?.Measures(sums, x) ?? []];
         measures.Add(("consensus_distance", IsServer ? double.NaN : sums["spread"] / sums["models"]));
         measures.Add(("gradient_norm", length));
-        measures.Add((StopRule.ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, Pooled(-total.Maxima[0], sums))));
+        measures.Add((StopRule.ErrorBound, origin is null ? double.NaN : BoundOf(x, origin, length, PooledMu(-total.Maxima[0], sums))));
         if (_model.Learner is not null)
             measures.Add(("loss", sums["paid"] / sums["played"]));
         return new(x.Length == _model.Dimension ? x : x[.._model.Dimension], measures, MemberScore.Confusion(sums));
@@ -229,10 +230,13 @@ internal sealed class MemberMeter
         return sums;
     }
 
-    private Pooling PoolingOf(NamedSums total) => Pooling.Of(total["weight of rows"] / total["weight"], _score?.L2 ?? 0);
+    private Pooling PoolingOf(NamedSums total) =>
+        Pooling.Of(total["weight of rows"] / total["weight"], _score?.L2 ?? 0, _score?.Free ?? default);
 
-    /// <summary>μ or L of F, the objective of the members' pooled rows, from that of the nodes' objectives.</summary>
-    private double Pooled(double curvature, NamedSums total) => PoolingOf(total).Bound(curvature) / PoolingOf(total).OfPenalties;
+    /// <summary>μ of F, the objective of the members' pooled rows, from that of the nodes' objectives.</summary>
+    private double PooledMu(double mu, NamedSums total) => PoolingOf(total).LowerBound(mu) / PoolingOf(total).OfPenalties;
+
+    private double PooledL(double l, NamedSums total) => PoolingOf(total).Bound(l) / PoolingOf(total).OfPenalties;
 
     /// <summary>Turns the summed gradient of the nodes into ∇F(x), in its place.</summary>
     private double[] Gradient(double[] x, double[] gradient, NamedSums total)
@@ -254,7 +258,7 @@ internal sealed class MemberMeter
     }
 
     private double StepSize(NamedSums total) =>
-        double.IsFinite(_model.Problem!.L) ? 1 / Pooled(_model.Problem.L, total) : _experiment.Profile.StepSize ?? 0;
+        double.IsFinite(_model.Problem!.L) ? 1 / PooledL(_model.Problem.L, total) : _experiment.Profile.StepSize ?? 0;
 
     /// <summary>|∇F(x)|; with a term, the length of the gradient mapping, which is zero at the optimum.</summary>
     private double Length(double[] x, double[] summed, NamedSums total) =>

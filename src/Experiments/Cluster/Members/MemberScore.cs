@@ -32,6 +32,9 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
     /// <summary>The factor of |x|²/2 in every objective.</summary>
     public double L2 => (First as IFiniteSum)?.L2 ?? 0;
 
+    /// <summary>The intercepts that this penalty leaves out.</summary>
+    public FreeIntercepts Free => FreeIntercepts.Of(problem.Objectives[0]);
+
     /// <summary>Whether a measure needs the accuracy of each node, which no mask hides.</summary>
     public static bool TellsEachAccuracy(Experiment experiment) =>
         experiment.Records("accuracy-least") || experiment.Records("accuracy-median");
@@ -83,7 +86,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
             RowScore? score = gradient.Length == 0 ? null : AddGradient(k, x, gradient);
             score ??= Scorer(problem.Objectives[k])?.Score(x);
             ModelMetrics own = Metrics(problem.Objectives[k], x, score);
-            sums.Add("training", weight, weight * own.Loss, weight * own.Accuracy);
+            sums.Add("training", weight, weight * (own.Loss - Free.Penalty(x)), weight * own.Accuracy);
             if (double.IsFinite(own.TestLoss) || double.IsFinite(own.TestAccuracy))
                 sums.Add("test", weight, weight * own.TestLoss, weight * own.TestAccuracy);
             foreach (string name in ProgramMeasures)
@@ -149,6 +152,7 @@ internal sealed class MemberScore(MemberModel model, Problem problem)
         if (Scorer(problem.Objectives[k]) is { } scorer)
         {
             Vectors.Add(model.Weights[k] * L2, x, sum);
+            Free.Release(model.Weights[k], x, sum);
             return scorer.Score(x, Plain(k).Weight, sum);
         }
         double[] one = LongVectors.New(x.Length);

@@ -239,7 +239,7 @@ public sealed class GossipSetup : Setup
     {
         string[] slow = run.Reason is StopReason.Diverged or StopReason.LostQuorum ? [] : Aside.Try(() => SlowdownAnalysis.Of(this, run, summary.ConvergenceRate, nodeErrors).ToArray(), _ => []);
         Dispatch? dispatch = state is null ? null : Dispatch.Of(Problem, Schedule.Graphs[0].Graph, state, nodes);
-        slow = [.. slow, .. Terms.Shortfall(Experiment, summary), .. dispatch?.Shortfall() ?? []];
+        slow = [.. slow, .. Terms.Shortfall(Experiment, summary), .. dispatch?.Shortfall() ?? [], .. Theories.FasterKeys(Experiment, summary.Time)];
         BusiestNode? busiest = run.Cluster is null ? Busiest : run.Busiest;
         return summary with
         {
@@ -283,6 +283,8 @@ public sealed class GossipSetup : Setup
     {
         (EventOptions options, GossipFacts facts) = ((EventOptions)experiment.Method, new(experiment, curvature, chi1, chi2));
         LinearMethod method = experiment.Exchange.Coder is { } coder ? options.Build(facts, coder.Omega) with { Compression = experiment.Compression } : options.Build(facts);
+        // A cold start leaves DADAO's other rows at 0, and these would pull x back there.
+        if (method.Rest is not null && (experiment.Start.IsModel || StartingPoints.AreAtMean(experiment))) method = method with { ColdStart = method.WarmStart };
         return method.Checked() with { Schedule = experiment.StepSchedule ?? method.Schedule, Distrust = experiment.Distrust };
     }
 }

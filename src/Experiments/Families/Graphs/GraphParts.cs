@@ -125,7 +125,7 @@ internal sealed class GraphParts
         if (weights is null || members.Count == 0)
             return Pooling.None;
         double mean = members.Average(weights.GetValueOrDefault) / weights.Values.Average();
-        return Pooling.Of(mean, PrivateGradient.L2Of(Problem.Objectives[0]));
+        return Pooling.Of(mean, PrivateGradient.L2Of(Problem.Objectives[0]), FreeIntercepts.Of(Problem.Objectives[0]));
     }
 
     /// <summary>What the user should know, whichever command runs it. The arguments are notes that need more than these parts.</summary>

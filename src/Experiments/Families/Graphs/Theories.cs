@@ -24,6 +24,9 @@ internal static class Theories
     /// <summary>Up to this share of downtime, faster clocks keep the certified constants stable.</summary>
     private const double MostCertifiedDowntime = 0.25;
 
+    /// <summary>From so many units of time on, a run is long enough for faster constants to be worth a note.</summary>
+    private const double LongRun = 2000;
+
     private delegate double NodePotential(double divergence, Func<int, ReadOnlySpan<double>> row, ReadOnlySpan<double> optimum, ReadOnlySpan<double> gradient);
 
     /// <summary>What is proven about a run from a state at time 0.</summary>
@@ -80,9 +83,16 @@ internal static class Theories
     /// <summary>What a user should know of a method with clocks, in a simulation and in each process of a cluster.</summary>
     public static IEnumerable<string> OfMethod(Experiment experiment, Graph graph)
     {
-        if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
+        if (experiment is { Method: Dadao, Problem.AssumesMu: true }) yield return "with a free intercept, this loss is not strongly convex: the rate is predicted, not proven";
+        else if (experiment.Method is Dadao { IsTuned: true }) yield return "tuned constants: the rate is predicted, not proven; method.constants: certified has a proof";
         foreach (string note in SimulatedMachines.BiasNotes(experiment, graph)) yield return note;
     }
+
+    /// <summary>Names the faster keys after a long run of DADAO whose file has chosen neither.</summary>
+    public static string[] FasterKeys(Experiment experiment, double time) =>
+        time >= LongRun && experiment is { Method: Dadao { Constants: null, FallingMu: null }, Problem.OfRows: not null }
+            ? ["method: { name: dadao, constants: tuned, falling-mu: true } often needs a tenth of these gradients, with a rate that is predicted, not proven"]
+            : [];
 
     private static double? ToleranceOf(GossipSetup setup) => setup.Options is Dadao dadao ? dadao.ToleranceAt(setup.Problem.Mu, setup.Problem.L) : setup.Options.Tolerance;
 
@@ -90,6 +100,7 @@ internal static class Theories
         setup.Options is Dadao { IsTuned: false }
         && setup.KnowsOptimum
         && setup.Problem.Term is null
+        && !setup.Experiment.Problem.AssumesMu
         && setup.Experiment.Distrust is null
         && setup.Recorded is null
         && !setup.Machines.ChangesEvents

@@ -1,8 +1,11 @@
 using Gossip.Core;
+using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Online;
+using Gossip.Objectives;
+using Gossip.Objectives.Streams;
 
 namespace Gossip.Experiments.Families.Online;
 
@@ -28,5 +31,22 @@ internal static class GrowingDefault
         string earlier = experiment.Contrast(Editions.GrowingDomain);
         string[] notes = earlier == "" ? [] : [$"the domain of sea-omd is a box that grows{earlier}"];
         return experiment with { Method = growing, Choices = [.. experiment.Choices, .. notes] };
+    }
+
+    /// <summary>The box for the rows of a file. Around the mean of numeric targets, its first radii are in units of their deviation.</summary>
+    public static GrowingMethod Fitted(GrowingMethod method, Experiment experiment, TableReader table)
+    {
+        double[] radii = table.UnitCoefficients();
+        if (table.Features.TargetShifts.Count == 0 && !StartingPoints.AreAtMean(experiment))
+            return method with { FirstRadii = radii };
+        int width = table.Table.Width;
+        double[] centre = new double[radii.Length];
+        foreach ((int output, ColumnSums target) in table.Targets.Index())
+        {
+            centre[(output + 1) * width - 1] = target.Mean;
+            foreach (ref double radius in radii.AsSpan(output * width, width))
+                radius *= target.Squares > 0 ? target.Deviation : 1;
+        }
+        return method with { FirstRadii = radii, Centre = centre };
     }
 }

@@ -157,6 +157,7 @@ internal sealed class LearnerRun : Runnable
             RoundsPerSecond = run.EventsPerSecond,
             SkippedLines = _live?.Skips,
             AveragedModel = _mean?.Value,
+            Advice = summary.Advice ?? FarFromPooled.Advice(_setup, run, Result, stop),
         };
     }
 
@@ -172,10 +173,12 @@ internal sealed class LearnerRun : Runnable
         if (!_setup.WritesPredictions && _live is null) return;
         double[] scores = new double[rows.Loss.DimensionFor(1)];
         for (int k = 0; k < scores.Length; k++) scores[k] = InOrder.Dot(rows.Row(0), _run.Learner.Point[(k * rows.Features)..]);
+        IReadOnlyList<double> shifts = _setup.Features?.TargetShifts ?? [];
+        for (int k = 0; k < shifts.Count; k++) scores[k] += shifts[k];
         Prediction prediction = Prediction.Of(scores, rows.Loss, _live?.Classes);
         _live?.Answer(prediction, loss);
         if (_setup is { WritesPredictions: true, Folder: { } folder })
-            (_predictions ??= new(folder[RunFolder.Predictions], rows.Loss, _run.Rounds)).Add(rows.Round, prediction, loss is null ? [] : rows.Target(0), loss);
+            (_predictions ??= new(folder[RunFolder.Predictions], rows.Loss, _run.Rounds)).Add(rows.Round, prediction, loss is null ? [] : shifts.Count == 0 ? rows.Target(0) : [.. rows.Target(0).ToArray().Zip(shifts, (target, shift) => target + shift)], loss);
     }
 
     private double Hindsight() => _setup.Stream switch

@@ -1,3 +1,4 @@
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Online;
 using Gossip.Objectives;

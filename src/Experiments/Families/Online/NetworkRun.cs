@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Online;
@@ -42,7 +43,8 @@ internal sealed class NetworkRun(OnlineSetup setup, LearnerNetwork network) : Ru
 
     public override void Leave(RunFolder folder) => NetworkReport.Leave(setup, network, [.. Enumerable.Range(0, network.Nodes)], Time, folder);
 
-    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) => NetworkReport.Add(setup, summary, run, summary.Gradients / network.Nodes);
+    public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
+        NetworkReport.Add(setup, summary, run, summary.Gradients / network.Nodes) with { Advice = summary.Advice ?? FarFromPooled.Advice(setup, run, Result, stop) };
 
     public override void Dispose() => network.Dispose();
 }

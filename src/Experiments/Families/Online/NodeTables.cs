@@ -59,6 +59,7 @@ internal sealed record NodeTables(TableReader Together, IReadOnlyList<Table?> By
             Scale = problem.Scale,
             Standardise = problem.Standardise,
             Bias = problem.Bias,
+            FreeIntercept = problem.FreeIntercept == true,
             IsPrivate = experiment.Privacy is not null,
         };
     }

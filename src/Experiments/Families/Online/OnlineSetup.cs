@@ -49,7 +49,7 @@ internal sealed class OnlineSetup : Setup
         double? noisy = account?.Settings.Clip * (1 + Math.Sqrt(stream.Dimension) * (account is null ? null : sites?.Max("noise", Sigma) ?? Sigma()) / experiment.Problem.Stream!.Batches.Min());
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
-        if (Method is GrowingMethod growing && account is null) Method = growing with { FirstRadii = table?.UnitCoefficients() };
+        if (Method is GrowingMethod growing && account is null) Method = table is null ? growing : GrowingDefault.Fitted(growing, experiment, table);
         SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Follows(Editions.CheapMeasurements)
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         ModelStart? model = ModelStart.Of(experiment);
@@ -273,6 +273,12 @@ internal sealed class OnlineSetup : Setup
         if (!File.Exists(path)) throw InputException.At(experiment.Place("problem", "stream.file"), $"'{s.File}', which is not a file in {experiment.Folder}", "a file of rows");
         TableReader table = TableReader.Read(path, s.OfRows!, experiment.Problem.Table, experiment.Problem.Standardise, experiment.Problem.Bias, experiment.Problem.Scale, reading);
         table = table with { Loss = HalvedLoss.Of(experiment, table.Loss) };
+        if (experiment is { Privacy: null, Problem.Bias: true } && s.OfRows!.FollowsShifts)
+        {
+            bool isAtMean = StartingPoints.AreAtMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };
+            IEnumerable<string> notes = isAtMean ? Intercept.OfMeanStart(experiment.Problem.Table) : Intercept.OfFarTargets([table.Table], 0, isStartFar: true);
+            table = experiment.Problem.FreeIntercept == true ? table.Centred() : table with { Notes = [.. table.Notes, .. notes] };
+        }
         return table.Smoothness > 0 ? table : throw Problems.NothingToLearn(experiment.Place("problem", "stream.file"));
     }
 

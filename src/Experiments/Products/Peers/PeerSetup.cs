@@ -93,9 +93,7 @@ internal sealed class PeerSetup : Setup
     /// <summary>A new model of the k-th built node, at the start.</summary>
     public PeerModel ModelOf(int k)
     {
-        string? statistics = Experiment.Start.From.EndsWith(Safetensors.Ending, StringComparison.OrdinalIgnoreCase)
-            ? Experiment.Locate(Experiment.Start.From)
-            : null;
+        string? statistics = StartingPoints.ParametersFile(Experiment);
         TorchRows rows = _rows[k];
         TrainingModule module = DeviceFaults.Guarded(rows.Device, () => new TrainingModule(rows.Network, rows.Device, _start, statistics));
         return new(Experiment, Own[k], _objectives[k], module);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Families.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;

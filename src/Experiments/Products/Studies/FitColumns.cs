@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Building;
 using Gossip.Experiments.Settings;
 using Gossip.Objectives;
 using Gossip.Objectives.Data.Tables;
@@ -111,6 +112,39 @@ internal sealed class FitColumns
             }
         );
         return new(loss is CoxLoss ? new CoxLoss { Time = Features.Columns[Time] } : loss, features, [.. terms]);
+    }
+
+    /// <summary>The parameters that predict as an earlier model does, whichever reference levels it had.</summary>
+    /// <param name="model">The model.</param>
+    /// <param name="outputs">The number of outputs.</param>
+    /// <param name="centre">What the fit has subtracted from a prepared feature.</param>
+    public double[] ParametersOf(ModelStart model, int outputs, Func<int, double> centre)
+    {
+        // The offset enters as the file has it.
+        double[] shifts =
+        [
+            .. Features.Shifts.Select(
+                (shift, k) =>
+                    k == Offset ? 0
+                    : centre(k) == 0 ? shift
+                    : shift + centre(k) / Features.Factors[k]
+            ),
+        ];
+        double[] all = model.For(Features with { Shifts = shifts }, outputs * Features.Width);
+        IReadOnlyList<(string Column, string? Text)> origins = Features.Origins;
+        for (int first = 0; Features.HasBias && first < all.Length; first += Features.Width)
+            foreach (int reference in References)
+            {
+                // The indicators of a column add up to 1, so the intercept can take over what all its levels share.
+                double shared = all[first + reference] * Features.Factors[reference];
+                all[first + Features.Width - 1] += shared;
+                foreach (int k in Enumerable.Range(0, origins.Count).Where(k => origins[k].Column == origins[reference].Column))
+                {
+                    all[first + k] -= Features.Factors[k] == 0 ? 0 : shared / Features.Factors[k];
+                    all[first + Features.Width - 1] -= shared * shifts[k];
+                }
+            }
+        return [.. Enumerable.Range(0, outputs * Kept.Length).Select(k => all[PlaceOf(k)])];
     }
 
     /// <summary>Numbers by feature, without those of the row weights and the time.</summary>

@@ -24,7 +24,11 @@ internal static class FitNotes
             ("problem.l", experiment.Problem.L is not null),
             ("record.optimum", experiment.Source.Has("record.optimum")),
             ("edge-rates", experiment.Rates != new RateSettings()),
-            ("start", experiment.Start is not { Kind: StartSettings.Zero, From: StartSettings.Auto or StartSettings.Origin }),
+            (
+                "start",
+                experiment.Start
+                    is not ({ Kind: StartSettings.Zero } and ({ From: StartSettings.Auto or StartSettings.Origin } or { IsModel: true }))
+            ),
         ];
         if (steering.Where(each => each.IsGiven).Select(each => each.Key).ToArray() is [_, ..] unused)
             yield return $"{experiment.Method.Name} sums over all rows and ends by method.tolerance, so it does not use {string.Join(", ", unused)}";

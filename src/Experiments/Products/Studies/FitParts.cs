@@ -46,6 +46,7 @@ internal sealed class FitParts
             throw tooWide;
         Problem = new(GlmFamily.Of(Loss)!, shape, tables.Features.HasBias, FitPenalty.Of(experiment, Graph, Columns, outputs));
         Centres = experiment.Problem.Standardise && tables.Features.HasBias ? null : FitCentres.Of(Problem, Columns, tables.Nodes, sums);
+        Start = ModelStart.Of(experiment, Loss) is { } model ? Columns.ParametersOf(model, outputs, k => Centres?[k] ?? 0) : null;
         // Checkpoints know the rows as they were prepared.
         if (Centres is not null && own.Count == Graph.Nodes)
             _dataHash = HashOf(NodesOn(null));
@@ -89,6 +90,9 @@ internal sealed class FitParts
 
     public FitProblem Problem { get; }
 
+    /// <summary>The parameters of the model in <c>start.from</c>; null for none.</summary>
+    public double[]? Start { get; }
+
     /// <summary>What was subtracted from the prepared features; null for nothing.</summary>
     public FitCentres? Centres { get; }
 
@@ -130,13 +134,11 @@ internal sealed class FitParts
         int nodes = graph.Graph.Nodes;
         IReadOnlyList<int> own = ownOf?.Invoke(nodes) ?? [.. Enumerable.Range(0, nodes)];
         options.Begin("reading the data");
-        // A free intercept is not shrunk, so it needs no note about l2.
         ProblemOptions problem = Problems.Options(experiment, nodes, options.Sites) with
         {
             Guards = options.Guards,
             Unfitted = Unfitted(experiment.Problem),
         };
-        problem = experiment.Problem.FreeIntercept == true ? problem with { L2 = null } : problem;
         // Without an intercept, centred columns would make another model. Only a penalty needs their scale.
         if (!experiment.Problem.Bias && IsUnpenalised(experiment))
             problem = problem with { Standardise = false };

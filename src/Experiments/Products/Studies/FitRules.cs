@@ -81,9 +81,6 @@ internal static class FitRules
                     ? new("problem.bias", "false: the baseline hazard of cox takes the place of an intercept")
                     : null
             ),
-            Fit("free-intercept-without-bias", Reason.NoEffect, ["problem.free-intercept=true", "problem.bias=false"], (e, _) =>
-                e.Problem is { FreeIntercept: true, Bias: false } ? new("problem.free-intercept", "problem.bias: true as well") : null
-            ),
             Fit("offset-of-several-outputs", Reason.NotBuilt, ["problem.loss=softmax", "problem.offset=a"], (e, _) =>
                 e.Problem is { Offset: not null, OfRows.Labels: Labels.Classes or Labels.Vectors }
                     ? new("problem.offset", $"no offset: {e.Problem.Loss} has several predictions in a row")
@@ -222,7 +219,6 @@ internal static class FitRules
 
     private static string? KeyOfFit(ProblemSettings problem) =>
         Rule.FirstGiven(
-            ("problem.free-intercept", problem.FreeIntercept == true),
             ("problem.formula", problem.ParsedFormula is { Offset: not null } or { HasTrials: true }),
             ("problem.offset", problem.Offset is not null),
             ("problem.row-weights", problem.RowWeights is not null),

@@ -52,7 +52,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
     private string Lines(string path, DataSource source, FileFacts facts, FileColumn target, string[] unfit, string[] classes, FirstMethod method, MethodOptions? asked = null)
     {
         string loss = asked is PeerMethod ? "torch" : classes.Length > 2 ? "softmax" : classes.Length == 2 ? "logistic" : "least-squares";
-        bool isStream = method.IsOfStream;
+        bool isStream = method.Passes is not null;
         bool hasGaps = facts.Columns.Any(column => column is { Role: "feature" or "target", Gaps: > 0 } && !unfit.Contains(column.Name));
         IEnumerable<string> flaws = facts.Columns.Where(column => unfit.Contains(column.Name)).Select(column => $"{Quoted(column.Name)} {column.Flaw}");
         List<(string Line, string Why)> lines =
@@ -60,7 +60,7 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
             ($"name: {Quoted(Path.GetFileNameWithoutExtension(path))}", "results go to runs/<name>"),
             ($"reading: {ReadingRules.Current}", "later releases will read the data by the same rules"),
             ("problem:", ""),
-            isStream ? ($"  stream: {{ file: {Quoted(Data)}, loss: {loss}, order: random }}", "one row in each round") : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
+            isStream ? ($"  stream: {{ file: {Quoted(Data)}, loss: {loss}, order: random, passes: {method.Passes} }}", "one row in each round") : ($"  data: {Quoted(Data)}", source.PerNode ? "one file for each node" : "its rows are split over the nodes"),
             .. Target is null && target.Name == "labels" ? [] : ((string, string)[])[($"  target: {Quoted(target.Name)}", classes.Length > 0 ? $"classes: {WordList.Of(classes, 5)}" : target.Values)],
             .. isStream ? [] : ((string, string)[])[($"  loss: {loss}", "'gossip list losses' shows the others"), method.L2],
             DataFile.IsSparse(source.Files[0]) ? ("  # standardise: true", "would give every feature deviation 1, also the rarest") : ("  standardise: true", "gives every feature mean 0 and deviation 1"),
@@ -72,9 +72,8 @@ public sealed record FirstExperiment(string Data, string? Target, string Network
                 ("  # client-column: site", "or each node has the rows of one hospital or site, which this column names")],
             .. isStream ? [] : ((string, string)[])[(method.IsForInference ? "  # test: 0.2" : "  test: 0.2", "share of rows held out to test the model")],
             .. Network == "" ? [] : ((string, string)[])[Network.StartsWith(Server, StringComparison.Ordinal)
-                ? asked is null ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")
-                    : asked is Methods.Federated.AsyncFedAvg ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples, round-times: F50 }}", "every row counts the same; the fastest client takes half the time of the slowest")
-                    : ($"clients: {{ count: {Network[Server.Length..]}, round-times: F50 }}", "the fastest client takes 50 % less time than the slowest")
+                ? method.HasUnevenClients ? ($"clients: {{ count: {Network[Server.Length..]}, weights: samples, round-times: F50 }}", "every row counts the same; the fastest client takes half the time of the slowest")
+                    : ($"clients: {{ count: {Network[Server.Length..]}, weights: samples }}", "each trains on its own rows, and every row counts the same")
                 : ($"graph: {Quoted(Network)}", method.OfGraph)],
             .. method.OfRun,
         ];

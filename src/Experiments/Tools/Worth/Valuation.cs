@@ -69,7 +69,7 @@ public static partial class Valuation
     private static NodeWorth WorthOf(PreparedTables tables, int node, string name, IEnumerable<double> ofRows, double? retrained)
     {
         Table rows = tables.Nodes[node];
-        RowWorth[] own = [.. ofRows.Select((worth, r) => new RowWorth(Path.GetFileName(rows.Source), rows.NumberOf(r), LabelOf(rows, r, tables.Features.Classes), worth)).OrderBy(row => row.Worth)];
+        RowWorth[] own = [.. ofRows.Select((worth, r) => new RowWorth(Path.GetFileName(rows.Source), rows.NumberOf(r), LabelOf(rows, r, tables.Features), worth)).OrderBy(row => row.Worth)];
         bool hasOwnFile = name == $"{node}" && tables.Nodes[0].Source != tables.Nodes[1].Source;
         return new(rows.Owner ?? (hasOwnFile ? Path.GetFileNameWithoutExtension(rows.Source) : name), rows.Rows, own.Sum(row => row.Worth), retrained) { Own = own };
     }
@@ -101,7 +101,9 @@ public static partial class Valuation
 
     private static double[] ModelOf(GossipSetup setup, string path)
     {
-        double[] w = Padding.Copy(((TrainedModel)TrainedModels.Read(path)).Parameters(setup.Problem.Features!.Gates.Count)), optimum = setup.Problem.Optimum.Point;
+        TrainedModel model = (TrainedModel)TrainedModels.Read(path);
+        model = model with { Features = model.Features with { TargetShifts = setup.Problem.Features!.TargetShifts } };
+        double[] w = Padding.Copy(model.Parameters(setup.Problem.Features.Gates.Count)), optimum = setup.Problem.Optimum.Point;
         double error = w.Length == optimum.Length ? Vectors.SquaredDistance(w, optimum) / Vectors.Dot(optimum, optimum) : double.PositiveInfinity;
         return error <= Near ? w : throw TooFar(path, error);
     }
@@ -114,9 +116,9 @@ public static partial class Valuation
             throw InputException.At("--validation", $"'{file}', which nodes train on", "other rows: these would confirm their own mistakes");
         ModelRows read = ModelRows.Read(file, model);
         notes.AddRange(read.Notes);
-        return read.IsLabelled ? model.Features.Prepare(Gaps.WithTargets(read.Rows)) : throw InputException.At(file, "no targets", "the columns of the training data");
+        return read.IsLabelled ? model.Features.Prepare(Gaps.WithTargets(read.Rows)).WithTargetsLess(model.Features.TargetShifts) : throw InputException.At(file, "no targets", "the columns of the training data");
     }
 
-    private static string LabelOf(Table rows, int row, IReadOnlyList<string> classes) =>
-        classes.Count > 0 ? classes[Math.Max(0, (int)rows.Targets[row])] : string.Join(' ', rows.Target(row).ToArray().Select(target => Key.Text(target)));
+    private static string LabelOf(Table rows, int row, FeatureMap features) =>
+        features.Classes.Count > 0 ? features.Classes[Math.Max(0, (int)rows.Targets[row])] : string.Join(' ', rows.Target(row).ToArray().Select((target, output) => Key.Text(target + features.TargetShift(output))));
 }

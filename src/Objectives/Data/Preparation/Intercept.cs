@@ -1,3 +1,4 @@
+using Gossip.Core;
 using MathNet.Numerics.LinearAlgebra;
 
 namespace Gossip.Objectives;
@@ -16,6 +17,9 @@ internal static class Intercept
 
     /// <summary>The squared t-value that chance does not explain, and what may be left of the squared error.</summary>
     private const double Significant = 25, Worthwhile = 0.9;
+
+    /// <summary>A mean of so many deviations makes up 99 % of the targets' squares.</summary>
+    private const double FarMean = 10;
 
     /// <summary>The share of rows that are to be classified rightly in addition.</summary>
     private const double MoreRows = 0.05;
@@ -48,13 +52,23 @@ internal static class Intercept
         double Misfit(Matrix<double> rows) => labels == Labels.Counts ? b.EnumerateColumns().Sum(counts => Deviance(rows, counts)) : Squares(b - Fit(rows, b));
     }
 
-    /// <summary>A sentence where the quadratic term pulls the intercept of standardised rows, which least squares set to the targets' mean, far from it.</summary>
-    public static IEnumerable<string> Shrinkage(IReadOnlyList<Table> tables, double l2)
+    /// <summary>A sentence where targets lie so far from 0 that an intercept which is not free spoils the model, or its errors.</summary>
+    /// <param name="tables">The rows.</param>
+    /// <param name="l2">The penalty of least squares on standardised rows, whose best intercept is the targets' mean; else 0.</param>
+    /// <param name="isStartFar">Whether the intercept starts at 0.</param>
+    public static IEnumerable<string> OfFarTargets(IReadOnlyList<Table> tables, double l2, bool isStartFar)
     {
-        double[] targets = [.. tables.SelectMany(table => table.Targets)];
-        double mean = targets.Average(), deviation = Math.Sqrt(targets.Average(target => (target - mean) * (target - mean))), off = Math.Abs(mean) * l2 / (2 + l2);
-        if (off > 0.02 * deviation) yield return FormattableString.Invariant($"problem.l2 shrinks the intercept as well: predictions are off by {off:G3} on average, towards 0; a smaller l2 prevents that");
+        ColumnSums targets = ColumnSums.Of(tables.SelectMany(table => table.Targets));
+        double mean = Math.Abs(targets.Mean), deviation = Math.Sqrt(targets.Squares / targets.Count), off = mean * l2 / (2 + l2);
+        if (off > 0.02 * deviation)
+            yield return FormattableString.Invariant($"problem.l2 shrinks the intercept as well: predictions are off by {off:G3} on average, towards 0; problem.free-intercept: true prevents that");
+        else if (isStartFar && deviation > 0 && mean > FarMean * deviation)
+            yield return FormattableString.Invariant($"the target's mean is {mean / deviation:N0} standard deviations from 0, so steps, domains and errors mostly concern the intercept; problem.free-intercept: true centres the target");
     }
+
+    /// <summary>Tells a file without an edition that its run no longer starts from 0.</summary>
+    public static IEnumerable<string> OfMeanStart(ColumnOptions columns) =>
+        columns.Contrast(Editions.StartAtMean) is [_, ..] contrast ? [$"the run starts from the mean of the target{contrast}"] : [];
 
     private static IEnumerable<double[]> Every(long step, IReadOnlyList<Table> tables, Func<Table, int, double[]> row) =>
         tables.SelectMany(table => Enumerable.Range(0, table.Rows).Select(r => (table, r))).Where((_, k) => k % step == 0).Select(each => row(each.table, each.r));

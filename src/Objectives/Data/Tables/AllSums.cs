@@ -47,6 +47,9 @@ public sealed class AllSums
     /// <summary>Whether the sums are of sparse files: a node leaves out the columns in which it has only zeros, and nothing is missing.</summary>
     internal bool OmitsZeros { get; init; }
 
+    /// <summary>The sums of all rows, by column.</summary>
+    internal IReadOnlyDictionary<string, ColumnSums> Columns => _columns;
+
     /// <summary>Whether some column has texts.</summary>
     public bool HasTexts => _columns.Values.Any(column => column.Texts is not null) || Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _));
 

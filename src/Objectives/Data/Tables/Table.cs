@@ -162,6 +162,11 @@ public sealed class Table
     internal Table With(IReadOnlyList<string> columns, Numbers features) =>
         new(Source, columns, features, Targets, Lines, Outputs) { Records = Records, TargetNames = TargetNames, Texts = Texts, Owner = Owner, HasGaps = HasGaps, Keys = Keys };
 
+    /// <summary>The same rows with a number subtracted from each of their targets.</summary>
+    internal Table WithTargetsLess(IReadOnlyList<double> shifts) =>
+        shifts.Count == 0 ? this
+        : new(Source, Columns, _features, [.. Targets.Select((target, k) => target - shifts[k % Outputs])], Lines, Outputs) { Records = Records, TargetNames = TargetNames, Owner = Owner, HasGaps = HasGaps, Keys = Keys };
+
     /// <summary>The same rows with so many targets each, all of them NaN.</summary>
     internal Table WithUnknownTargets(int outputs) => new(Source, Columns, _features, [.. Enumerable.Repeat(double.NaN, Rows * outputs)], Lines, outputs) { Records = Records };
 

@@ -1,12 +1,11 @@
 using Gossip.Core;
-using Gossip.Experiments.Running;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
 
-namespace Gossip.Experiments.Families.Online;
+namespace Gossip.Experiments.Building;
 
-/// <summary>The <c>model.json</c> that a learner starts from. Its coefficients are in the units of the rows, and are found by their names.</summary>
+/// <summary>The <c>model.json</c> that a run starts from. Its coefficients are in the units of the rows, and are found by their names.</summary>
 internal sealed class ModelStart
 {
     private readonly Experiment _experiment;
@@ -21,7 +20,7 @@ internal sealed class ModelStart
 
     /// <summary>What the user should know, a sentence each.</summary>
     public IEnumerable<string> Notes =>
-        _experiment.Problem.Stream!.IsLive && _model.Features.Fills.Count > 0
+        _experiment.Problem.Stream is { IsLive: true } && _model.Features.Fills.Count > 0
             ?
             [
                 $"a feature that a line leaves out counts as 0, where the model of start.from filled the gaps of {WordList.Of([.. _model.Features.Fills.Keys])}",
@@ -30,38 +29,55 @@ internal sealed class ModelStart
 
     /// <summary>The model that an experiment names; null where its start is no model.</summary>
     /// <exception cref="InputException">The file holds no linear model of the stream's loss.</exception>
-    public static ModelStart? Of(Experiment experiment)
+    public static ModelStart? Of(Experiment experiment) => Of(experiment, experiment.Problem.Stream!.OfRows);
+
+    /// <summary>The same for a run with a given loss, which is null unless it is that of a linear model.</summary>
+    public static ModelStart? Of(Experiment experiment, RowsLoss? loss)
     {
-        string path = experiment.Locate(experiment.Start.From);
-        if (!path.EndsWith(".json", StringComparison.OrdinalIgnoreCase))
+        if (!experiment.Start.IsModel)
             return null;
-        string? loss = experiment.Problem.Stream!.OfRows?.Name;
-        if (loss is null || ModelFile.ReadNetwork(path) is not null)
-            throw Refusal(experiment, loss is null ? "a model for a stream without rows" : "a network", "a linear model of rows");
+        string path = experiment.Locate(experiment.Start.From);
+        if (loss is null)
+            throw Refusal(experiment, "a model for a problem without a linear model of rows", "a CSV file of points");
+        if (ModelFile.ReadNetwork(path) is not null)
+            throw Refusal(experiment, "a network", "a linear model of rows");
         TrainedModel model = ModelFile.Read(path);
-        if (model.Loss.Name != loss)
-            throw Refusal(experiment, $"a model of the loss {model.Loss.Name}", $"one of {loss}");
-        if (model.Features.Matrix is not null || model.Units.Count > 0)
-            throw Refusal(experiment, "a model with a formula or gates", "one whose features are the columns themselves");
+        if (model.Loss.Name != loss.Name)
+            throw Refusal(experiment, $"a model of the loss {model.Loss.Name}", $"one of {loss.Name}");
+        bool hasOtherTerms = model.Features.Matrix is { } matrix && matrix.Formula.Text != experiment.Problem.ParsedFormula?.Text;
+        if (hasOtherTerms || model.Units.Count > 0)
+            throw Refusal(
+                experiment,
+                "a model with a formula or gates",
+                "one whose features are the columns, or the terms of problem.formula"
+            );
         if (experiment.Problem is { Stream.IsLive: true, Standardise: true })
             throw Refusal(experiment, "a model beside problem.standardise", "one of the two: the units of live lines would keep changing");
         return new(experiment, model);
     }
 
-    /// <summary>The weights with which a learner of these features predicts as the model does, output after output.</summary>
-    /// <exception cref="InputException">The learner lacks a feature, a class or the intercept of the model.</exception>
+    /// <summary>The same as <see cref="For(FeatureMap?)"/> for a problem whose parameters are counted already.</summary>
+    public double[] For(FeatureMap? features, int dimension) =>
+        For(features) is var x && x.Length == dimension
+            ? x
+            : throw Refusal(_experiment, $"a model with {_model.Terms.Count} outputs", $"one with {dimension / features!.Width}");
+
+    /// <summary>The weights with which a model of these features predicts as the earlier model does, output after output.</summary>
+    /// <exception cref="InputException">The features lack a column, a class or the intercept of the model.</exception>
     public double[] For(FeatureMap? features)
     {
         if (features is null)
             throw Refusal(_experiment, "a model beside rotated features", "one of the two");
-        int[] slots = [.. _model.Features.Columns.Select((name, k) => SlotOf(name, k, features))];
-        int width = (features.HashBits is { } bits ? 1 << bits : features.Columns.Count) + (features.HasBias ? 1 : 0);
+        int[] slots = SlotsIn(features);
+        int width = features.HashBits is { } bits ? (1 << bits) + (features.HasBias ? 1 : 0) : features.Width;
+        // The baseline of Cox's model absorbs an intercept, and one that only stems from centring the features is none.
+        bool needsIntercept = _model.Loss is not CoxLoss && (_model.Features.HasBias || !_experiment.Problem.Standardise);
         IReadOnlyList<LinearOutput> terms = TermsFor(features.Classes);
         double[] x = new double[terms.Count * width];
         foreach ((int output, LinearOutput term) in terms.Index())
         {
-            double intercept = term.Intercept;
-            foreach ((int slot, double coefficient) in slots.Zip(term.Coefficients))
+            double intercept = term.Intercept - features.TargetShift(output);
+            foreach ((int slot, double coefficient) in slots.Zip(term.Coefficients).Where(each => each.First >= 0))
             {
                 (double shift, double factor) = features.HashBits is null ? (features.Shifts[slot], features.Factors[slot]) : (0, 1);
                 x[output * width + slot] += factor == 0 ? 0 : coefficient / factor;
@@ -69,7 +85,7 @@ internal sealed class ModelStart
             }
             if (features.HasBias)
                 x[(output + 1) * width - 1] = intercept;
-            else if (intercept != 0)
+            else if (intercept != 0 && needsIntercept)
                 throw Refusal(_experiment, "a model with an intercept", "problem.bias: true as well");
         }
         return x;
@@ -138,6 +154,24 @@ internal sealed class ModelStart
             : throw Refusal(_experiment, $"a model of the classes {WordList.Of(own)}", $"one of {WordList.Of(classes)}, in this order");
     }
 
+    /// <summary>The place of each of the model's features; −1 for the indicator of a text or a gap that its column no longer has.</summary>
+    private int[] SlotsIn(FeatureMap features)
+    {
+        if (
+            (HashBits ?? features.HashBits) is not null
+            || features.Columns is NumberedNames && features.Columns.Count == _model.Features.Columns.Count
+        )
+            return [.. _model.Features.Columns.Select((name, k) => SlotOf(name, k, features))];
+        Dictionary<string, int> places = features
+            .Columns.Index()
+            .DistinctBy(each => each.Item)
+            .ToDictionary(each => each.Item, each => each.Index);
+        HashSet<string> columns = _experiment.Problem.Stream is { IsLive: true } ? [] : [.. features.Sources];
+        return [.. _model.Features.Columns.Zip(_model.Features.Origins, (name, origin) => places.TryGetValue(name, out int place) ? place
+                : origin.Text is not null && columns.Contains(origin.Column) ? -1
+                : throw Lacking(name, features))];
+    }
+
     private int SlotOf(string name, int place, FeatureMap features)
     {
         if (HashBits is { } own)
@@ -153,14 +187,15 @@ internal sealed class ModelStart
         if (features.Columns is NumberedNames && features.Columns.Count == _model.Features.Columns.Count)
             return place;
         int slot = Array.IndexOf([.. features.Columns], name);
-        return slot >= 0
-            ? slot
-            : throw Refusal(
-                _experiment,
-                $"a model with the feature '{name}'",
-                $"only features of the stream: {WordList.Of(features.Columns)}"
-            );
+        return slot >= 0 ? slot : throw Lacking(name, features);
     }
+
+    private InputException Lacking(string feature, FeatureMap features) =>
+        Refusal(
+            _experiment,
+            $"a model with the feature '{feature}'",
+            $"only features of the {(_experiment.Problem.Stream is null ? "data" : "stream")}: {WordList.Of(features.Columns)}"
+        );
 
     private static InputException Refusal(Experiment experiment, string found, string expected) =>
         InputException.At($"{experiment.Source.Root.Place("start")}: {experiment.Start.From}", found, expected);

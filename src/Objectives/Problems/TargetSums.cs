@@ -1,0 +1,57 @@
+using System.Globalization;
+
+namespace Gossip.Objectives.Problems;
+
+/// <summary>
+/// What an intercept needs to know of the targets: the means of numbers, or the counts of classes. These sums travel among those of the
+/// feature columns, under names of their own.
+/// </summary>
+internal static class TargetSums
+{
+    private const string OfNumbers = "the target",
+        OfClass = "the class ";
+
+    /// <summary>The sums of a node's training rows, before labels become classes.</summary>
+    public static IEnumerable<KeyValuePair<string, ColumnSums>> Of(Table table, bool hasClasses)
+    {
+        if (!hasClasses)
+            return Enumerable.Range(0, table.Outputs).Select(output => KeyValuePair.Create(NameOf(output), SumsOf(table, output)));
+        // Amounts are refused as labels later on, and must not leave a site as the names of classes.
+        KeyValuePair<double, int>[] counts = [.. table.Targets.CountBy(label => label).OrderBy(count => count.Key)];
+        bool areLabels = counts.Length <= ClassLabels.MostClasses && counts.All(count => double.IsInteger(count.Key));
+        return areLabels
+            ? counts.Select(count => KeyValuePair.Create(NameOf(table, count.Key), new ColumnSums(count.Value, 0, 0, null)))
+            : [];
+    }
+
+    /// <summary>The sums of the rows of several nodes.</summary>
+    public static Dictionary<string, ColumnSums> Of(IEnumerable<Table> tables, bool hasClasses) =>
+        tables
+            .SelectMany(table => Of(table, hasClasses))
+            .GroupBy(each => each.Key, each => each.Value)
+            .ToDictionary(same => same.Key, same => same.Aggregate((sums, more) => sums.With(more)));
+
+    /// <summary>Whether a name among the sums of columns is one of these.</summary>
+    public static bool Has(string name) =>
+        name.StartsWith(OfNumbers, StringComparison.Ordinal) || name.StartsWith(OfClass, StringComparison.Ordinal);
+
+    /// <summary>The mean of each target; empty where the sums have none.</summary>
+    public static double[] Means(IReadOnlyDictionary<string, ColumnSums> sums) =>
+        [.. Enumerable.Range(0, sums.Count).Select(NameOf).TakeWhile(sums.ContainsKey).Select(name => sums[name].Mean)];
+
+    /// <summary>The share of the rarest class; 1/2 where the sums have no classes.</summary>
+    public static double RarestShare(IReadOnlyDictionary<string, ColumnSums> sums)
+    {
+        long[] counts = [.. sums.Where(each => each.Key.StartsWith(OfClass, StringComparison.Ordinal)).Select(each => each.Value.Count)];
+        return counts.Length < 2 ? 0.5 : (double)counts.Min() / counts.Sum();
+    }
+
+    /// <summary>The count, the mean and the squared deviations of one target.</summary>
+    public static ColumnSums SumsOf(Table table, int output) =>
+        ColumnSums.Of(Enumerable.Range(0, table.Rows).Select(row => table.Target(row)[output]));
+
+    private static string NameOf(int output) => output == 0 ? OfNumbers : $"{OfNumbers} {output + 1}";
+
+    private static string NameOf(Table table, double label) =>
+        OfClass + (table.Texts?[(int)label] ?? label.ToString(CultureInfo.InvariantCulture));
+}

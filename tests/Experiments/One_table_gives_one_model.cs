@@ -1,0 +1,249 @@
+using System.Text.RegularExpressions;
+using Gossip.Core;
+using Gossip.Experiments.Inspection;
+using Gossip.Experiments.Products.Studies;
+using Gossip.Experiments.Running;
+using Gossip.Experiments.Support;
+using Gossip.Experiments.Tests.Drawn;
+using Gossip.Methods;
+using Gossip.Methods.Online;
+using Gossip.Objectives;
+using Gossip.Objectives.Models;
+using MathNet.Numerics.LinearAlgebra;
+
+namespace Gossip.Experiments.Tests;
+
+/// <summary>The files of <c>gossip new</c> on drawn tables, against a pooled fit that shares no code with them.</summary>
+public sealed partial class One_table_gives_one_model : IDisposable
+{
+    /// <summary>In deviations of the target, or in probability. Sampling these rows moves a fit by about twice as much.</summary>
+    private const double Alike = 0.05;
+
+    private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs"];
+    private static readonly string[] s_dual = ["continuized", "msda"];
+    private static readonly string[] s_forOtherLosses = ["oftl"];
+
+    private readonly Bench _bench = new("");
+
+    /// <summary>The built-in methods that learn a linear model.</summary>
+    private static IEnumerable<string> Offered =>
+        Catalogue.Of<MethodOptions>().Where(entry => Catalogue.AddedBy(entry.Type) is null).Select(entry => entry.Name).Except(["peers"]);
+
+    public void Dispose() => _bench.Dispose();
+
+    [Theory]
+    [InlineData(0), InlineData(2), InlineData(3)]
+    public void Whatever_the_method_or_else_the_advice_leads_to_it(int classes)
+    {
+        foreach (int seed in Enumerable.Range(1 + classes, Effort.Of(1, 5)))
+        {
+            DrawnTable table = Draw(seed, classes);
+            // Outside long runs, the three kinds of target share the methods among them.
+            IEnumerable<string> methods = Offered.Where((_, k) => Effort.IsLong || k % 3 == Math.Max(0, classes - 1));
+            foreach (string method in methods.Union(s_exact))
+            {
+                string[] refusing = [.. s_forOtherLosses, .. classes == 0 ? [] : s_dual];
+                if (refusing.Contains(method))
+                    Should.Throw<InputException>(() => New(method), method);
+                else
+                    ShouldArrive(table, method, $"{method}, seed {seed}");
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData("dadao", true), InlineData("async-fedavg", true), InlineData("adom-plus", true), InlineData("msda", true)]
+    [InlineData("sea-omd", true), InlineData("adagrad", true)]
+    [InlineData("dadao", false), InlineData("async-fedavg", false), InlineData("extra", false), InlineData("sea-omd", false)]
+    public void Wherever_the_zero_of_the_target_lies_at_every_moment(string method, bool isFree)
+    {
+        bool learns = FirstMethod.Find(method) is LearnerOptions;
+        string[] changes = [learns ? "stop.rounds=300" : "stop.time=20", .. isFree ? [] : (string[])["problem.free-intercept=false"]];
+        // Without a penalty, a text column would leave many optima.
+        changes = isFree || learns ? changes : [.. changes, "problem.l2=0", "problem.drop=ward"];
+
+        (Vector<double> scores, Summary summary) = Run(1, 0);
+        (Vector<double> moved, Summary ofMoved) = Run(1000, 1e8);
+
+        ((moved - 1e8) / 1000 - scores).InfinityNorm().ShouldBeLessThan(1e-6);
+        if (learns)
+            ofMoved.Loss!.Value.ShouldBe(1e6 * summary.Loss!.Value, 1);
+        else
+            ofMoved.Error.ShouldBe(summary.Error, 1e-4 * summary.Error + 1e-15);
+
+        (Vector<double>, Summary) Run(double unit, double zero)
+        {
+            DrawnTable table = new DrawnTable(1, classes: 0).InUnits(unit, zero);
+            table.Write(_bench);
+            TrainingResult result = Train(New(method, changes));
+            return (DrawnTable.Scores(result.Model!, [.. table.Rows])[0], result.Summary);
+        }
+    }
+
+    [Fact]
+    public void And_a_learner_writes_its_predictions_in_the_units_of_the_file()
+    {
+        DrawnTable table = Draw(1, classes: 0);
+        (double least, double most) = (table.Rows.Min(row => row.Target), table.Rows.Max(row => row.Target));
+
+        Runner.Run(New("sea-omd", "stop.rounds=200", "record.predictions=true"), new() { Folder = _bench["out"] });
+
+        double[] targets = _bench.Column("predictions.csv", "target");
+        targets.ShouldAllBe(target => table.Rows.Any(row => Math.Abs(row.Target - target) < 1e-9 * (most - least)));
+        _bench.Column("predictions.csv", "prediction")[0].ShouldBe(table.Rows.Average(row => row.Target), 1e-6 * (most - least));
+    }
+
+    [Theory]
+    [InlineData(0), InlineData(3)]
+    public void And_every_family_goes_on_from_it(int classes)
+    {
+        DrawnTable table = Draw(1, classes);
+        // This model has other reference levels and other means than the runs that start from it.
+        Runner.Run(New("newton", "problem.l2=0.01", "problem.reference=[ward=west]"), new() { Folder = _bench["last"] });
+        TrainedModel last = ModelFile.Read(_bench["last/model.json"]);
+        Vector<double>[] scores = DrawnTable.Scores(last, [.. table.Rows]);
+
+        foreach (string method in (string[])["dadao", "extra", "async-fedavg", "lbfgs", "sea-omd", "adagrad"])
+        {
+            bool learns = FirstMethod.Find(method) is LearnerOptions;
+            using Setup setup = Setup.Of(
+                New(method, "start.from=last/model.json", learns ? "record.average-from=null" : "problem.test=0.3")
+            );
+            double[] start = setup is FitSetup fit ? fit.Parts.Start! : FirstModel(setup);
+            table.Distance(DrawnTable.Scores(setup.LinearModel(start)!, [.. table.Rows]), scores).ShouldBeLessThan(1e-8, method);
+        }
+        foreach (string standardise in (string[])["true", "false"])
+        {
+            using FitSetup fit = FitSetup.Of(New("newton", "start.from=last/model.json", $"problem.standardise={standardise}"), null);
+            TrainedModel first = fit.LinearModel(fit.Parts.Centres?.Uncentred(fit.Parts.Start!) ?? fit.Parts.Start!);
+            table.Distance(DrawnTable.Scores(first, [.. table.Rows]), scores).ShouldBeLessThan(1e-8);
+        }
+
+        static double[] FirstModel(Setup setup)
+        {
+            using Runnable run = setup.Begin();
+            return run.Result;
+        }
+    }
+
+    [Fact]
+    public void And_a_run_from_its_own_optimum_has_reached_its_goal_at_once()
+    {
+        Draw(1, classes: 0);
+        Runner.Run(New("extra"), new() { Folder = _bench["last"] });
+
+        Summary again = Train(New("dadao", "start.from=last/model.json", "stop.error=1e-12")).Summary;
+        TrainingResult longer = Train(New("dadao", "start.from=last/model.json", "stop.time=300"));
+
+        (again.StopReason, again.Time).ShouldBe((StopReason.Error, 0));
+        longer.Summary.StopReason.ShouldBe(StopReason.Time);
+        longer.Summary.Error.ShouldBeLessThan(1e-2);
+    }
+
+    [Fact]
+    public void With_a_proof_only_where_the_loss_stays_strongly_convex()
+    {
+        string[] paper = ["method={ name: dadao }", "stop.time=5", "problem.l2=1"];
+        DrawnTable table = Draw(1, classes: 2);
+        Summary ofClasses = Train(New("dadao", [.. paper, "problem.test=null"])).Summary;
+        Draw(1, classes: 0);
+        using GossipSetup ofNumbers = GossipSetup.Of(New("dadao", paper));
+
+        double p = table.Rows.Average(row => row.Target);
+        ofClasses.Mu.ShouldBe(p * (1 - p) / 4, 1e-12);
+        ofClasses.ProvenRate.ShouldBeNull();
+        ofNumbers.Theory.Rate.ShouldBePositive();
+        foreach (ITwiceDifferentiable f in ofNumbers.Problem.Objectives.Cast<ITwiceDifferentiable>())
+        {
+            Matrix<double> hessian = Matrix<double>.Build.Dense(f.Dimension, f.Dimension);
+            f.AddHessian(ofNumbers.Problem.Optimum.Point, 1, hessian);
+            hessian.Evd().EigenValues.Min(value => value.Real).ShouldBeInRange(f.Mu * (1 - 1e-9), 20 * f.Mu);
+        }
+    }
+
+    /// <summary>A strong penalty leaves little but the intercepts, whose best values give every class its share of the rows.</summary>
+    [Theory]
+    [InlineData("method=extra")]
+    [InlineData("method={ name: ad-psgd, decay: 1 }", "problem.batch=16")]
+    [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100 }")]
+    public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
+    {
+        DrawnTable table = Draw(1, classes: 2);
+
+        TrainingResult result = Train(New("extra", [.. changes, "problem.l2=10", "problem.test=null", "stop.time=3000"]));
+
+        double p = table.Rows.Average(row => row.Target);
+        result.Parameters[^1].ShouldBe(Math.Log(p / (1 - p)), 0.15);
+        result.Summary.Loss!.Value.ShouldBe(-p * Math.Log(p) - (1 - p) * Math.Log(1 - p), 0.01);
+    }
+
+    [Theory]
+    [
+        InlineData("method=dadao", 2000, 1),
+        InlineData("method=dadao", 100, 0),
+        InlineData("method={ name: dadao, constants: paper }", 2000, 0)
+    ]
+    public void And_a_long_run_with_the_default_constants_names_the_faster_ones(string method, int time, int notes)
+    {
+        Draw(1, classes: 0);
+
+        TrainingResult result = Train(New("dadao", "method=null", method, $"stop.time={time}"));
+
+        result.Warnings.Count(note => note.Contains("constants: tuned, falling-mu: true")).ShouldBe(notes);
+    }
+
+    /// <summary>Runs the file of a method unchanged, and follows the advice if its model is not the pooled one.</summary>
+    private void ShouldArrive(DrawnTable table, string method, string which)
+    {
+        Experiment experiment = New(method);
+        TrainingResult result = Train(experiment);
+        double distance = Distance(table, experiment, result.Model!);
+        if (s_exact.Contains(method))
+            distance.ShouldBeLessThan(Alike / 10, which);
+        if (distance < Alike)
+            return;
+        string advice = result.Summary.Advice.ShouldNotBeNull($"{which} is {distance} off");
+        if (NamedMethod().Match(advice) is { Success: true } named)
+        {
+            string[] graph = named.Groups[2].Success ? [$"graph={named.Groups[2]}", "clients=null"] : [];
+            experiment = New(method, ["method=null", $"method={named.Groups[1]}", .. graph]);
+        }
+        else
+        {
+            advice.ShouldContain("'gossip new' without --method", customMessage: which);
+            experiment = New(null);
+        }
+        Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(Alike, $"{which}: {advice}");
+    }
+
+    [GeneratedRegex(@"method: (\w+)(?:, with graph: (\S+) instead of clients)?")]
+    private static partial Regex NamedMethod();
+
+    private static TrainingResult Train(Experiment experiment) => Trainer.Run(experiment, stop: TestContext.Current.CancellationToken);
+
+    private DrawnTable Draw(int seed, int classes)
+    {
+        DrawnTable table = new(seed, classes);
+        Dice dice = new(-seed);
+        double unit = dice.Scale(1e-3, 1e3);
+        (classes == 0 ? table.InUnits(unit, unit * dice.Scale(1e2, 1e5)) : table).Write(_bench);
+        return table;
+    }
+
+    /// <summary>What <c>gossip new</c> writes for a method. A learner gets all rows in one file.</summary>
+    private Experiment New(string? method, params string[] changes)
+    {
+        string data = FirstMethod.Find(method) is LearnerOptions ? "rows.csv" : "sites";
+        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), 1000) { Method = method };
+        return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
+    }
+
+    /// <summary>How far a model's predictions are from those of the pooled fit of the experiment's training rows.</summary>
+    private static double Distance(DrawnTable table, Experiment experiment, TrainedModel model)
+    {
+        IEnumerable<Table> trained = experiment.Problem.HeldOut is null ? [] : DataInspection.Read(experiment, new()).Nodes;
+        HashSet<(string, int)> lines = [.. trained.SelectMany(site => site.Lines!.Select(line => (Path.GetFileName(site.Source), line)))];
+        DrawnTable.Row[] rows = [.. table.Rows.Where(row => lines.Count == 0 || lines.Contains((row.File, row.Line)))];
+        return table.Distance(model, rows);
+    }
+}
