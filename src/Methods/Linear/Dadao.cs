@@ -78,7 +78,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     {
         Require(mu, l, chi1);
         DadaoConstants k = new(mu, l, chi1);
-        return Of(new DadaoFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta + DadaoConstants.DeltaTilde, k.BetaTilde) with { Delays = DelaysOf(DadaoConstantSet.Paper) };
+        return Of(new DadaoFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta + DadaoConstants.DeltaTilde, k.BetaTilde, k.Alpha / k.AlphaTilde) with { Delays = DelaysOf(DadaoConstantSet.Paper) };
     }
 
     /// <summary><see cref="Create"/> with <see cref="LongStepConstants"/>.</summary>
@@ -86,7 +86,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
     {
         Require(k.Mu, k.L, k.Chi1);
         DelayTolerance delays = DelaysOf(k.IsCertified ? DadaoConstantSet.Certified : DadaoConstantSet.Tuned);
-        return Of(new LongStepFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde) with { Delays = delays };
+        return Of(new LongStepFlow(k), k.Nu, k.Gamma, k.GammaTilde, k.Delta, k.BetaTilde, k.AlphaZ / k.AlphaTilde) with { Delays = delays };
     }
 
     /// <summary>The limits come from simulations, and have a margin (docs/measurements.md).</summary>
@@ -103,8 +103,8 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
         if (!(chi1 > 0 && double.IsFinite(chi1))) throw new ArgumentException($"DADAO needs a finite χ₁ > 0, not {chi1}");
     }
 
-    /// <summary>The method of some constants; δ stands for δ + δ̃.</summary>
-    private static LinearMethod Of(Flow flow, double ν, double γ, double γTilde, double δ, double βTilde)
+    /// <summary>The method of some constants; δ stands for δ + δ̃, and ρ for the α/α̃ of z.</summary>
+    private static LinearMethod Of(Flow flow, double ν, double γ, double γTilde, double δ, double βTilde, double ρ)
     {
         return new()
         {
@@ -127,7 +127,7 @@ public sealed record Dadao([Key("replaces 1/λ₂ of the rates", Above = 0)] dou
             ColdStart = [1, 0, 0, 0, 0, 0],
             WarmStart = [1, 1, -ν, -ν, 0, 0],
             WarmStartGradient = [0, 0, 1, 1, 0, 0],
-            Rest = new([1, 1, -ν, -ν, 0, 0], [0, 0, 1, 1, -1, -1]),
+            Rest = new([1, 1, -ν, -ν, 0, 0], [0, 0, 1, 1, -1, -1], [0, 0, 0, 0, -1 / (1 + ρ), -ρ / (1 + ρ)]),
         };
     }
 }

@@ -19,6 +19,6 @@ public static class DriftMemory
         LinearMethod method = plain.WithRows(["h"], [0]);
         int h = plain.Rows.Length;
         method.GradientMatrix[0, h] = plain.GradientGain[0];
-        return method with { ExchangeGain = method.ExchangeGain.SetItem(h, kappa / 2), Rest = new(method.WarmStart, [.. new double[h], -1]) };
+        return method with { ExchangeGain = method.ExchangeGain.SetItem(h, kappa / 2), Rest = new(method.WarmStart, [.. new double[h], -1], [.. new double[h], -1]) };
     }
 }

@@ -8,4 +8,7 @@ namespace Gossip.Methods.Linear;
 /// </summary>
 /// <param name="Point">s, one number for each row.</param>
 /// <param name="Deviation">u, one number for each row.</param>
-internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<double> Deviation);
+/// <param name="Share">
+/// c, one number for each row, with cᵀu = 1. A node's share is d = cᵀ·rows. Only exchanges change it, and they keep the sum of all shares.
+/// </param>
+internal sealed record RestState(ImmutableArray<double> Point, ImmutableArray<double> Deviation, ImmutableArray<double> Share);

@@ -27,16 +27,16 @@ public class An_absence_undoes_nothing
     [InlineData("falling mu")]
     [InlineData("4 bits")]
     [InlineData("memory")]
-    public void A_node_that_returns_without_its_memory_finds_the_error_of_before_however_far_the_others_have_gone(string method) =>
+    public void A_node_that_returns_without_its_memory_finds_the_error_of_before_however_long_it_was_away(string method) =>
         Effort.Seeds(10, seed =>
         {
             using Simulation run = Start(method, seed, s_storm);
             RunUntil(run, () => run.Error() < 1e-8);
             double before = run.Error();
             int gone = (int)(seed % (ulong)run.Graph.Nodes);
-            run.Kill(gone);
+            run.SetAside([gone], die: true);
             run.Run(run.Now + (seed % 2 == 0 ? 200 : 3));
-            run.Join(gone, 2);
+            run.TakeBack([gone]);
             run.Run(run.Now + 30);
             WorstError(run, 100).ShouldBeLessThan(3 * before);
         });
@@ -49,9 +49,9 @@ public class An_absence_undoes_nothing
         double before = run.Error();
         for (int node = 0; node < run.Graph.Nodes; node++)
         {
-            run.Kill(node);
+            run.SetAside([node], die: true);
             run.Run(run.Now + 20);
-            run.Join(node, 2, checkpoint: [1, 1, 1]);
+            run.TakeBack([node], checkpoint: [1, 1, 1]);
             run.Run(run.Now + 30);
             run.Error().ShouldBeLessThan(3 * before);
         }
@@ -110,10 +110,10 @@ public class An_absence_undoes_nothing
         using Simulation run = new(GraphSpec.Parse("ring:8", 1), chi1 => Dadao.Create(0.5, 6, chi1), objectives, [], s_storm, 1);
         run.Run(1500);
         double[] optimum = run.Nodes[0]!.Rows[0].ToArray();
-        run.Kill(3);
+        run.SetAside([3], die: true);
         run.Run(run.Now + 200);
-        run.DistanceTo(optimum).ShouldBeGreaterThan(1e-3);
-        run.Join(3, 2);
+        run.DistanceTo(optimum).ShouldBeLessThan(1e-9);
+        run.TakeBack([3]);
         run.Run(run.Now + 30);
         run.DistanceTo(optimum).ShouldBeLessThan(1e-9);
     }
@@ -133,7 +133,7 @@ public class An_absence_undoes_nothing
     }
 
     [Fact]
-    public void After_a_loss_the_dual_rows_are_the_deviations_of_the_gradients_at_the_common_point()
+    public void After_a_node_is_given_up_the_dual_rows_are_the_deviations_of_the_gradients_at_the_common_point()
     {
         IObjective[] objectives = [.. Swarms.Dadao("ring:8").Objectives];
         using Simulation run = new("ring:8", new() { MeanDelay = 1e-7 }, 1);

@@ -46,9 +46,11 @@ internal sealed class Simulation : TimeProvider, IDisposable
     private readonly MethodClock _clock;
     private readonly PriorityQueue<Action, (double, long)> _agenda = new();
     private readonly Dictionary<(int Node, uint Life, int Peer, ulong Era), long> _applied = [];
+    private readonly SortedSet<int> _away = [];
     private Draws _draws;
     private RateOrder _ordered = RateOrder.Own;
     private long _order;
+    private uint _lives = 100;
 
     public Simulation(string graph, Weather weather, ulong seed, int d = 3, bool warm = false)
         : this(GraphSpec.Parse(graph, seed), chi1 => Methods.Linear.Dadao.Create(0.5, 6, chi1), [.. Swarms.Dadao(graph, d, seed).Objectives], [], weather, seed)
@@ -59,12 +61,12 @@ internal sealed class Simulation : TimeProvider, IDisposable
     public Simulation(Graph graph, Func<double, Methods.Linear.LinearMethod> method, IObjective[] objectives, double[][] starts, Weather weather, ulong seed)
     {
         (Graph, _weather, _objectives, _starts) = (graph, weather, objectives, starts);
-        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension) { Seed = seed };
+        _planner = new(Graph, (g, _, order) => order.On(g) ?? UniformRates.Smallest(g), (chi1, _) => method(chi1), objectives[0].Dimension) { Seed = seed, SafeMethod = (_, chi1, _) => SafeMethod!(chi1) };
         _clock = new(1, this);
         _clock.Run();
         _draws = new CounterStream(seed, RandomStreamId.Solver, 77 + weather.Variant).From();
         Incarnations = [.. Enumerable.Repeat(1u, Graph.Nodes)];
-        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
+        MembershipView epoch = View();
         Nodes = [.. Enumerable.Range(0, Graph.Nodes).Select(i => Make(i, epoch))];
         foreach (LiveNode node in Alive) At(0, () => Tell(node, new SwitchTo(AsPlannedAt(node.Id, epoch))));
         Every(0.05);
@@ -81,12 +83,21 @@ internal sealed class Simulation : TimeProvider, IDisposable
     /// <summary>The rules by which nodes that join from now on screen vectors.</summary>
     public Screening? Screening { get; set; }
 
+    /// <summary>The method to which the nodes go over when their rows grow; null for none.</summary>
+    public Func<double, Methods.Linear.LinearMethod>? SafeMethod { get; init; }
+
+    /// <summary>Whether they have.</summary>
+    public bool IsSafe { get; private set; }
+
     /// <summary>The logical time of the node that is furthest.</summary>
     public double Time => Alive.Max(node => node.Time);
 
     public int Dimension => _objectives[0].Dimension;
 
     public long Exchanges { get; private set; }
+
+    /// <summary>How many gradients the starts of eras have asked for.</summary>
+    public long GradientsAtStarts { get; private set; }
 
     /// <summary>The span of a gradient, by its node and its number; null for the weather's time of a gradient.</summary>
     public Func<int, long, double>? Spans { get; set; }
@@ -140,13 +151,32 @@ internal sealed class Simulation : TimeProvider, IDisposable
         Announce();
     }
 
+    /// <summary>The others go on without some nodes, and keep their shares. The nodes die, or else keep their rows.</summary>
+    public void SetAside(IEnumerable<int> nodes, bool die)
+    {
+        foreach (int node in nodes)
+        {
+            _away.Add(node);
+            if (die) Kill(node);
+        }
+        Announce();
+    }
+
+    /// <summary>Nodes that were set aside take part again, and those that have died in a new life.</summary>
+    public void TakeBack(IEnumerable<int> nodes, double[]? checkpoint = null)
+    {
+        _away.ExceptWith(nodes);
+        foreach (int node in nodes.Where(node => Nodes[node] is null)) Join(node, ++_lives, checkpoint);
+        Announce();
+    }
+
     /// <summary>A node comes, or comes back, with its objective, and with an estimate as its checkpoint or none. It begins alone, as in a process.</summary>
     public void Join(int node, uint incarnation, double[]? checkpoint = null)
     {
         Incarnations = Incarnations.SetItem(node, incarnation);
         LiveNode life = Nodes[node] = Make(node, _planner.Of([.. Incarnations.Select((each, other) => other == node ? each : 0)]));
         if (checkpoint is not null) life.Resume(checkpoint, 1);
-        Tell(life, new SwitchTo(_planner.Of(Incarnations, order: _ordered)));
+        Tell(life, new SwitchTo(View()));
         Announce();
     }
 
@@ -203,6 +233,11 @@ internal sealed class Simulation : TimeProvider, IDisposable
 
     public IEnumerable<LiveNode> Alive => Nodes.OfType<LiveNode>();
 
+    /// <summary>The nodes that take part, and have rows.</summary>
+    public IEnumerable<LiveNode> Present => Alive.Where(node => node.IsTicking && !_away.Contains(node.Id));
+
+    private MembershipView View() => _planner.Of([.. Incarnations.Select((life, node) => _away.Contains(node) ? 0 : life)], order: _ordered, away: [.. _away], isSafe: IsSafe);
+
     private MembershipView AsPlannedAt(int node, MembershipView epoch) => _weather.RateError == 0 ? epoch
         : new(epoch.Id, epoch.Incarnations, epoch.Rated.Scale(1 + node * _weather.RateError), epoch.Kernel.Method, Dimension) { Seed = epoch.Seed };
 
@@ -216,12 +251,13 @@ internal sealed class Simulation : TimeProvider, IDisposable
         pacer.Hear(Akka.Actor.Address.AllSystems, Pace.None);
         NodeEnvironment around = new(_objectives[id], pacer, at => At(at - 1 + 1e-8, () => Tell(node, Alarm.Ring)))
         {
-            FixedSpans = number => Spans?.Invoke(id, number) ?? _weather.GradientTime,
+            FixedSpans = number => Spans?.Invoke(id, number) ?? Math.Min(_weather.GradientTime, IsSafe ? 0.8 : double.PositiveInfinity),
             ExpectedSeconds = _weather.GradientTime,
         };
         _behaviours[node] = new(node, around, work =>
         {
             work.Run();
+            if (node.IsStarting) GradientsAtStarts++;
             At(Now + 2 * _draws.Uniform() * _weather.GradientTime, () => Tell(node, new WorkDone(id, _weather.GradientTime)));
         });
         return node;
@@ -239,7 +275,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
 
     private void Announce()
     {
-        MembershipView epoch = _planner.Of(Incarnations, order: _ordered);
+        MembershipView epoch = View();
         for (int i = 0; i < Nodes.Length; i++)
         {
             int node = i;
@@ -247,7 +283,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
             At(Now + 0.5 * _draws.Uniform(), () =>
             {
                 // news may come late: an older epoch after a newer one is not news
-                if (Nodes[node] != life || life is null || epoch.Id != _planner.Of(Incarnations, order: _ordered).Id || life.Epoch.Id == epoch.Id) return;
+                if (Nodes[node] != life || life is null || epoch.Id != View().Id || life.Epoch.Id == epoch.Id) return;
                 Tell(life, new SwitchTo(epoch));
             });
         }
@@ -264,6 +300,11 @@ internal sealed class Simulation : TimeProvider, IDisposable
         {
             node.AskAgain(this.Seconds());
             Tell(node, Alarm.Ring);
+        }
+        if (SafeMethod is not null && !IsSafe && Alive.Any(node => node.HasGrown))
+        {
+            IsSafe = true;
+            Announce();
         }
         Every(span);
     });
@@ -285,7 +326,7 @@ internal sealed class Simulation : TimeProvider, IDisposable
 
     private void At(double time, Action action) => _agenda.Enqueue(action, (time, _order++));
 
-    private double[] Optimum(IEnumerable<int> nodes)
+    public double[] Optimum(IEnumerable<int> nodes)
     {
         // Newton's method on a quadratic: one step from the origin, with the Hessian by differences of gradients
         int d = Dimension;

@@ -27,6 +27,9 @@ public sealed record LiveRun
     /// <summary>The method for such members, a χ₁ and a χ₂; null where nodes have no weights.</summary>
     internal Func<Pooling, double, double, LinearMethod>? PooledMethod { get; init; }
 
+    /// <summary>The same with constants that bear frequent absences; null where the experiment has those already.</summary>
+    internal Func<Pooling, double, double, LinearMethod>? SafeMethod { get; init; }
+
     /// <summary>Whether rates follow what exchanges are measured to cost.</summary>
     public bool MeasuresCosts { get; init; }
 

@@ -32,27 +32,34 @@ internal sealed class ViewPlanner
     /// <inheritdoc cref="LiveRun.PooledMethod"/>
     public Func<Pooling, double, double, LinearMethod>? PooledMethod { get; init; }
 
+    /// <inheritdoc cref="LiveRun.SafeMethod"/>
+    public Func<Pooling, double, double, LinearMethod>? SafeMethod { get; init; }
+
     /// <inheritdoc cref="MembershipView.Seed"/>
     public ulong Seed { get; init; }
 
     /// <summary>The whole graph.</summary>
     public Graph Graph => _graph;
 
-    /// <summary>The epoch of the given incarnations, one per node, 0 where a node is absent, under measured costs if there are any, with other rates or links if they were ordered.</summary>
-    public MembershipView Of(ImmutableArray<uint> incarnations, CostTable? table = null, RateOrder? order = null)
+    /// <summary>The epoch of the given incarnations, one per node, 0 where a node is absent, under measured costs if there are any, with other rates or links if they were ordered. The nodes that are away still count in its objective.</summary>
+    public MembershipView Of(ImmutableArray<uint> incarnations, CostTable? table = null, RateOrder? order = null, ImmutableArray<int>? away = null, bool isSafe = false)
     {
+        ImmutableArray<int> kept = away ?? [];
         order ??= RateOrder.Own;
         if (table is null || !FollowsCosts(order)) table = CostTable.None;
-        ulong id = Id(incarnations, table, order);
+        ulong id = kept.Aggregate(Id(incarnations, table, order) + (isSafe ? 1UL : 0), (hash, node) => CounterStream.Mix(hash + (ulong)node));
         int[] members = [.. Enumerable.Range(0, _graph.Nodes).Where(i => incarnations[i] != 0)];
         Graph whole = SurvivingSubgraph.Of(order.LinksOn(_graph), i => incarnations[i] != 0);
-        Pooling pooling = PoolingOf(members);
-        Func<double, double, LinearMethod> method = pooling == Pooling.None ? _method : (chi1, chi2) => PooledMethod!(pooling, chi1, chi2);
-        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Pooling = pooling, Seed = Seed };
+        Pooling pooling = PoolingOf([.. members.Concat(kept).Order()]);
+        Func<double, double, LinearMethod> method = isSafe ? (chi1, chi2) => SafeMethod!(pooling, chi1, chi2)
+            : pooling == Pooling.None ? _method : (chi1, chi2) => PooledMethod!(pooling, chi1, chi2);
+        if (members.Length < 2) return new(id, incarnations, RatedGraph.Uniform(whole, 0), method(1, 1), _dimension) { Away = kept, IsSafe = isSafe, Pooling = pooling, Seed = Seed };
 
         (RatedGraph rated, Spectrum spectrum) = Rate(whole, members, table, order);
         return new(id, incarnations, rated, method(spectrum.Chi1, spectrum.Chi2), _dimension)
         {
+            Away = kept,
+            IsSafe = isSafe,
             Chi1 = spectrum.Chi1,
             CostVersion = table.Version,
             Pooling = pooling,

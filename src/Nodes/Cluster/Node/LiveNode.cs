@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Gossip.Core;
 using Gossip.Methods.Linear;
 using Gossip.Methods.Messages;
@@ -16,8 +17,9 @@ namespace Gossip.Nodes.Live;
 /// at an exchange for its neighbour. The earliest event of the cluster can always happen, so nothing deadlocks.
 /// </para>
 /// <para>
-/// Whenever members or rates change, an era begins, which ends all waiting. The nodes agree on its <see cref="EraStart"/>, and start the method
-/// anew from their estimates. Eras are counted, and the higher count wins among nodes of one epoch, since some may have seen more changes.
+/// Whenever members or rates change, an era begins, which ends all waiting. Its <see cref="Census"/> gives it a logical time, and decides
+/// between <see cref="KeptRows"/> and a <see cref="Restart"/>. Eras are counted, and the higher count wins among nodes of one epoch, since
+/// some may have seen more changes.
 /// A newcomer may also have to wait for a neighbour's model, see <see cref="Adoption"/>.
 /// </para>
 /// </summary>
@@ -35,14 +37,20 @@ internal sealed class LiveNode(
 ) : IDisposable
 {
     private readonly Dictionary<int, Link> _links = [];
-    private readonly EarlierEstimates _earlier = new();
     private Adoption? _adoption;
-    private EraStart? _start;
+    private EraMeans? _means;
+    private Census? _census;
+    private IEraStart? _start;
+    private Lineage? _lineage;
+    private GrowthWatch _growth = new();
     private EstimateSource _source;
     private PoissonSource? _ticks;
 
     /// <summary>The estimate of its checkpoint, until a start has considered it.</summary>
     private double[] _checkpoint = [];
+
+    /// <summary>Its estimate when the last of the largest sets of members lost one, for a restart with the same members.</summary>
+    private (ImmutableArray<int> Members, double[] Estimate) _beforeLoss = ([], []);
 
     /// <summary>Whether no own gradient has moved the rows since the start of the era.</summary>
     private bool _isAtRest;
@@ -101,7 +109,10 @@ internal sealed class LiveNode(
     public bool SendsSingle => Rows.Method.Compression is null && (post.IsSingle || Rows.Store.IsSingle);
 
     /// <summary>Whether the cluster has given it an epoch in which it takes part.</summary>
-    public bool IsMember => _start is not null;
+    public bool IsMember => _means is not null;
+
+    /// <summary>Whether absences have made its rows grow.</summary>
+    public bool HasGrown => _growth.HasGrown;
 
     /// <summary>Whether it waits for a neighbour's model.</summary>
     public bool IsNewcomer => _adoption is not null;
@@ -113,10 +124,10 @@ internal sealed class LiveNode(
     public bool IsTicking => _ticks is not null && !IsNewcomer;
 
     /// <summary>The neighbour whose message it waits for, at an exchange or in the start of an era; null for none.</summary>
-    public int? Awaited => IsStarting ? _start!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
+    public int? Awaited => IsStarting ? _means!.Awaited ?? Unrated.FirstOrDefault()?.Peer : Exchange.Link?.Peer;
 
     /// <summary>The point at which the start of the era asks for a gradient; empty where it asks for none.</summary>
-    public ReadOnlySpan<double> AskedPoint => IsStarting && _start!.NextPoint is { } point ? _start.Point(point) : [];
+    public ReadOnlySpan<double> AskedPoint => _start is Restart restart ? restart.AskedPoint : [];
 
     /// <summary>Whether the model has been trained before the present era, so that a newcomer needs it.</summary>
     private bool HasLearned => _source != EstimateSource.None;
@@ -191,7 +202,7 @@ internal sealed class LiveNode(
             return;
         if (HasDualRows && IsStarting)
         {
-            _start!.GiveGradient(Screened(Rows[WorkVector.Gradient]));
+            ((Restart)_start!).GiveGradient(Screened(Rows[WorkVector.Gradient]));
             FollowStart();
             return;
         }
@@ -205,7 +216,7 @@ internal sealed class LiveNode(
     public void AskAgain(double now)
     {
         AskForModel(now);
-        if (IsStarting && _start!.Resend(now))
+        if (IsStarting && _means!.Resend(now))
             foreach (Link link in Unrated)
                 link.SendRate();
         Exchange.Link?.AskIfOverdue(Exchange.BegunAt, now);
@@ -231,7 +242,7 @@ internal sealed class LiveNode(
                 FinishExchange(now);
                 break;
             case EdgeMessageKind.Subtotal or EdgeMessageKind.Total when isOfThisEra:
-                _start!.Receive(header, arrival.Vector);
+                _means!.Receive(header, arrival.Vector);
                 FollowStart();
                 break;
             case EdgeMessageKind.Clock when isOfThisEra:
@@ -258,11 +269,11 @@ internal sealed class LiveNode(
         BeginEra(epoch, Era + 1);
     }
 
-    /// <summary>The present members part. The node keeps its estimate for their return, and does nothing until its next epoch.</summary>
+    /// <summary>The present members part. The node keeps its rows, and does nothing until its next epoch.</summary>
     public void Leave()
     {
-        if (HasDualRows && IsUnderWay)
-            _earlier.Keep(Epoch.Members, Estimate());
+        if (HasDualRows && IsUnderWay && Epoch.Members.Length >= _beforeLoss.Members.Length)
+            _beforeLoss = (Epoch.Members, Estimate());
         EndEra();
     }
 
@@ -271,8 +282,10 @@ internal sealed class LiveNode(
     {
         if (time <= Time)
             return;
-        Rows.Rebase(Epoch.Kernel, Time = time);
-        if (IsMember)
+        bool wasMember = IsMember;
+        EndEra();
+        SkipTo(time);
+        if (wasMember)
             BeginEra(Epoch, Era + 1);
     }
 
@@ -307,6 +320,7 @@ internal sealed class LiveNode(
         if (Exchange.TryApply(now) is not { } link)
             return;
         Exchanges++;
+        _growth.Add(link.Disagreement);
         Applied?.Invoke(this, link);
     }
 
@@ -314,35 +328,55 @@ internal sealed class LiveNode(
     {
         if (IsUnderWay)
             _source = EstimateSource.Running;
-        (_start, _ticks) = (null, null);
+        if (_lineage is not null && _ticks is not null)
+            _lineage = _lineage with { Units = _lineage.Units + Time - EraTime };
+        if (HasDualRows && Rows.Time < Time)
+            Rows.MessageAt(Time, SendsSingle).Dispose();
+        (_means, _census, _start, _ticks) = (null, null, null, null);
         Exchange.Abandon();
         Screen?.Forget();
     }
 
-    /// <summary>Starts the method anew from the estimate, and gives the node's part of what the members must agree on.</summary>
+    private void SkipTo(double time)
+    {
+        if (_lineage is null)
+            Rows.Rebase(Epoch.Kernel, time);
+        else
+            Rows.Skip(Epoch.Kernel, time);
+        Time = time;
+    }
+
+    /// <summary>Gives the node's part of the census. A method without dual rows only keeps its estimate.</summary>
     private void BeginEra(MembershipView epoch, ulong era)
     {
         EndEra();
-        double[] x = HasLearned ? Estimate() : [];
-        if (HasLearned && Memory is not null)
-            x = Padding.Copy(x);
+        // Under other constants, only the estimate and the share keep their meaning.
+        bool isAnew = HasDualRows ? _lineage is not null && epoch.IsSafe != Epoch.IsSafe : HasLearned;
+        (double[] x, double[] share) = (isAnew ? Estimate() : [], isAnew && HasDualRows ? Rows.Share() : []);
         (Epoch, Era) = (epoch, era);
         Rows.Rebase(epoch.Kernel, Time);
-        if (HasLearned)
+        if (x.Length > 0)
         {
-            Memory?.Begin(x);
-            Rows.Reset(x);
+            Memory?.Begin(x = Padding.Copy(x));
+            Rows.Reset(x, share);
         }
         Relink();
         if (!epoch.Has(Id))
             return;
-        _start = new(Id, epoch, HeaderOf(EdgeMessageKind.Subtotal, Id), post, firstRoundTrip, PooledTerm);
-        (double[] earlier, EstimateSource ofEarlier) = _earlier.Of(epoch.Members) is [_, ..] kept
-            ? (kept, EstimateSource.Running)
-            : (_checkpoint, EstimateSource.Checkpoint);
-        _start.Begin(Screened(HasDualRows && HasLearned ? x.AsSpan(0, Dimension) : []), _source, Screened(earlier), ofEarlier);
+        _means = new(Id, epoch, HeaderOf(EdgeMessageKind.Subtotal, Id), post, firstRoundTrip);
+        _means[EraMean.Census].Give(Census.EntryOf(Id, epoch, _lineage is not null && MayKeepRows() ? _lineage : null, _growth.Peak));
+        // The question also tells a child of this era.
+        _means[EraMean.Census].AskChildren();
         FollowStart();
     }
+
+    /// <summary>Lies and clipping do not keep the sum of the shares, and broken rows would spoil those of all nodes that return.</summary>
+    private bool MayKeepRows() =>
+        Rows.Method.Distrust is null
+        && Enumerable
+            .Range(0, Rows.Method.Rows.Length)
+            .Select(Rows.Store.Length)
+            .All(length => double.IsFinite(length) && Screen?.IsForbidden(length) != true);
 
     /// <summary>Makes the links of the epoch. Those that stay keep their timings.</summary>
     private void Relink()
@@ -365,31 +399,70 @@ internal sealed class LiveNode(
         }
     }
 
-    /// <summary>Takes what the members have agreed on so far: first the mean of their estimates, then the time and the rows of the start.</summary>
+    /// <summary>Takes what the members have agreed on so far: first the census and the time, then the rows of the start.</summary>
     private void FollowStart()
     {
-        if (!IsStarting)
+        if (!IsStarting || !_means![EraMean.Census].IsKnown)
             return;
-        if (_source != EstimateSource.Running && _start!.PresentMean is { IsEmpty: false } mean)
+        if (_census is null)
+        {
+            _census = new(Epoch, _means[EraMean.Census]);
+            SkipTo(_means.Time);
+            if (HasDualRows)
+                _start = _census.Current.IsEmpty ? BeginRestart() : BeginWithRows();
+        }
+        if (_start is KeptRows kept && !kept.Advance() && kept.HasFailed)
+            _start = BeginRestart();
+        if (_source != EstimateSource.Running && _start is Restart { PresentMean: { IsEmpty: false } mean })
         {
             Rows.Reset(mean);
             _source = EstimateSource.Running;
         }
-        if (!_start!.IsAgreed || Unrated.Any())
+        if (_start?.Advance() == false || Unrated.Any())
             return;
-        (EraTime, Time, _checkpoint) = (_start.Time, _start.Time, []);
-        Rows.Rebase(Epoch.Kernel, Time);
+        (EraTime, _checkpoint) = (Time, []);
         StartClocks();
-        (double[] x, double[] deviation) = _start.Finish();
-        if (x.Length == 0)
-            return;
-        Rows.Reset(x, deviation);
-        _isAtRest = true;
+        if (_start is not null)
+            FinishStart(_start);
+        _means.Release();
+    }
+
+    private KeptRows BeginWithRows() => new(Id, Lineage.NameOf(Epoch, Era), Epoch, _means!, _census!, Rows, _lineage);
+
+    private Restart BeginRestart()
+    {
+        double[] x = HasLearned ? Estimate() : [];
+        if (HasLearned)
+            Rows.Reset(x);
+        (_lineage, _growth) = (null, new());
+        (double[] saved, EstimateSource ofSaved) = _beforeLoss.Members.SequenceEqual(Epoch.Members)
+            ? (_beforeLoss.Estimate, EstimateSource.Running)
+            : (_checkpoint, EstimateSource.Checkpoint);
+        Restart restart = new(_means!, Rows, PooledTerm);
+        restart.Begin(
+            Screened(x),
+            _census!.Current.Contains(Id) && HasLearned ? EstimateSource.Current : _source,
+            Screened(saved),
+            ofSaved
+        );
+        return restart;
+    }
+
+    private void FinishStart(IEraStart start)
+    {
+        AgreedStart agreed = start.Finish();
+        _start = null;
+        // After a restart without some nodes, their pull is lost, so their return needs another.
+        if (start is KeptRows || Epoch.Away.IsEmpty)
+            _lineage = new(Lineage.NameOf(Epoch, Era), start is KeptRows ? _census!.Units : 0, Epoch.Objective, agreed.Kept);
+        if (start is KeptRows && !_census!.Current.Contains(Id))
+            _source = EstimateSource.Running;
+        if (start is KeptRows && _census!.Current.Count < Epoch.Members.Length + Epoch.Away.Length)
+            _growth.Arm(_census.Peak);
+        _isAtRest |= start is Restart && HasLearned;
         // A code is exact to a share of what it carries, so it must carry no more than the change of the message.
-        LinearMethod last = Epoch.Kernel.Method;
-        double message = last.Message.Zip(last.Rest!.Point).Sum(row => row.First * row.Second);
         foreach (Link link in _links.Values)
-            link.Coded?.Reset(message, x);
+            link.Coded?.Reset(1, agreed.Message);
     }
 
     /// <summary>An own vector for a sum, or none if the screen forbids its length: a broken objective would else move all nodes.</summary>

@@ -82,6 +82,38 @@ internal sealed class LiveRows(LinearKernel kernel, IObjective objective) : IDis
             _stage++;
     }
 
+    /// <summary>The same for rows that go on. They take the changes of the stages that end before that time.</summary>
+    public void Skip(LinearKernel whole, double time)
+    {
+        Rebase(whole, Time);
+        for (double end; (end = whole.EndOf(_stage)) < time; )
+            Store.EndStage(whole, _stage++, end);
+        Time = time;
+    }
+
+    /// <summary>The node's <see cref="RestState.Share"/>, of length d.</summary>
+    public double[] Share()
+    {
+        double[] share = LongVectors.New(Dimension);
+        foreach ((int r, double weight) in Method.Rest!.Share.Index().Where(row => row.Item != 0))
+        {
+            double[] row = this[r];
+            for (int c = 0; c < share.Length; c++)
+                share[c] += weight * row[c];
+        }
+        return share;
+    }
+
+    /// <summary>Changes the share, and leaves the estimate and the message as they are.</summary>
+    public void SetShare(ReadOnlySpan<double> share)
+    {
+        double[] change = Share();
+        for (int c = 0; c < change.Length; c++)
+            change[c] = share[c] - change[c];
+        Store.Write(WorkVector.Spare, change);
+        Store.Add(Method.Rest!.Deviation, WorkVector.Spare);
+    }
+
     /// <summary>Sets the rows that belong to a point, and to the deviation of the node's gradient there if that is known.</summary>
     public void Reset(ReadOnlySpan<double> x, ReadOnlySpan<double> deviation = default)
     {

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Gossip.Core;
 using Gossip.Methods.Kernels;
 using Gossip.Methods.Linear;
 using Gossip.Nodes.Clocks;
@@ -36,6 +37,15 @@ internal sealed class MembershipView
 
     /// <summary>The nodes that take part, in order.</summary>
     public ImmutableArray<int> Members { get; }
+
+    /// <summary>The nodes that take no part, but whose shares are kept, in order.</summary>
+    public ImmutableArray<int> Away { get; init; } = [];
+
+    /// <summary>Whether the method has its safe constants in the place of those that were asked for.</summary>
+    public bool IsSafe { get; init; }
+
+    /// <summary>A hash of the nodes whose objectives count: the members, and those that are away. Rows are kept while it stays the same.</summary>
+    public ulong Objective => Members.Concat(Away).Order().Aggregate(CounterStream.Golden, (hash, node) => CounterStream.Mix(hash + (ulong)node));
 
     /// <summary>A spanning tree along the admitted edges, by places in <see cref="Members"/>.</summary>
     public MemberTree Tree => field ??= MemberTree.Along([.. Members.Select(node => (int[])[node])], Admitted);

@@ -37,6 +37,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
     /// <summary>The mean; empty where no node had a vector.</summary>
     public ReadOnlySpan<double> Mean => _total.AsSpan(Head);
 
+    /// <summary>How many vectors are in the mean.</summary>
+    public int Vectors => (int)_total![Count];
+
     /// <summary>Gives this node's vector, with a rank above 0. An empty vector, or one that is not finite, counts as none.</summary>
     public void Give(ReadOnlySpan<double> vector, int rank = 1)
     {

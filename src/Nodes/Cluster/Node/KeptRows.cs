@@ -1,0 +1,120 @@
+using Gossip.Nodes.Live;
+
+namespace Gossip.Nodes.Cluster.Node;
+
+/// <summary>
+/// Starts an era without resetting a row, and without a gradient. No event changes the sum of the nodes' shares dᵢ, which is zero. So the
+/// members' shares add up to minus those of the nodes that are away, whose pull stays in the problem.
+/// <list type="number">
+/// <item>A node that returns takes the mean of the latest rows, but with its own share. If it has lost that, it gets the one kept for it.</item>
+/// <item>One sum finds what all known shares leave over. That rest belongs to the nodes that were just lost, and is kept for them.</item>
+/// </list>
+/// </summary>
+internal sealed class KeptRows : IEraStart
+{
+    private readonly int _node;
+    private readonly int _era;
+    private readonly MembershipView _epoch;
+    private readonly EraMeans _means;
+    private readonly Census _census;
+    private readonly LiveRows _rows;
+
+    /// <summary>The nodes that are away, and the members that return.</summary>
+    private readonly int[] _missed;
+    private readonly bool _needsRows;
+    private Dictionary<int, KeptShare>? _known;
+
+    /// <summary>Gives the node's part of the first means.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="era">The name of the era.</param>
+    /// <param name="epoch">Its members.</param>
+    /// <param name="means">Their means.</param>
+    /// <param name="census">Who of them has rows.</param>
+    /// <param name="rows">The node's rows.</param>
+    /// <param name="own">The era of these; null for none.</param>
+    public KeptRows(int node, int era, MembershipView epoch, EraMeans means, Census census, LiveRows rows, Lineage? own)
+    {
+        (_node, _era, _epoch, _means, _census, _rows) = (node, era, epoch, means, census, rows);
+        _missed = [.. epoch.Members.Except(census.Current).Concat(epoch.Away)];
+        _needsRows = census.Current.Count < epoch.Members.Length || rows.Method.Compression is not null;
+        if (_needsRows)
+            means[EraMean.Rows].Give(IsCurrent ? rows.ToArray() : []);
+        foreach (int other in _missed)
+            KeptFor(other).Give(IsCurrent && own!.Kept.TryGetValue(other, out KeptShare? kept) ? [kept.Loss, .. kept.Share] : []);
+    }
+
+    /// <summary>
+    /// Whether a member has turned out to lack a share that no sum can find, so that the method must start anew. Of nodes that were lost
+    /// together, only the sum of the shares is known. Dividing it by their gradients can diverge where their curvatures differ much.
+    /// </summary>
+    public bool HasFailed { get; private set; }
+
+    private bool IsCurrent => _census.Current.Contains(_node);
+
+    /// <summary>The nodes whose shares nobody knows.</summary>
+    private int[] Unknown => [.. _missed.Where(node => !_known!.ContainsKey(node) && !_census.HasRows(node))];
+
+    public bool Advance()
+    {
+        if (_known is null && (!_needsRows || _means[EraMean.Rows].IsKnown) && _missed.All(node => KeptFor(node).IsKnown))
+        {
+            _known = KnownShares();
+            HasFailed = Unknown is [_, _, ..] unknown && unknown.Any(_epoch.Has);
+            if (!HasFailed)
+                _means[EraMean.Shares].Give(OwnShare());
+        }
+        return _means[EraMean.Shares].IsKnown;
+    }
+
+    public AgreedStart Finish()
+    {
+        TreeMean shares = _means[EraMean.Shares];
+        Dictionary<int, KeptShare> kept = _known!.Where(each => !_epoch.Has(each.Key)).ToDictionary();
+        // Where all shares are known, the rest comes from exchanges that only one end has applied, and all members bear it.
+        int[] takers = Unknown is [_, ..] unknown ? unknown : [.. _epoch.Members];
+        bool takes = takers.Contains(_node);
+        double[] own = shares.Deviation();
+        double[] part = new double[own.Length];
+        for (int c = 0; c < own.Length; c++)
+        {
+            double rest = -shares.Vectors * shares.Mean[c];
+            foreach (KeptShare known in kept.Values)
+                rest -= known.Share[c];
+            part[c] = rest / takers.Length;
+            own[c] += shares.Mean[c] + (takes ? part[c] : 0);
+        }
+        foreach (int node in takers.Where(node => !_epoch.Has(node)))
+            kept[node] = new(_era, part);
+        if (!IsCurrent)
+            _rows.Start(_means[EraMean.Rows].Mean);
+        _rows.SetShare(own);
+        return new(_rows.Method.Compression is null ? [] : MeanMessage(), kept);
+    }
+
+    /// <summary>The kept shares that still hold. Those of one loss hold while all its nodes are away, or if it was of a single node.</summary>
+    private Dictionary<int, KeptShare> KnownShares()
+    {
+        IEnumerable<int> kept = _missed.Where(node => !KeptFor(node).Mean.IsEmpty);
+        return (
+            from loss in kept.GroupBy(node => (int)Math.Round(KeptFor(node).Mean[0]))
+            where loss.Count() == 1 || !loss.Any(_epoch.Has)
+            let share = new KeptShare(loss.Key, [.. KeptFor(loss.First()).Mean[1..]])
+            from node in loss
+            select KeyValuePair.Create(node, share)
+        ).ToDictionary();
+    }
+
+    private double[] OwnShare() =>
+        _census.HasRows(_node) ? _rows.Share() : _known!.GetValueOrDefault(_node)?.Share ?? new double[_rows.Dimension];
+
+    private TreeMean KeptFor(int node) => _means[EraMean.KeptShare + node];
+
+    private double[] MeanMessage()
+    {
+        ReadOnlySpan<double> mean = _means[EraMean.Rows].Mean;
+        double[] message = new double[_rows.Dimension];
+        for (int k = 0; k < mean.Length; k++)
+            message[k % message.Length] += _rows.Method.Message[k / message.Length] * mean[k];
+        return message;
+    }
+}
