@@ -31,6 +31,6 @@ public sealed record ClusterSettings(
     public double? WaitToStart { get; init; }
 
     /// <summary>Seconds to wait for a site that has gone; null for a minute.</summary>
-    [Key("seconds that sites wait for one that has gone, before more than half of them finish without it; default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default", Least = 0)]
+    [Key("seconds that members wait for one that has gone, before they give it up and more than half of them finish without it; default 600. With async-fedavg, fedbuff or fedfix and one server, the training goes on at once by default", Least = 0)]
     public double? WaitForReturn { get; init; }
 }

@@ -20,6 +20,9 @@ internal interface IMemberRun : IDisposable
 
     /// <summary>Keeps the clocks still, where the method has clocks.</summary>
     void Pause(string why) { }
+
+    /// <summary>Lets the clocks run while nobody measures, but not beyond the end of the run.</summary>
+    void Resume() { }
 }
 
 /// <summary>What a member offers to its <see cref="IMemberRun"/>.</summary>

@@ -80,7 +80,7 @@ internal sealed class SimulatedMember(SimulatedNetwork network, AgreementPlan pl
             _disk = state;
     }
 
-    public void Stand(Quorum quorum, double patience, bool ends) { }
+    public void Stand(Quorum quorum, double patience, bool ends, bool trainsOn) { }
 
     public void Tell(string line) => Told.Add(line);
 

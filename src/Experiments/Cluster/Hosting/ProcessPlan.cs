@@ -6,6 +6,7 @@ using Gossip.Experiments.Running;
 using Gossip.Experiments.Trust;
 using Gossip.Experiments.Yaml;
 using Gossip.Methods.Messages;
+using Gossip.Nodes.Cluster.Agreements;
 using Gossip.Nodes.Live;
 using Gossip.Nodes.Wire;
 
@@ -40,6 +41,12 @@ internal sealed record ProcessPlan(
     public bool HasServer => Experiment.Profile.HasServer;
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
+
+    /// <summary>Whether the nodes go on at once without a lost member. Invited sites, private runs and learners wait for its expulsion.</summary>
+    private bool SetsAside =>
+        Invitation is null
+        && !Options.WithParent
+        && Experiment is { Profile: { IsOnGraph: true, HasServer: false, IsOnline: false }, Privacy: null };
 
     private Running.MeasurementSchedule Agenda =>
         new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
@@ -119,6 +126,8 @@ internal sealed record ProcessPlan(
             Screening = Experiment.Cluster.Screening ?? new(),
             Epsilon = ofServer => ledger?.Epsilon(ofServer),
             Spending = ledger?.Share(Experiment),
+            NeedsMajority = !SetsAside,
+            WaitForReturn = Options.WithParent ? 0 : Experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn,
             StableAfter = Experiment.Cluster.StableAfter,
             CheckpointFolder = checkpoints,
             CheckpointEvery = Experiment.Cluster.CheckpointEvery,

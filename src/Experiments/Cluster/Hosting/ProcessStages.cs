@@ -175,6 +175,7 @@ internal sealed class ProcessStages(
             Layout = options.Layout,
             // A replica that came after the set-up could never take part in a run without an end.
             NeedsAll = _asked.NeedsAll || (options.Layout is not null && _asked.IsEndless),
+            SetsAside = !options.NeedsMajority,
             Enter = lobby.Enter,
             Measured = observer.Measured,
             Members = observer.Members,

@@ -180,7 +180,7 @@ internal sealed class Member : IMember, IDisposable
                 History?.Store(state, Digest);
     }
 
-    public void Stand(Quorum quorum, double patience, bool ends)
+    public void Stand(Quorum quorum, double patience, bool ends, bool trainsOn)
     {
         Request.Members(quorum.Present);
         if (_isLeaving)
@@ -188,9 +188,12 @@ internal sealed class Member : IMember, IDisposable
         string standing = State.Standing = MemberWords.Waiting(quorum, Absent(quorum));
         if (_work is { IsHosted: true } hosted)
         {
+            if (trainsOn)
+                hosted.Run.Resume();
+            else if (ends)
+                hosted.Run.Pause($"paused: {standing}");
             if (!ends)
                 return;
-            hosted.Run.Pause($"paused: {standing}");
         }
         if (_standing.Length == 0 && quorum is { IsAlone: true, IsComplete: false } && Now < FirstContact)
         {
@@ -290,6 +293,7 @@ internal sealed class Member : IMember, IDisposable
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
             NeedsAll = Request.NeedsAll,
+            TrainsWhileWaiting = Request.SetsAside,
             TrainsWithoutAbsent =
                 !Request.NeedsAll
                 && Experiment is { Profile.HasAsynchronousRounds: true, Graph.Specs.Count: 0, Cluster.WaitForReturn: null },

@@ -41,6 +41,9 @@ internal sealed record MemberRequest(string Name, Action<string> Notice, Action<
     /// <summary>The clock of the member's patience.</summary>
     public TimeProvider Wall { get; init; } = TimeProvider.System;
 
+    /// <summary>Whether the nodes set a lost member aside and train on.</summary>
+    public bool SetsAside { get; init; }
+
     /// <summary>The machine that the member runs on.</summary>
     public Platform Platform => Platform.Of(Wall);
 

@@ -74,6 +74,14 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         Host.Pause(why);
     }
 
+    public void Resume()
+    {
+        if (_site.State.Pause is null || Host.Pacer.Time >= Volatile.Read(ref _limit))
+            return;
+        _site.State.Pause = null;
+        Host.Resume();
+    }
+
     /// <summary>Trains with the members of a round. Where the run <paramref name="ends"/>, returns its result; else goes on until the round is over.</summary>
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
@@ -173,7 +181,8 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             _reported = own with { Gradients = 0, Exchanges = 0 };
         Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), _measuringSeconds, _hasStalled);
         (_reported, _counts) = (own, _counts.Plus(pulse.Counts));
-        double passed = _state.Pulse is { } before ? Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time)) : 0;
+        double passed =
+            _state.Pulse is { IsAnyAway: false } before && !pulse.IsAnyAway ? Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time)) : 0;
         _time = _state.Ends ? _time + passed : pulse.Clock;
         _seconds += Wall.GetElapsedTime(_state.PulsedAt).TotalSeconds;
         (_state.Pulse, _state.PulsedAt, _state.Report) = (pulse, Wall.GetTimestamp(), report);
@@ -236,11 +245,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         // The timer may come many short units late. The half unit keeps rounding from stopping the clock short of the end.
         if (Host is LiveHost)
             Host.Clock.KeepWithin(0, _limit + 0.5);
-        if (_site.State.Pause is not null)
-        {
-            _site.State.Pause = null;
-            Host.Resume();
-        }
+        Resume();
         // A process that has just started takes up the others' clock, which step sizes may follow.
         Host.TakeUp(_time + ahead);
         if (end is not null)

@@ -12,7 +12,7 @@ namespace Gossip.Experiments.Cluster.Members;
 internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
 {
     /// <summary>About the bytes that a pulse sends along one edge of the tree.</summary>
-    public const int Bytes = 2 * (SumLane.Overhead + 148);
+    public const int Bytes = 2 * (SumLane.Overhead + 156);
 
     /// <summary>The latest clock.</summary>
     public double Clock => Maxima["clock"];
@@ -37,6 +37,9 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
     public bool IsBudgetSpent => Maxima["spent"] > 0;
 
     public bool IsStopping => Maxima["stopping"] > 0;
+
+    /// <summary>Whether some node is set aside, although its member may be there.</summary>
+    public bool IsAnyAway => Maxima["away"] > 0;
 
     public bool HasStalled => Maxima["stalled"] > 0;
 
@@ -65,6 +68,7 @@ internal sealed record Pulse(RunCounts Counts, NamedSums Maxima)
         own.Add("epsilon", report.Epsilon ?? double.NaN);
         own.Add("spent", report.Paused == Ledger.Spent ? 1 : 0);
         own.Add("stopping", report.IsStopping ? 1 : 0);
+        own.Add("away", report.Away.Count);
         own.Add("stalled", hasStalled ? 1 : 0);
         Tally total = await round.Sum(new() { Sums = counts.ToArray(), Maxima = own.ToArray() });
         return new(RunCounts.Of(total.Sums), own.With(total.Maxima));

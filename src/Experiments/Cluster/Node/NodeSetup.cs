@@ -189,6 +189,9 @@ public sealed class NodeSetup
             Method = (chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature, chi1, () => chi2),
             PoolingOf = parts.PoolingOf,
             PooledMethod = (pooling, chi1, chi2) => GossipSetup.Method(experiment, problem.Curvature.For(pooling), chi1, () => chi2),
+            SafeMethod = experiment.Method is Dadao { IsTuned: true } tuned && experiment with { Method = tuned with { Constants = DadaoConstantSet.Certified } } is var safe
+                ? (pooling, chi1, chi2) => GossipSetup.Method(safe, problem.Curvature.For(pooling), chi1, () => chi2)
+                : null,
             Dimension = problem.Dimension,
             Seed = experiment.Seed,
             Digest = ClusterDigest.Of(experiment, rated, problem),

@@ -190,5 +190,5 @@ internal sealed class ServiceListener : ClusterListener
             _host.Fail(2, MemberRoles.Claimed(_host.Name, rival!));
     }
 
-    protected override void HearNodes(string line, Address sender) => _orders.Heard(line);
+    protected override void HearNodes(string line, Address sender) => _orders.Heard(line, sender);
 }

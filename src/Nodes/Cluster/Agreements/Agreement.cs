@@ -97,7 +97,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     {
         bool ends = all.Any(member => member.WantsResult);
         bool mayDecide = quorum.IsComplete || (!plan.NeedsAll && quorum.IsMajority && all.Any(member => member.IsImpatient));
-        self.Stand(quorum, PatienceLeft, ends);
+        bool hasBegun = all.Any(member => member.HasTrained && member.SettingsHash == self.SettingsHash);
+        self.Stand(quorum, PatienceLeft, ends, trainsOn: plan.TrainsWhileWaiting && hasBegun);
         if (HearTrouble(round, all))
             return false;
         if (mayDecide && all[0].Topic is { } topic && all.All(member => member.Topic == topic))
@@ -176,6 +177,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             Topic = _asked?.Question.Awaited,
             SettingsHash = self.SettingsHash,
             WantsResult = plan.WantsResult,
+            HasTrained = _hasTrained,
             IsImpatient = PatienceLeft <= 0,
             Trouble = _trouble,
             Written = _hasWritten ? [.. _written.Append(NameOfSelf(round)).Distinct()] : null,
@@ -244,6 +246,9 @@ internal sealed record MemberStatus(string Name)
 
     /// <summary>Whether it wants a result, so that the run has to end.</summary>
     public bool WantsResult { get; init; }
+
+    /// <summary>Whether it has trained with the others since its start.</summary>
+    public bool HasTrained { get; init; }
 
     /// <summary>Whether it has waited long enough for those that are missing.</summary>
     public bool IsImpatient { get; init; }

@@ -7,6 +7,9 @@ namespace Gossip.Nodes.Cluster.Agreements;
 /// <param name="Graph">The graph of the nodes; null for clients of a server.</param>
 internal sealed record AgreementPlan(int Nodes, Graph? Graph)
 {
+    /// <summary>Long enough for a reboot.</summary>
+    public const double UsualWaitForReturn = 600;
+
     /// <summary>Whether the member wants a result. A run in which no member does goes on for ever.</summary>
     public bool WantsResult { get; init; }
 
@@ -16,11 +19,14 @@ internal sealed record AgreementPlan(int Nodes, Graph? Graph)
     /// <summary>Seconds to wait for members that have not arrived yet.</summary>
     public double WaitToStart { get; init; } = 3600;
 
-    /// <summary>Seconds to wait for members that have gone: long enough for a reboot.</summary>
-    public double WaitForReturn { get; init; } = 600;
+    /// <summary>Seconds to wait for members that have gone.</summary>
+    public double WaitForReturn { get; init; } = UsualWaitForReturn;
 
     /// <summary>Whether a majority that has begun to train goes on at once without members that have gone.</summary>
     public bool TrainsWithoutAbsent { get; init; }
+
+    /// <summary>Whether the nodes train on while the members wait for one that has gone. The result still waits for it.</summary>
+    public bool TrainsWhileWaiting { get; init; }
 
     /// <summary>Whether the members never go on without some. Where a majority would, a member that wants a result fails.</summary>
     public bool NeedsAll { get; init; }

@@ -17,11 +17,12 @@ internal interface IMember
     /// <summary>Stores the state, so that it outlives a crash.</summary>
     void Store(AgreementState state);
 
-    /// <summary>The run does not train at present.</summary>
+    /// <summary>The members do not follow the run at present.</summary>
     /// <param name="quorum">Who is there.</param>
     /// <param name="patience">Seconds until the run would go on without the missing members.</param>
     /// <param name="ends">Whether some member wants a result.</param>
-    void Stand(Quorum quorum, double patience, bool ends);
+    /// <param name="trainsOn">Whether the nodes are to train meanwhile, without measurements.</param>
+    void Stand(Quorum quorum, double patience, bool ends, bool trainsOn);
 
     /// <summary>Tells a person something about another member.</summary>
     void Tell(string line);

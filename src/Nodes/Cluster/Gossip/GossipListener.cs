@@ -10,15 +10,18 @@ internal sealed class GossipListener : MembershipListener
     private readonly LiveHost _host;
     private readonly EdgeCostEstimator? _costs;
     private ImmutableArray<uint> _planned = [];
+    private ImmutableArray<int> _plannedAway = [];
     private CostTable _plannedFor = CostTable.None;
     private RateOrder _plannedAs = RateOrder.Own;
-    private bool _isPlanning;
+    private bool _isPlanning, _isPlannedSafe;
 
     public GossipListener(LiveHost host, ICluster cluster) : base(host, cluster)
     {
         _host = host;
         if (host.MeasuresCosts) _costs = new(host, this);
     }
+
+    protected override bool HasBegun => !_host.Options.NeedsMajority && _host.Attendance.HasBegun;
 
     protected override void FollowMembers()
     {
@@ -30,14 +33,14 @@ internal sealed class GossipListener : MembershipListener
 
     protected override void Consider(Member?[] owners)
     {
-        IReadOnlyList<int> excluded = _host.Orders.Excluded;
-        ImmutableArray<uint> incarnations = [.. owners.Select((m, node) => m is null || excluded.Contains(node) ? 0 : MemberRoles.Of(m)!.Incarnation)];
+        (ImmutableArray<uint> incarnations, ImmutableArray<int> away) = _host.Attendance.Follow(owners);
         CostTable table = _costs?.Table ?? CostTable.None;
         string rates = _host.Orders.Rates;
-        if (_isPlanning || (incarnations.SequenceEqual(_planned) && table == _plannedFor && rates == _plannedAs.ToString())) return;
+        bool isSafe = _host.NeedsSafeMethod();
+        if (_isPlanning || (isSafe == _isPlannedSafe && incarnations.SequenceEqual(_planned) && away.SequenceEqual(_plannedAway) && table == _plannedFor && rates == _plannedAs.ToString())) return;
         RateOrder order = RateOrder.Parse(rates);
-        (_planned, _plannedFor, _plannedAs, _isPlanning) = (incarnations, table, order, true);
-        RunBeside(() => _host.Prepare(_host.Planner.Of(incarnations, table, order), owners), Enter);
+        (_planned, _plannedAway, _plannedFor, _plannedAs, _isPlannedSafe, _isPlanning) = (incarnations, away, table, order, isSafe, true);
+        RunBeside(() => _host.Prepare(_host.Planner.Of(incarnations, table, order, away, isSafe), owners), Enter);
     }
 
     private void Enter(MembershipView next)

@@ -19,6 +19,10 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     /// <summary>A gradient that is late by this factor is taken to last longer, and gets a longer span.</summary>
     private const double Late = 1.25;
 
+    /// <summary>A gradient hangs when it has taken so many times as long as usual, and at least so many seconds.</summary>
+    private const double HungFactor = 10,
+        HungSeconds = 3;
+
     private readonly GraphPacer _pacer = around.Pacer;
     private readonly GradientSpans _spans = new(around.Pacer.Delays, around.ExpectedSeconds);
     private readonly SpeedCorrection? _correction = around.CorrectsSpeed ? new(node.Memory) : null;
@@ -52,6 +56,10 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     public double SpeedLimit => _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
 
     private Slowest? Slowest => _pacer.Paces.All.Slowest;
+
+    /// <summary>Whether the gradient under way has taken far longer than this node's gradients do.</summary>
+    public bool IsHung(double now) =>
+        IsComputing && now - _begun!.At > Math.Max(HungSeconds, HungFactor * Math.Max(_spans.Usual, _spans.Last));
 
     /// <summary>The node's gradient clock has ticked.</summary>
     public void AddTick()
@@ -142,6 +150,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
 
     private void Begin(double now)
     {
+        _spans.Delays = _pacer.Delays;
         (_begun, _age) = (new(node.Era, node.Time, now, IsIdle: node.Memory?.RoundsLeft == 0), _spans.Last);
         Due = _pacer.AwaitsGradients || _spans.IsCheap ? EndOfSpan() : double.PositiveInfinity;
         (long draw, Pooling pooling) = (node.Gradients, node.Epoch.Pooling);

@@ -40,17 +40,16 @@ public sealed class LiveHost : ProcessHost
         : base(options, [.. own.Select(o => o.Node)], definition.Digest, Numbers(definition, own[0].Objective), IncarnationAfter(checkpoints.Max(c => c?.Incarnation ?? 0), options))
     {
         (_definition, _objectives) = (definition, [.. own.Select(o => o.Objective)]);
-        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod, Seed = definition.Seed };
+        Planner = new(definition.Graph, definition.Rate, definition.Method, definition.Dimension) { PoolingOf = definition.PoolingOf, PooledMethod = definition.PooledMethod, SafeMethod = definition.SafeMethod, Seed = definition.Seed };
         Clock.KeepWithin(0, options.EndsAt);
         MembershipView alone = Alone();
         double patience = Math.Max(Link.LeastDeadline, definition.Dimension / NumbersPerSecond);
         _nodes = [.. own.Select(o => new LiveNode(o.Node, o.Objective, alone, Post, patience) { Memory = o.Objective as ILiveState, Term = (o.Objective as Composite)?.Term, Applied = Applied(options), Screen = NewScreen() })];
-        DelayTolerance delays = alone.Kernel.Method.Delays;
         Pacer = new(Clock, Clocks, _nodes, options)
         {
             AwaitsGradients = definition.IsAccelerated,
             Overlap = definition.Overlap,
-            Delays = definition.IsPrivate ? delays with { TypicalGradient = DelayTolerance.Usual.TypicalGradient } : delays,
+            Delays = DelaysOf(alone),
         };
         bool isSmall = Snapshots.AreKept(AllNodes, definition.Dimension) && own[0].Objective is not IStatefulObjective;
         _snapshots = isSmall && options.SnapshotAfter is { } after ? new(after, () => (Clock.Seconds, BytesSent)) : null;
@@ -66,6 +65,7 @@ public sealed class LiveHost : ProcessHost
             _nodes[k].Resume(from.X, from.Gradients);
             Notice(string.Create(CultureInfo.InvariantCulture, $"node {from.Node} resumes from its checkpoint after {from.Gradients} gradients"));
         }
+        Attendance = new(this);
         Wire.ExchangeBuffers = _nodes[0].Rows.Store.Messages;
         Wire.BufferReceived = (PeerAddress from, in EdgeHeader header, MessageBuffer numbers) =>
         {
@@ -83,6 +83,8 @@ public sealed class LiveHost : ProcessHost
     internal override GraphPacer Pacer { get; }
 
     internal ViewPlanner Planner { get; }
+
+    internal Attendance Attendance { get; }
 
     internal bool MeasuresCosts => _definition.MeasuresCosts;
 
@@ -113,6 +115,7 @@ public sealed class LiveHost : ProcessHost
         return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
             Underweighted = [.. Pacer.Underweighted],
+            Away = _epoch?.Away ?? [],
             IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,
@@ -146,10 +149,19 @@ public sealed class LiveHost : ProcessHost
         if (time > 2 * Pacer.Time) Tell(new ContinueAt(time));
     }
 
+    /// <summary>Whether the run has to go over to its safe constants. The first process whose rows grow tells all.</summary>
+    internal bool NeedsSafeMethod()
+    {
+        if (_definition.SafeMethod is null) return false;
+        if (!Orders.IsSafe && Array.Exists(_nodes, node => node.HasGrown)) Adopt(Orders with { IsSafe = true });
+        return Orders.IsSafe;
+    }
+
     /// <summary>Goes over to an epoch.</summary>
     internal void Enter(MembershipView epoch, ImmutableArray<Member?> owners)
     {
-        _epoch = epoch;
+        if (epoch.IsSafe && _epoch is not { IsSafe: true }) Notice("the nodes' vectors have grown under absences; the run goes on with the certified constants");
+        (_epoch, Pacer.Delays) = (epoch, DelaysOf(epoch));
         Interlocked.Increment(ref _epochs);
         Post.Know([.. owners.Select(owner => owner is null ? (PeerAddress?)null : MemberRoles.LaneOf(owner))]);
         Tell(new SwitchTo(epoch));
@@ -160,6 +172,8 @@ public sealed class LiveHost : ProcessHost
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit of time"));
         Resume();
     }
+
+    private protected override IEnumerable<string> Troubles() => base.Troubles().Concat(Attendance.Describe().Take(10));
 
     private protected override void Try(RateOrder rates)
     {
@@ -197,12 +211,16 @@ public sealed class LiveHost : ProcessHost
     {
         foreach (LiveNode node in _nodes) node.Leave();
         (_epoch, _hasTakenUp) = (null, false);
+        ForgetAbsences();
     }
 
     private protected override void DisposeNodes()
     {
         foreach (LiveNode node in _nodes) node.Dispose();
     }
+
+    private DelayTolerance DelaysOf(MembershipView epoch) =>
+        _definition.IsPrivate ? epoch.Kernel.Method.Delays with { TypicalGradient = DelayTolerance.Usual.TypicalGradient } : epoch.Kernel.Method.Delays;
 
     /// <summary>How long a node's gradient is taken to last until it has timed one.</summary>
     private double ExpectedSeconds(int place) => IsLight(place) ? 0 : _expectedSeconds / Math.Min(1, SpeedOf(place));
@@ -238,12 +256,12 @@ public sealed class LiveHost : ProcessHost
         return Planner.Of([.. incarnations]);
     }
 
-    /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so is its sum at the start of an era.</summary>
+    /// <summary>Reports have all rows of a node at once, and what its objective remembers. The code of a single number is longer than that, and so are the means at the start of an era.</summary>
     private static int Numbers(LiveRun definition, IObjective objective)
     {
         LinearMethod method = definition.Method(1, 1);
         long numbers = (long)method.Rows.Length * definition.Dimension + objective.MemoryLength();
-        if (numbers >= Array.MaxLength) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
-        return Math.Max(Math.Max((int)numbers, definition.Dimension + TreeMean.Head), method.Compression?.Words(definition.Dimension) ?? 0);
+        if (numbers >= Array.MaxLength - 1 - TreeMean.Head) throw InputException.At("method", $"{numbers} numbers of state at each node", $"fewer than {Array.MaxLength}: take a smaller model, or plain ad-psgd");
+        return Math.Max(Math.Max((int)numbers + 1, Census.Length(definition.Graph.Nodes)) + TreeMean.Head, method.Compression?.Words(definition.Dimension) ?? 0);
     }
 }

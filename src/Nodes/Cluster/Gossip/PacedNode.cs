@@ -74,7 +74,7 @@ internal sealed class PacedNode(LiveNode node, NodeEnvironment around, Action<Wo
         node.AskAgain(_now);
         if (_clock.IsRunning)
             _probes.SendDue(_now);
-        around.Pacer.Learn(node.Id, node.IsMember ? TakeFigures() : new(0));
+        around.Pacer.Learn(node.Id, (node.IsMember ? TakeFigures() : new(0)) with { IsHung = _gradients.IsHung(_now) });
     }
 
     protected override void Write(double[]? mean)

@@ -84,6 +84,12 @@ public sealed record HostOptions
     /// <summary>Seconds for which a member must stay unreachable before the others expel it; null follows the number of processes.</summary>
     public double? StableAfter { get; init; }
 
+    /// <summary>Whether nodes on a graph stand still until a lost member is expelled, and then need a majority. Else they set it aside at once.</summary>
+    internal bool NeedsMajority { get; init; } = true;
+
+    /// <summary>The seconds for which nodes on a graph keep the share of one that no member has, before they give it up.</summary>
+    internal double WaitForReturn { get; init; }
+
     /// <summary>What people call a node.</summary>
     public Func<int, string> NameOf { get; init; } = node => $"node {node}";
 

@@ -36,6 +36,9 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
     /// <summary>The units by which the last spans were longer than typical ones.</summary>
     private double _debt;
 
+    /// <summary>The spans that the method bears now.</summary>
+    public DelayTolerance Delays { get; set; } = delays;
+
     public bool IsCheap => _dear < DearRun;
 
     /// <summary>The seconds of the last gradient, from its point to its result, with the wait for a thread.</summary>
@@ -47,10 +50,10 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
     /// <summary>The longest span that the next gradient may have.</summary>
     public double Longest =>
         IsCheap ? 0
-        : _slowFor is { Gradients: >= NewsGradients, Seconds: >= NewsSeconds } ? delays.LongestGradient
-        : Math.Min(delays.LongestGradient, delays.TypicalGradient + MostDebt - _debt);
+        : _slowFor is { Gradients: >= NewsGradients, Seconds: >= NewsSeconds } ? Delays.LongestGradient
+        : Math.Min(Delays.LongestGradient, Delays.TypicalGradient + MostDebt - _debt);
 
-    private double MostDebt => Burst * (delays.LongestGradient - delays.TypicalGradient);
+    private double MostDebt => Burst * (Delays.LongestGradient - Delays.TypicalGradient);
 
     /// <summary>The span of a gradient of so many seconds, where a unit takes so many.</summary>
     public double Of(double seconds, double unit) => Math.Min(Longest, seconds / unit);
@@ -68,10 +71,10 @@ internal sealed class GradientSpans(DelayTolerance delays, double expected)
         _isFirst = false;
         _ages.Add(Last = age);
         _dear = computing > Cheap ? Math.Min(DearRun, _dear + 1) : 0;
-        _debt = Math.Clamp(_debt + span - delays.TypicalGradient, 0, MostDebt);
+        _debt = Math.Clamp(_debt + span - Delays.TypicalGradient, 0, MostDebt);
         _slowFor = IsSlow(age) ? (Math.Min(NewsGradients, _slowFor.Gradients + 1), _slowFor.Seconds + age) : default;
 
         // A node that is about as fast as the median must not count as slow when all slow down.
-        bool IsSlow(double seconds) => seconds / unit > delays.TypicalGradient + (delays.LongestGradient - delays.TypicalGradient) / 5;
+        bool IsSlow(double seconds) => seconds / unit > Delays.TypicalGradient + (Delays.LongestGradient - Delays.TypicalGradient) / 5;
     }
 }

@@ -26,6 +26,9 @@ internal sealed record NodeFigures(double Gradient)
     /// <summary>Whether its run has converged to rounding, so that it needs hardly any events.</summary>
     public bool IsAtRest { get; init; }
 
+    /// <summary>Whether its gradient has taken far longer than usual, and still runs.</summary>
+    public bool IsHung { get; init; }
+
     /// <summary>Its pace, where speeds are corrected for; else null.</summary>
     public Slowest? Pace { get; init; }
 
@@ -63,7 +66,7 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
     /// <summary>Whether nodes may exchange while they compute. Else a unit lasts a gradient and the exchanges of the busiest node.</summary>
     public bool Overlap { get; init; } = true;
 
-    public DelayTolerance Delays { get; init; } = nodes[0].Epoch.Kernel.Method.Delays;
+    public DelayTolerance Delays { get; set; } = nodes[0].Epoch.Kernel.Method.Delays;
 
     /// <summary>The seconds that a unit would take if exchanges took no time.</summary>
     public double UnitWithoutLinks { get; private set; }
@@ -87,6 +90,9 @@ internal sealed class GraphPacer(MethodClock clock, Ticker ticker, IReadOnlyList
 
     /// <summary>A process checks on a thousand nodes a second at most, and seldom where units are long.</summary>
     protected override double Period => Math.Clamp(Math.Max(1e-3 * nodes.Count, Clock.Unit / 8), 0.025, Ticker.Idle);
+
+    /// <summary>Whether a node is one of this process, and its gradient hangs.</summary>
+    public bool IsHung(int node) => _figures.GetValueOrDefault(node)?.IsHung == true;
 
     /// <summary>Takes a node's latest figures.</summary>
     public void Learn(int node, NodeFigures figures) => _figures[node] = figures;

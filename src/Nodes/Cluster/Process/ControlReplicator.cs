@@ -1,3 +1,4 @@
+using Akka.Actor;
 using Akka.Cluster;
 using Gossip.Nodes.Cluster.Membership;
 using Gossip.Nodes.Cluster.Process;
@@ -14,6 +15,7 @@ internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
     private readonly HashSet<UniqueAddress> _told = [];
     private readonly SpendingReplicator? _spending = host.Options.Spending is { } spending ? new(spending, host, cluster) : null;
     private ControlState _news = ControlState.None;
+    private bool _hasAsked;
     private long _toldAt = host.Platform.GetTimestamp();
 
     /// <summary>Called several times a second.</summary>
@@ -21,7 +23,12 @@ internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
     {
         _spending?.Beat();
         ControlState orders = host.Orders;
-        if (orders == ControlState.None) return;
+        if (orders == ControlState.None)
+        {
+            // what it was told before it had its nodes is lost, and its empty orders ask for that
+            if (!_hasAsked && cluster.SelfMember.Status == MemberStatus.Up) Ask();
+            return;
+        }
         if (orders != _news) _told.Clear();
         _news = orders;
         bool isAgain = host.Platform.GetElapsedTime(_toldAt) > Again, isLeader = MemberRoles.Leader(cluster) == cluster.SelfAddress;
@@ -37,10 +44,18 @@ internal sealed class ControlReplicator(ProcessHost host, ICluster cluster)
     }
 
     /// <summary>Takes a line that is about orders or spent privacy; false if it is about something else.</summary>
-    public bool Heard(string line)
+    public bool Heard(string line, Address sender)
     {
         if (ControlState.Parse(line) is not { } orders) return _spending?.Heard(line) == true;
+        if (orders == ControlState.None && host.Orders != orders) NodeLine.Send(cluster, sender, host.Orders.ToLine());
         host.Adopt(orders);
         return true;
+    }
+
+    private void Ask()
+    {
+        _hasAsked = true;
+        foreach (Member oldest in MemberRoles.Present(cluster).Where(m => m.UniqueAddress != cluster.SelfUniqueAddress).Take(2))
+            NodeLine.Send(cluster, oldest.Address, ControlState.None.ToLine());
     }
 }

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Gossip.Nodes.Cluster.Process;
 
 namespace Gossip.Nodes.Live;
 
@@ -15,7 +16,7 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
     /// <summary>Before anybody has ordered anything.</summary>
     public static readonly ControlState None = new(0, Run, 0, "");
 
-    private const string Word = "orders", Run = "run", Paused = "pause", Stopping = "stop";
+    private const string Word = "orders", Run = "run", Paused = "pause", Stopping = "stop", Safe = "safe";
 
     // as text, so that equal orders are equal values
     private readonly string _excluded = "";
@@ -26,6 +27,12 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
         get => [.. _excluded.Split(',', StringSplitOptions.RemoveEmptyEntries).Select(node => int.Parse(node, CultureInfo.InvariantCulture))];
         private init => _excluded = string.Concat(value.Distinct().Order().Select(node => $",{node}"));
     }
+
+    /// <summary>The nodes that are away. Processes set them aside themselves, and spread that like an order.</summary>
+    public Absences Absences { get; init; } = Absences.None;
+
+    /// <summary>Whether some process has asked for the safe constants. Nothing takes that back.</summary>
+    public bool IsSafe { get; init; }
 
     /// <summary>Whether clocks are to stand still.</summary>
     public bool IsPaused => State == Paused;
@@ -48,21 +55,22 @@ internal sealed record ControlState(long StateVersion, string State, long RatesV
     {
         ControlState state = IsStopping != other.IsStopping ? (IsStopping ? this : other) : IsLater((other.StateVersion, other.State), (StateVersion, State)) ? other : this;
         ControlState rates = IsLater((other.RatesVersion, other.Rates), (RatesVersion, Rates)) ? other : this;
-        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded] };
+        return new(state.StateVersion, state.State, rates.RatesVersion, rates.Rates) { Excluded = [.. Excluded, .. other.Excluded], Absences = Absences.Merge(other.Absences), IsSafe = IsSafe || other.IsSafe };
     }
 
     /// <summary>As a line for other processes.</summary>
-    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded} {StateVersion} {State} {RatesVersion} {Rates}");
+    public string ToLine() => string.Create(CultureInfo.InvariantCulture, $"{Word}{_excluded}{Absences}{(IsSafe ? $";{Safe}" : "")} {StateVersion} {State} {RatesVersion} {Rates}");
 
     /// <summary>A line of <see cref="ToLine"/>; null if it is something else.</summary>
     public static ControlState? Parse(string line)
     {
-        string[] words = line.Split(' ', 5), head = words[0].Split(',');
+        string[] words = line.Split(' ', 5), parts = words[0].Split(';'), head = parts[0].Split(',');
         int[] excluded = [.. head.Skip(1).Select(text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int node) ? node : -1)];
         return head[0] == Word && !excluded.Contains(-1) && words is [_, var first, Run or Paused or Stopping, var second, var rates]
             && long.TryParse(first, NumberStyles.None, CultureInfo.InvariantCulture, out long stateVersion)
             && long.TryParse(second, NumberStyles.None, CultureInfo.InvariantCulture, out long ratesVersion)
-            ? new(stateVersion, words[2], ratesVersion, rates) { Excluded = excluded } : null;
+            && Absences.Parse(parts.Skip(1).Where(part => part != Safe)) is { } absences
+            ? new(stateVersion, words[2], ratesVersion, rates) { Excluded = excluded, Absences = absences, IsSafe = parts.Contains(Safe) } : null;
     }
 
     private static bool IsLater((long Version, string Text) one, (long Version, string Text) other) =>

@@ -39,7 +39,7 @@ internal abstract class MembershipListener : ClusterListener
     protected override void HearNodes(string line, Address sender)
     {
         if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(sender, pace);
-        else if (!_orders.Heard(line)) _ = Heard(line);
+        else if (!_orders.Heard(line, sender)) _ = Heard(line);
     }
 
     /// <summary>Takes a line of another process; false if it is about the way in.</summary>
@@ -50,6 +50,9 @@ internal abstract class MembershipListener : ClusterListener
 
     /// <summary>What the run needs more of to go on, in words; null where it needs nothing.</summary>
     protected virtual string? Lacks(Member?[] owners) => null;
+
+    /// <summary>Whether the run is known to be under way, and goes on with whoever is there.</summary>
+    protected virtual bool HasBegun => false;
 
     /// <summary>Most cannot be reached.</summary>
     protected virtual void Part()
@@ -72,12 +75,12 @@ internal abstract class MembershipListener : ClusterListener
         Member?[] owners = Owners();
         // where all are there nobody else is to be waited for
         bool isWhole = Cluster.State.Unreachable.IsEmpty && !owners.Contains(null);
-        if (!isWhole && _host.Platform.GetElapsedTime(_changedAt) < Calm) return;
+        if (!isWhole && !HasBegun && _host.Platform.GetElapsedTime(_changedAt) < Calm) return;
         if (_host.PausedBecause?.Length == 0) _host.Standing = "it has joined and waits for the start";
         ClusterEvent.CurrentClusterState state = Cluster.State;
         foreach (Member member in state.Members) _host.Remember(member.Address);
         int members = state.Members.Count, reachable = members - state.Unreachable.Count;
-        if (2 * reachable <= members && members > 1)
+        if (_host.Options.NeedsMajority && 2 * reachable <= members && members > 1)
         {
             _host.Pause($"paused: only {reachable} of {members} processes are reachable, not a majority");
             Part();
@@ -123,7 +126,7 @@ internal abstract class MembershipListener : ClusterListener
     /// <summary>The run begins when all nodes are there, or after a while with most of them; once begun it goes on with whoever is there.</summary>
     private bool MayStart(Member?[] owners)
     {
-        if (_hasStarted) return true;
+        if (_hasStarted || HasBegun) return true;
         int[] missing = [.. Enumerable.Range(0, owners.Length).Where(i => owners[i] is null)];
         bool most = 2 * (owners.Length - missing.Length) > owners.Length;
         if (missing.Length == 0 || (most && _host.Platform.GetElapsedTime(_changedAt) > _host.Patience)) return _hasStarted = true;

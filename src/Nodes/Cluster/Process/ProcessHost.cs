@@ -136,6 +136,12 @@ public abstract class ProcessHost : ClusterHost
         }
     }
 
+    /// <summary>A process that was cut off has set all others aside, which is no news for them.</summary>
+    private protected void ForgetAbsences()
+    {
+        lock (_ordering) Orders = Orders with { Absences = Absences.None };
+    }
+
     /// <summary>A screen that reports to people, and excludes where the rules say so.</summary>
     private protected Screen NewScreen() => new(Options.Screening, (node, what) =>
     {
@@ -294,7 +300,8 @@ public abstract class ProcessHost : ClusterHost
     /// <summary>What checkpoints it writes, by number.</summary>
     private protected virtual IEnumerable<int> CheckpointKeys => OwnNodes;
 
-    private IEnumerable<string> Troubles()
+    /// <summary>What is wrong, a sentence each.</summary>
+    private protected virtual IEnumerable<string> Troubles()
     {
         if (_divergence is not null) yield return _divergence;
         if (Pacer.Trouble is { } slow) yield return slow;

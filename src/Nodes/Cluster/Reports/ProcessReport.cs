@@ -94,6 +94,10 @@ public sealed record ProcessReport(
     [JsonInclude]
     internal bool IsBehindGradient { get; set; }
 
+    /// <summary>The nodes that take no part at present, but whose shares are kept.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<int> Away { get; set; } = [];
+
     /// <summary>Its time as that of the run; 0 where all its nodes are excluded.</summary>
     internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;
 

@@ -1,0 +1,131 @@
+using Gossip.Experiments;
+using Gossip.Objectives;
+
+namespace Gossip.Cluster.Tests.Simulated;
+
+/// <summary>
+/// Processes that minimise parabolas with a known pooled optimum. The objectives write down when and where they are asked, so no figure
+/// depends on the product's own reports.
+/// </summary>
+internal sealed class Fleet
+{
+    private const int Dimension = 8;
+
+    private readonly World _world;
+    private readonly Parabola[] _parabolas;
+    private readonly HashSet<int> _hung = [];
+    private readonly int _each;
+
+    /// <param name="world">The world.</param>
+    /// <param name="keys">The experiment without its problem.</param>
+    /// <param name="processes">How many processes there are.</param>
+    /// <param name="each">How many nodes each has.</param>
+    /// <param name="κ">L/μ.</param>
+    /// <param name="isJob">Whether they end with a result.</param>
+    public Fleet(World world, string keys, int processes, int each = 1, double κ = 300, bool isJob = false)
+    {
+        (_world, _each) = (world, each);
+        _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, new(node), κ))];
+        Optimum = OptimumOf(Enumerable.Range(0, _parabolas.Length));
+        world.WorkSeconds = node => _hung.Contains(node) ? HangSeconds : 1e-4;
+        Experiment experiment = Experiment.Parse($"problem: {{ loss: process, command: given }}\n{keys}", "fleet.yaml");
+        string seeds = string.Join(',', Enumerable.Range(0, Math.Min(processes, 4)).Select(p => world.AddressOf($"p{p}")));
+        All = [.. Enumerable.Range(0, processes).Select(p => world.Start(experiment, OptionsOf(p)))];
+
+        GossipNodeOptions OptionsOf(int p) =>
+            new()
+            {
+                Name = $"p{p}",
+                Nodes = [.. NodesOf(p)],
+                Objectives = [.. NodesOf(p).Select(node => _parabolas[node])],
+                Seeds = seeds,
+                Folder = isJob ? "out" : null,
+                IsEndless = !isJob,
+            };
+    }
+
+    public Process[] All { get; }
+
+    public double[] Optimum { get; }
+
+    /// <summary>The seconds of all gradients of the training.</summary>
+    public List<double> GradientTimes { get; } = [];
+
+    /// <summary>The largest squared distance from the optimum at which a node has taken its last gradient, relative to the start.</summary>
+    public double Error => ErrorFrom(Optimum, Enumerable.Range(0, _parabolas.Length));
+
+    private double HangSeconds { get; set; }
+
+    public IEnumerable<int> NodesOf(int process) => Enumerable.Range(process * _each, _each);
+
+    public bool IsTraining(int node) => _world.Now < _parabolas[node].AskedAt + 2;
+
+    public double[] OptimumOf(IEnumerable<int> nodes) =>
+        [
+            .. from c in Enumerable.Range(0, Dimension)
+            select nodes.Sum(i => _parabolas[i].Curvature[c] * _parabolas[i].Centre[c]) / nodes.Sum(i => _parabolas[i].Curvature[c]),
+        ];
+
+    public double ErrorFrom(double[] optimum, IEnumerable<int> nodes) =>
+        nodes.Select(node => Distance(_parabolas[node].Point, optimum)).DefaultIfEmpty(double.NaN).Max();
+
+    public static double Distance(double[] x, double[] optimum) =>
+        optimum.Zip(x, (a, b) => (a - b) * (a - b)).Sum() / optimum.Sum(a => a * a);
+
+    /// <summary>Lets time pass until all nodes train.</summary>
+    public Task Trains() => _world.Until(() => Array.TrueForAll(_parabolas, parabola => parabola.Gradients > 20));
+
+    /// <summary>The longest time without any gradient, from some second until now.</summary>
+    public double LongestStall(double since)
+    {
+        double[] times = [since, .. GradientTimes.Where(time => time > since), _world.Now];
+        return times.Zip(times.Skip(1), (before, after) => after - before).Max();
+    }
+
+    public void StartAgain(int process) => All[process] = All[process].StartAgain();
+
+    /// <summary>The gradients that a node begins within the next second take so long.</summary>
+    public void Hang(int node, double seconds)
+    {
+        HangSeconds = seconds;
+        _hung.Add(node);
+        _world.Agenda.After(1, () => _hung.Remove(node));
+    }
+
+    private sealed class Parabola(Fleet fleet, Random random, double κ) : IObjective
+    {
+        public double[] Curvature { get; } =
+        [
+            .. from c in Enumerable.Range(0, Fleet.Dimension)
+            select Math.Clamp(Math.Pow(κ, c / (Fleet.Dimension - 1.0) - 1) * (0.5 + 1.5 * random.NextDouble()), 1 / κ, 1),
+        ];
+
+        public double[] Centre { get; } = [.. Enumerable.Range(0, Fleet.Dimension).Select(_ => 4 * random.NextDouble() - 1)];
+
+        public double[] Point { get; private set; } = new double[Fleet.Dimension];
+
+        public double AskedAt { get; private set; } = double.NegativeInfinity;
+
+        public long Gradients { get; private set; }
+
+        public int Dimension => Fleet.Dimension;
+
+        public double Mu => 1 / κ;
+
+        public double L => 1;
+
+        public double Value(ReadOnlySpan<double> x) =>
+            x[..Dimension].ToArray().Select((at, c) => Curvature[c] * Math.Pow(at - Centre[c], 2) / 2).Sum();
+
+        public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
+        {
+            for (int c = 0; c < Dimension; c++)
+                gradient[c] = Curvature[c] * (x[c] - Centre[c]);
+            // Checks and measurements begin again at the draw 0.
+            if (draw <= 2)
+                return;
+            (Point, AskedAt, Gradients) = (x[..Dimension].ToArray(), fleet._world.Now, Gradients + 1);
+            fleet.GradientTimes.Add(AskedAt);
+        }
+    }
+}
