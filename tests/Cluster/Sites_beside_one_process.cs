@@ -105,28 +105,29 @@ public class Sites_beside_one_process
     [FullTheory]
     [InlineData("l2: 0", "")]
     [InlineData("l2: 1, free-intercept: true", "clients: { count: 3, weights: samples }\nmethod: fedavg\nexchange: { secure: true }")]
-    public Task Reach_their_goal_only_with_the_slope_of_a_target_far_from_zero(string penalty, string server) => World.Each(3, async world =>
-    {
-        Study sites = new(world);
-        foreach ((int site, string name) in SiteFolders.Names.Index())
+    public Task Reach_their_goal_only_with_the_slope_of_a_target_far_from_zero(string penalty, string server) =>
+        World.Each(3, async world =>
         {
-            // The feature has the mean 0 and the deviation 1, and the sites' targets have the pooled mean 1,000,003.
-            IEnumerable<string> rows = Enumerable
-                .Range(0, 20 << site)
-                .Select(r => $"{2 * (r % 2) - 1},{1_000_000 + 6 * (r % 2) + (site == 2 ? 3 : -4)}\n");
-            File.WriteAllText(sites[$"{name}/{sites.Data}"], $"a,y\n{string.Concat(rows)}");
-        }
-        string method = server == "" ? $"{Graph}clients: {{ weights: samples }}\nmethod: {{ name: dadao, constants: tuned }}" : server;
-        sites.Invite(
-            $"problem: {{ data: tables, loss: least-squares, standardise: true, bias: true, {penalty} }}\n{method}\nstop: {{ error: 1.0e-4 }}"
-        );
+            Study sites = new(world);
+            foreach ((int site, string name) in SiteFolders.Names.Index())
+            {
+                // The feature has the mean 0 and the deviation 1, and the sites' targets have the pooled mean 1,000,003.
+                IEnumerable<string> rows = Enumerable
+                    .Range(0, 20 << site)
+                    .Select(r => $"{2 * (r % 2) - 1},{1_000_000 + 6 * (r % 2) + (site == 2 ? 3 : -4)}\n");
+                File.WriteAllText(sites[$"{name}/{sites.Data}"], $"a,y\n{string.Concat(rows)}");
+            }
+            string method = server == "" ? $"{Graph}clients: {{ weights: samples }}\nmethod: {{ name: dadao, constants: tuned }}" : server;
+            sites.Invite(
+                $"problem: {{ data: tables, loss: least-squares, standardise: true, bias: true, {penalty} }}\n{method}\nstop: {{ error: 1.0e-4 }}"
+            );
 
-        await world.ShouldAllEndWell(sites.JoinAll());
+            await world.ShouldAllEndWell(sites.JoinAll());
 
-        JsonNode model = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!;
-        ((double)model["coefficients"]!["a"]!).ShouldBe(penalty == "l2: 0" ? 3 : 2, 0.03);
-        ((double)model["intercept"]!).ShouldBe(1_000_003, 0.03);
-    });
+            JsonNode model = JsonNode.Parse(sites.TheModel(SiteFolders.Names))!["outputs"]![0]!;
+            ((double)model["coefficients"]!["a"]!).ShouldBe(penalty == "l2: 0" ? 3 : 2, 0.03);
+            ((double)model["intercept"]!).ShouldBe(1_000_003, 0.03);
+        });
 
     private static void ShouldShowOneAccuracy(SiteFolders sites)
     {
