@@ -14,7 +14,7 @@ public sealed class A_cluster_without_an_end : IDisposable
     [Fact]
     public Task Goes_on_without_a_member_that_dies_and_takes_it_back() => World.Each(10, async world =>
         {
-            Experiment ring = _lab.Read("graph=ring:8", "cluster.min-time-scale=0.1");
+            Experiment ring = _lab.Read("graph=ring:8", "cluster.min-time-scale=0.1", "cluster.wait-for-return=0");
             Process[] all = [.. Enumerable.Range(0, 4).Select(p => world.Node(ring, $"p{p}", $"{2 * p},{2 * p + 1}"))];
             Visitor visit = await world.Visit("p0");
             await visit.ShouldReachOptimum(Lab.All, 1e-2);

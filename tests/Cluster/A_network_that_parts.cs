@@ -16,6 +16,7 @@ public sealed class A_network_that_parts : IDisposable
     public async Task Goes_on_where_most_are_and_heals()
     {
         if (Spaces.Missing() is { } why) Assert.Skip(why);
+        _lab.KeepNoPlaces();
         using Spaces spaces = new();
         Running first = Node("lab.yaml", spaces.A, Spaces.AddressOfA, "0-2", null);
         JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;
@@ -26,7 +27,7 @@ public sealed class A_network_that_parts : IDisposable
         await Observer.ShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5, 6, 7]);
 
         spaces.Cut();
-        third.Tells("^paused: only 1 of 3 processes are reachable");
+        third.Tells("node [0-5] is away");
         first.Tells("6 of 8 nodes");
         await Observer.ShouldReachOptimum(client, lane, [0, 1, 2, 3, 4, 5]);
         first.HasEnded.ShouldBeFalse();

@@ -12,6 +12,9 @@ public sealed class A_visitor : IDisposable
 {
     private const string Slow = "cluster.min-time-scale=0.5";
 
+    /// <summary>As a job, this method needs a majority.</summary>
+    private static readonly string[] s_drifting = ["method=ad-psgd", "stop={ time: 1e6 }", Slow];
+
     private static readonly string[] s_federated = ["graph=null", "method={ name: fedavg, local: { step-size: 0.05 } }", Slow];
 
     private readonly Lab _lab = new();
@@ -73,7 +76,7 @@ public sealed class A_visitor : IDisposable
     public Task Waits_for_a_survivor_that_rejoins(bool hasServer) => World.Each(10, async world =>
         {
             world.AddressOf("second");
-            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(hasServer ? s_federated : [Slow]));
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(hasServer ? s_federated : s_drifting), isJob: !hasServer);
             await world.Run(5);
             List<string> waits = [];
             visit.Inspector.Waits += waits.Add;
@@ -89,17 +92,31 @@ public sealed class A_visitor : IDisposable
             File.Exists(Exported(world, "model.json")).ShouldBeTrue();
         });
 
-    /// <summary>Two of eight nodes are too few to go on.</summary>
+    /// <summary>Two of eight nodes are too few for a job that needs a majority.</summary>
     [Fact]
     public Task Hears_that_a_survivor_cannot_rejoin_alone() => World.Each(10, async world =>
         {
-            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(s_drifting), isJob: true);
             await world.Run(5);
             first.Kill();
             await second.Tells("rejoining");
 
             (await Refusal(visit.Export("now"))).ShouldStartWith("the run has started, but its processes have yet to rejoin");
             File.Exists(Exported(world, "state.csv")).ShouldBeFalse();
+        });
+
+    [Fact]
+    public Task Exports_the_nodes_of_a_survivor_that_needs_no_majority() => World.Each(10, async world =>
+        {
+            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(Slow));
+            first.Kill();
+            await second.Tells("rejoining");
+            await world.Run(5);
+
+            ClusterStatus exported = await visit.Export("now");
+
+            (exported.StartedNodes, exported.Healthy).ShouldBe((2, false));
+            exported.Problems.ShouldNotContain(problem => problem.StartsWith("no progress"));
         });
 
     [Fact]
@@ -139,15 +156,15 @@ public sealed class A_visitor : IDisposable
                 (await visit.Status(seconds: 0)).Problems.ShouldBeEmpty();
         });
 
-    private static async Task<(Process First, Process Second, Visitor Visit)> StartTwo(World world, Experiment experiment)
+    private static async Task<(Process First, Process Second, Visitor Visit)> StartTwo(World world, Experiment experiment, bool isJob = false)
     {
-        (Process first, Process second) = (
-            world.Node(experiment, "first", "0-5", "first"),
-            world.Node(experiment, "second", "6-7", "first")
-        );
+        (Process first, Process second) = (Start("first", "0-5"), Start("second", "6-7"));
         Visitor visit = await world.Visit("first");
         await visit.Until(reports => reports is [{ Epoch: > 0 }, { Epoch: > 0 }]);
         return (first, second, visit);
+
+        Process Start(string name, string nodes) =>
+            world.Start(experiment, new() { Name = name, NodeText = nodes, Seeds = $"{world.AddressOf("first")}", Folder = isJob ? "out" : null, IsEndless = !isJob });
     }
 
     private static string Exported(World world, string file) => Path.Combine(world.Folder, "now", file);

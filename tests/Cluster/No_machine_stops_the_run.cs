@@ -108,6 +108,33 @@ public sealed class No_machine_stops_the_run
             await ShouldEndAtOptimum(world, fleet);
         });
 
+    [Theory, InlineData("term"), InlineData("freeze"), InlineData("hang")]
+    public Task A_job_takes_the_gradients_of_its_goal_with_all_nodes_and_counts_none_twice(string accident) => World.Each(5, async world =>
+        {
+            Fleet fleet = new(world, Paced.Replace("error: 1e-8, time: 1e6", "gradients: 1500"), processes: 4, κ: 1e4, isJob: true);
+            await fleet.Trains();
+            double since = world.Now;
+
+            Strike(world, fleet, victim: 3, accident, seconds: 30);
+            await world.ShouldAllEndWell(fleet.All[..3]);
+
+            fleet.GradientTimes.Count(time => time > since + 5 && time < since + 30).ShouldBeGreaterThan(1000);
+            fleet.GradientTimes.Count(time => time < since + 5 || time > since + 30).ShouldBeGreaterThan(1450);
+        });
+
+    [Fact]
+    public async Task A_job_that_would_drift_without_a_node_stands_still()
+    {
+        using World world = new();
+        Fleet fleet = new(world, Paced.Replace("{ name: dadao, constants: tuned }", "ad-psgd"), processes: 4, isJob: true);
+        await fleet.Trains();
+
+        fleet.All[3].Kill();
+        await world.Run(40);
+
+        fleet.LongestStall(since: world.Now - 20).ShouldBe(20, 1e-6);
+    }
+
     [Theory, InlineData(4, 1), InlineData(2, 2)]
     public Task A_job_ends_with_one_result_whatever_accidents_come_at_once(int processes, int each) => World.Each(30, async world =>
         {

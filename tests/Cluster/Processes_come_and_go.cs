@@ -19,6 +19,7 @@ public sealed class Processes_come_and_go : IDisposable
     [Fact]
     public async Task Status_tells_what_is_wrong_a_mistake_is_one_line_at_who_made_it_export_takes_everything_away_and_stop_ends_all()
     {
+        _lab.KeepNoPlaces();
         _lab.Write("secret.txt", "right\n");
         Running first = _lab.Start(_secret, "node", "lab.yaml", "--nodes", "0-2", "--http", "127.0.0.1:0", "--name", "first");
         JsonNode ready = JsonNode.Parse(first.Prints("^{"))!;

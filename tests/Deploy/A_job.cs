@@ -22,7 +22,7 @@ public sealed class A_job(TestCluster cluster)
         using Operator user = new(cluster.Real, "usual");
         user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
         string rights = user.Rights("patients");
-        // The run needs at least 15 s, and stands still while a pod is missing.
+        // The run needs at least 15 s with all its pods.
         user.Files.Write("my.yaml", Experiment("{ time: 300 }", unit: 0.05));
         user.Follow("Your experiment and data");
         user.Until(() => user.Logs("study-gossip-1").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));

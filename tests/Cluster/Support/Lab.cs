@@ -59,6 +59,9 @@ public sealed class Lab : IDisposable
     /// <summary>The experiment in lab.yaml, with some changes.</summary>
     public Experiments.Experiment Read(params string[] changes) => Experiments.Experiment.Read(this["lab.yaml"], changes);
 
+    /// <summary>Makes the processes of lab.yaml give a lost node up at its expulsion.</summary>
+    public void KeepNoPlaces() => Write("lab.yaml", File.ReadAllText(this["lab.yaml"]).Replace("cluster: {", "cluster: { wait-for-return: 0,", StringComparison.Ordinal));
+
     public JsonNode Summary(string folder) => JsonNode.Parse(File.ReadAllText(this[$"{folder}/summary.json"]))!;
 
     /// <summary>Waits until a run has measured a time.</summary>

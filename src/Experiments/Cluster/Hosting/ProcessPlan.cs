@@ -46,7 +46,14 @@ internal sealed record ProcessPlan(
     private bool SetsAside =>
         Invitation is null
         && !Options.WithParent
-        && Experiment is { Profile: { IsOnGraph: true, HasServer: false, IsOnline: false }, Privacy: null };
+        && Experiment is { Profile: { IsOnGraph: true, HasServer: false, IsOnline: false }, Privacy: null }
+        && (Options.IsEndless || IsUnharmedByAbsence);
+
+    /// <summary>
+    /// Whether a job may train without a node. Otherwise it would drift to the optimum of the others or use up its steps, and lack the time
+    /// to make up for that.
+    /// </summary>
+    private bool IsUnharmedByAbsence => Experiment is { Profile.KeepsPullOfAbsent: true, StepSchedule: null, Distrust: null };
 
     private Running.MeasurementSchedule Agenda =>
         new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);

@@ -12,6 +12,7 @@ using Gossip.Nodes.Wire;
 namespace Gossip.Experiments.Processes;
 
 /// <summary>Follows a run on a cluster, of whatever kind, from its start until something stops it.</summary>
+[System.Diagnostics.CodeAnalysis.SuppressMessage("Design", "CA1001", Justification = "Run disposes of the poller and the file.")]
 internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervisor supervisor, ClusterClient client, int processes, ClusterLaunch launch, RunOptions options)
     : IFollowedRun<ClusterReading>
 {
@@ -302,13 +303,13 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private ClusterSnapshot Sight(IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = _watch.Tell };
 
     /// <summary>Why nothing goes on any more, if so.</summary>
-    private string? Stuck(IReadOnlyList<ProcessReport> reports)
+    private string? Stuck(ProcessReport[] reports)
     {
-        if (!supervisor.HasHope && reports.Count == 0) return "all processes have ended";
+        if (!supervisor.HasHope && reports.Length == 0) return "all processes have ended";
         if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
-        string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Count == 0 ? "no process answers" : "the run has not started");
+        string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Length == 0 ? "no process answers" : "the run has not started");
         return $"no progress for {patience.TotalSeconds:0} s ({paused}{(supervisor.Alive > Math.Max(processes / 2, Environment.ProcessorCount) ? "; this machine may be too busy for so many processes" : "")})";
     }
 

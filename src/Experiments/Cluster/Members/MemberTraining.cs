@@ -26,6 +26,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private readonly MemberRecord _record;
     private readonly Ledger? _ledger;
     private readonly ITimer _limiter;
+
+    /// <summary>What each own node had done at its last report. A node that is set aside is in no report, but goes on from there.</summary>
+    private readonly SortedDictionary<int, (double Gradients, double Exchanges)> _done = [];
     private RoundState _state = null!;
     private double _startLoss = double.NaN;
     private RunCounts _counts;
@@ -170,9 +173,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
     private async Task TakePulse()
     {
         ProcessReport report = await Report(_model.Learner is null ? Detail.Counts : Detail.Estimates, _state.Round);
+        foreach (NodeReport node in report.Nodes)
+            _done[node.Node] = (node.Gradients - node.EarlierGradients, node.Exchanges / 2.0 + node.Updates);
         RunCounts own = new(
-            report.Nodes.Sum(node => node.Gradients - node.EarlierGradients),
-            report.Nodes.Sum(node => node.Exchanges / 2.0 + node.Updates),
+            _done.Values.Sum(node => node.Gradients),
+            _done.Values.Sum(node => node.Exchanges),
             report.BytesSent,
             _site.Lane.BytesSent
         );
@@ -180,9 +185,11 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         if (_reported == default)
             _reported = own with { Gradients = 0, Exchanges = 0 };
         Pulse pulse = await Pulse.Take(_state.Round, _model, report, own.Since(_reported), _measuringSeconds, _hasStalled);
-        (_reported, _counts) = (own, _counts.Plus(pulse.Counts));
-        double passed =
-            _state.Pulse is { IsAnyAway: false } before && !pulse.IsAnyAway ? Math.Max(0, pulse.Clock - Math.Max(before.Clock, _time)) : 0;
+        bool wereAllThere = _state.Pulse is { IsAnyAway: false } && !pulse.IsAnyAway;
+        double passed = wereAllThere ? Math.Max(0, pulse.Clock - Math.Max(_state.Pulse.Clock, _time)) : 0;
+        // What a job does without a node must not bring it nearer to a goal of gradients or exchanges.
+        bool counts = wereAllThere || !_state.Ends || Host.Options.NeedsMajority;
+        (_reported, _counts) = (own, _counts.Plus(counts ? pulse.Counts : pulse.Counts with { Gradients = 0, Exchanges = 0 }));
         _time = _state.Ends ? _time + passed : pulse.Clock;
         _seconds += Wall.GetElapsedTime(_state.PulsedAt).TotalSeconds;
         (_state.Pulse, _state.PulsedAt, _state.Report) = (pulse, Wall.GetTimestamp(), report);

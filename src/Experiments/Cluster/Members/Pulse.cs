@@ -88,6 +88,6 @@ internal readonly record struct RunCounts(double Gradients, double Exchanges, do
 
     public RunCounts Plus(RunCounts other) => Of([.. ToArray().Zip(other.ToArray(), (a, b) => a + b)]);
 
-    /// <summary>What was added since earlier counts. Counts that have fallen, as those of an excluded node, add nothing.</summary>
+    /// <summary>What was added since earlier counts. Counts that have fallen, as after a restart, add nothing.</summary>
     public RunCounts Since(RunCounts earlier) => Of([.. ToArray().Zip(earlier.ToArray(), (now, then) => Math.Max(0, now - then))]);
 }

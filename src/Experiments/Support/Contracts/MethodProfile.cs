@@ -63,6 +63,9 @@ internal sealed record MethodProfile
     /// <summary>Whether a node that takes more gradients counts for more in the model, unless that is corrected.</summary>
     public bool CountsGradients { get; private init; }
 
+    /// <summary>Whether dual rows carry each node's pull on the model, so that the others can keep it while the node is away.</summary>
+    public bool KeepsPullOfAbsent { get; private init; }
+
     /// <summary>The largest χ₁χ₂ of the edges' rates that the method converges with.</summary>
     public double LargestChiProduct { get; private init; } = double.PositiveInfinity;
 
@@ -93,6 +96,7 @@ internal sealed record MethodProfile
                 Traits = graph.Traits,
                 TakesGradients = graph.TakesGradients,
                 CountsGradients = graph is Methods.Linear.EventOptions && graph.Is(Traits.Biased),
+                KeepsPullOfAbsent = graph is Methods.Linear.EventOptions { TakesGradients: true } && !graph.Is(Traits.Biased),
                 LargestChiProduct = graph.LargestChiProduct,
                 StepSize = graph.StepSize,
                 Scheduled = graph as IScheduled,

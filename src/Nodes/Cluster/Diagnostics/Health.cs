@@ -81,6 +81,8 @@ public sealed class Health : IDisposable
         if (pulse.Last is not { } report) yield return "its nodes have not answered yet";
         else if (report.Paused.Length > 0 && !pulse.Host.IsHeld) yield return report.Paused;
         else if (report.Epoch == 0) yield return report.Standing;
+        else if (report.Away.Intersect(pulse.Host.OwnNodes).Any()) yield return "a node of this process is set aside";
+        else if (report.Away.Count > report.Members) yield return "most nodes are away";
     }
 
     private IEnumerable<string> Notes()

@@ -21,6 +21,9 @@ internal sealed class Attendance(LiveHost host)
     /// <summary>A node that has taken part for so many times its last wait, and for a minute, has a clean record.</summary>
     private const double Probation = 4;
 
+    /// <summary>The seconds after which a process has surely heard of a new member.</summary>
+    private const double NewsOfMembers = 15;
+
     private readonly NeighbourWatch _neighbours = new(host.Wire);
 
     /// <summary>The last life that each node has had in the objective; 0 for none.</summary>
@@ -33,7 +36,7 @@ internal sealed class Attendance(LiveHost host)
     public bool HasBegun => _lives.Any(life => life != 0) || Register.Nodes.Any();
 
     /// <summary>The nodes that are away, in order.</summary>
-    public IEnumerable<int> Away => Register.Nodes.Where(node => IsOfRun(node) && Register[node]!.State == Presence.Away);
+    public IEnumerable<int> Away => Register.Nodes.Where(node => IsOfRun(node) && Register[node]?.State == Presence.Away);
 
     private Absences Register => host.Orders.Absences;
 
@@ -73,13 +76,16 @@ internal sealed class Attendance(LiveHost host)
     {
         if (life != _lives[node] && TakesPart(node, _lives[node]))
             Say(node, Presence.Away, _lives[node]);
-        if (life != 0 || Register[node] is not { State: Presence.Away } word)
+        if (life != 0 || Register[node] is not { State: not Presence.Gone } word)
         {
             _ownerlessSince.Remove(node);
             return;
         }
         _ownerlessSince.TryAdd(node, Now);
-        if (Now < _ownerlessSince[node] + host.Options.WaitForReturn)
+        // A life that has come back may have ended before this process saw it.
+        if (word.State == Presence.Back && Now >= _ownerlessSince[node] + NewsOfMembers)
+            Say(node, Presence.Away, word.Life);
+        if (word.State == Presence.Back || Now < _ownerlessSince[node] + host.Options.WaitForReturn)
             return;
         Say(node, Presence.Gone, word.Life);
         _lives[node] = 0;

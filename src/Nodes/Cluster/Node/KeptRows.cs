@@ -88,7 +88,11 @@ internal sealed class KeptRows : IEraStart
         if (!IsCurrent)
             _rows.Start(_means[EraMean.Rows].Mean);
         _rows.SetShare(own);
-        return new(_rows.Method.Compression is null ? [] : MeanMessage(), kept);
+        AgreedStart start = new(_rows.Method.Compression is null ? [] : MeanMessage(), kept);
+        // A child gives its share only when it has these means.
+        foreach (TreeMean mean in _missed.Select(KeptFor).Append(_means[EraMean.Rows]))
+            mean.Forget();
+        return start;
     }
 
     /// <summary>The kept shares that still hold. Those of one loss hold while all its nodes are away, or if it was of a single node.</summary>

@@ -105,6 +105,9 @@ internal sealed class TreeMean(int? parent, int[] children, Action<EdgeMessageKi
         (_own, _subtotal) = (null, null);
     }
 
+    /// <summary>Drops the mean too. All children must have it.</summary>
+    public void Forget() => _total = _total?[..Head];
+
     /// <summary>Adds what a subtree has beyond its share of the mean.</summary>
     private void AddExcess(int sign, double[] subtotal, double[] to)
     {
