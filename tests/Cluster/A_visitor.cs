@@ -76,7 +76,11 @@ public sealed class A_visitor : IDisposable
     public Task Waits_for_a_survivor_that_rejoins(bool hasServer) => World.Each(10, async world =>
         {
             world.AddressOf("second");
-            (Process first, Process second, Visitor visit) = await StartTwo(world, _lab.Read(hasServer ? s_federated : s_drifting), isJob: !hasServer);
+            (Process first, Process second, Visitor visit) = await StartTwo(
+                world,
+                _lab.Read(hasServer ? s_federated : s_drifting),
+                isJob: !hasServer
+            );
             await world.Run(5);
             List<string> waits = [];
             visit.Inspector.Waits += waits.Add;
@@ -156,7 +160,11 @@ public sealed class A_visitor : IDisposable
                 (await visit.Status(seconds: 0)).Problems.ShouldBeEmpty();
         });
 
-    private static async Task<(Process First, Process Second, Visitor Visit)> StartTwo(World world, Experiment experiment, bool isJob = false)
+    private static async Task<(Process First, Process Second, Visitor Visit)> StartTwo(
+        World world,
+        Experiment experiment,
+        bool isJob = false
+    )
     {
         (Process first, Process second) = (Start("first", "0-5"), Start("second", "6-7"));
         Visitor visit = await world.Visit("first");
@@ -164,7 +172,17 @@ public sealed class A_visitor : IDisposable
         return (first, second, visit);
 
         Process Start(string name, string nodes) =>
-            world.Start(experiment, new() { Name = name, NodeText = nodes, Seeds = $"{world.AddressOf("first")}", Folder = isJob ? "out" : null, IsEndless = !isJob });
+            world.Start(
+                experiment,
+                new()
+                {
+                    Name = name,
+                    NodeText = nodes,
+                    Seeds = $"{world.AddressOf("first")}",
+                    Folder = isJob ? "out" : null,
+                    IsEndless = !isJob,
+                }
+            );
     }
 
     private static string Exported(World world, string file) => Path.Combine(world.Folder, "now", file);
