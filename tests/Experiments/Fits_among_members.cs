@@ -133,13 +133,20 @@ public sealed class Fits_among_members : IDisposable
         SiteFit[] members = Members();
         (await Round(members, [0, 1, 2])).Facts.Auc!.Value.ShouldBe(_bench.Run().Fit!.Auc!.Value, 1e-12);
 
-        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), () => { }, _ => { }) { WithholdsHistogram = true };
+        members[2] = new(FitSetup.Of(_bench.Read(), null, _ => [2]), TimeProvider.System, () => { }, _ => { })
+        {
+            WithholdsHistogram = true,
+        };
 
         (await Round(members, [0, 1, 2])).Facts.Auc.ShouldBeNull();
     }
 
     private SiteFit[] Members(params string[] changes) =>
-        [.. s_names.Select((_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), () => { }, _ => { }))];
+        [
+            .. s_names.Select(
+                (_, node) => new SiteFit(FitSetup.Of(_bench.Read(changes), null, _ => [node]), TimeProvider.System, () => { }, _ => { })
+            ),
+        ];
 
     /// <summary>One round of the present members. After so many packets, each finds itself alone.</summary>
     private Task<FitResult> Round(SiteFit[] fits, int[] present, int packets = int.MaxValue) =>

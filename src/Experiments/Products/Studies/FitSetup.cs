@@ -69,7 +69,11 @@ internal sealed class FitSetup : Setup
         new(experiment, FitParts.Of(experiment, options ?? new(), ownOf), options?.Guards?.MinCount);
 
     internal override IMemberRun AsMember(IMemberContext site) =>
-        new SiteFit(this, site) { WithholdsHistogram = _minCount > 1, Show = site.Show };
+        new SiteFit(this, site.Platform, site.BeginOutput, line => site.Progress(site.State.Standing = line))
+        {
+            WithholdsHistogram = _minCount > 1,
+            Show = site.Show,
+        };
 
     internal override Outcome OutcomeOf(byte[] result)
     {

@@ -16,7 +16,7 @@ namespace Gossip.Experiments.Products.Studies;
 /// A process's part in a fit. Each pass is one sum: answers are added on their way up the tree, the root takes the method's step, and the
 /// next request travels down. Every member keeps the best parameters, so any root of a later round continues from them.
 /// </summary>
-internal sealed class SiteFit(FitSetup setup, IMemberContext member) : IMemberRun
+internal sealed class SiteFit(FitSetup setup, TimeProvider wall, Action begin, Action<string> progress) : IMemberRun
 {
     private FitProgress _progress = new();
     private double[] _best = [];
@@ -38,8 +38,8 @@ internal sealed class SiteFit(FitSetup setup, IMemberContext member) : IMemberRu
     public async Task<byte[]> Train(SumRound round, Quorum quorum, bool ends)
     {
         SetupExchange.RequireCover(setup.Experiment, round, quorum);
-        member.BeginOutput();
-        long began = member.Platform.GetTimestamp();
+        begin();
+        long began = wall.GetTimestamp();
         MaskedSums? masks = IsMasked ? await MaskedSums.Agree(round) : null;
         FirstTable? described = quorum.IsComplete || setup.Parts.OwnFirstTable is not { } mine ? null : await Together(round, mine);
         FitLeader? leader = null;
@@ -51,7 +51,7 @@ internal sealed class SiteFit(FitSetup setup, IMemberContext member) : IMemberRu
             byte[] own = await Task.Run(() => Answer(heard, masks)).WaitAsync(round.Over);
             message = await round.Fold(own, heard.IsWide ? MaskedSums.AddWide : Add, total => Step(request, total));
         }
-        double seconds = member.Platform.GetElapsedTime(began).TotalSeconds;
+        double seconds = wall.GetElapsedTime(began).TotalSeconds;
         return leader is null ? [] : (leader.Result! with { Seconds = seconds, Described = described?.Sums }).ToBytes();
 
         byte[] Begin(byte[] furthest)
@@ -112,7 +112,7 @@ internal sealed class SiteFit(FitSetup setup, IMemberContext member) : IMemberRu
         {
             double distance = row[FitLeader.Distance];
             string away = double.IsNaN(distance) ? "" : $", {NumberFormat.Number(distance)} standard errors from the optimum";
-            member.Progress(member.State.Standing = $"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{away}");
+            progress($"pass {_progress.Passes}: loss {NumberFormat.Number(row["loss"])}{away}");
             Show?.Invoke(row, _best);
         }
         return message.Request;
