@@ -9,6 +9,7 @@ public class Logs_of_pings
     [
         .. "source,destination src,dest from,target src_region,dst_region SourceIP,DestinationIP region_from,region_to".Split(' '),
         .. "origin,dst_host client,server local_host,remote_host site_a,site_b city1,city2 here,there".Split(' '),
+        .. "source_airport,destination_airport sending_region,receiving_region".Split(' '),
     ];
 
     private static readonly (string Name, double Milliseconds)[] s_times =
@@ -19,6 +20,7 @@ public class Logs_of_pings
         ("avg_rtt", 1),
         ("RTT (s)", 1000),
         ("median_ping_us", 1e-3),
+        ("rtt_ns", 1e-6),
     ];
 
     private static readonly (string Name, Func<int, string> Cell)[] s_further =
@@ -29,6 +31,9 @@ public class Logs_of_pings
         ("end_time", row => $"12:0{row + 1}"),
         ("src_tier", _ => "PREMIUM"),
         ("dst_tier", _ => "PREMIUM"),
+        ("status", _ => "ok"),
+        ("src_bytes", _ => "64"),
+        ("dstbytes", _ => "64"),
         ("min_rtt", _ => "0.5"),
         ("max_rtt", _ => "999"),
         ("distance_km", row => $"{700 + row}"),
@@ -71,6 +76,7 @@ public class Logs_of_pings
     [InlineData("source,target,time,rtt|a,b,1,5|b,c,2,7", "line 1: found columns of one meaning (time", null, "RTT")]
     [InlineData("source,target,min_rtt,max_rtt,km|a,b,5,9,1|b,c,7,9,1", "line 1: found columns of one meaning", null, "min_rtt")]
     [InlineData("src_ip,src_site,dst_ip,dst_site,rtt|p,a,q,b,5|r,b,s,c,7", "line 1: found several pairs", "src_site,dst_site", null)]
+    [InlineData("node1,node2,src_site,dst_site,rtt|a,b,p,q,5|b,c,q,q,7", "line 1: found several pairs", "node1,node2", null)]
     [InlineData("run,hub,leaf,rtt|x,b,a,5|y,b,c,7", "line 1: found the columns run", "hub,leaf", null)]
     [InlineData("source,target,rtt,latency|a,b,5,1|b,c,7,#DIV/0!", "line 3: found '#DIV/0!', expected a latency", null, "rtt")]
     public void Are_refused_where_they_leave_a_doubt_until_keys_name_the_columns(string text, string message, string? ends, string? columns)
@@ -81,6 +87,26 @@ public class Logs_of_pings
         named.Graph.Names.Order().ShouldBe(["a", "b", "c"]);
         named.Times!.Value.ShouldBe([5.0, 7]);
     }
+
+    [Theory]
+    [InlineData("host,status,rtt_ms|a,ok,5|b,ok,7")]
+    [InlineData("target,packet_loss,avg_rtt|a,0,5|b,0,7")]
+    [InlineData("date,plan,host,rtt_ms|2026-03-01,PREMIUM,a,5|2026-03-01,PREMIUM,b,7")]
+    public void Of_one_machine_have_no_links(string text) =>
+        Should.Throw<InputException>(() => Read(text, new())).Message.ShouldContain("one pair for the ends");
+
+    [Fact]
+    public void May_number_their_pings()
+    {
+        GraphFile file = Read("Source,Address,Ping,Latency,Status|a,b,1,8,Success|b,c,2,80,Success", new());
+
+        file.Times.ShouldBeNull();
+        file.Latencies!.Value.ShouldBe([8.0, 80]);
+    }
+
+    [Fact]
+    public void May_have_only_long_round_trips_in_nanoseconds() =>
+        Read("source,target,rtt_ns|a,b,120000000|b,c,150000000", new()).Times!.Value.ShouldBe([120.0, 150], 1e-9);
 
     [Theory]
     [InlineData("source,target,rtt,ping,time|a,b,5,1,3|b,c,7,1,4")]

@@ -40,7 +40,7 @@ internal static class MeasuredNetwork
     {
         string path = experiment.Locate(experiment.Links.Latencies!);
         // Earlier editions had no such tables.
-        int edition = Math.Max(experiment.Reading, Editions.LinkTimes.Since);
+        int? edition = experiment.Problem.Edition is { } given ? Math.Max(given, Editions.LinkTimes.Since) : null;
         GraphFile table = Read(
             path,
             new()

@@ -51,7 +51,8 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
             _ => LinkNumbers.Meaning(word),
         };
 
-    private static string[] WordsOf(string name) =>
+    /// <summary>The words of a name, in small letters.</summary>
+    public static string[] WordsOf(string name) =>
         [
             .. Word()
                 .Matches(name)

@@ -13,6 +13,7 @@ internal static class LinkEnds
     [
         ("start", "end"),
         ("sender", "receiver"),
+        ("sending", "receiving"),
         ("client", "server"),
         ("local", "remote"),
         ("probe", "target"),
@@ -28,8 +29,13 @@ internal static class LinkEnds
         .. "id name node nodeid host hostname ip addr address site region zone az dc datacenter city location server".Split(' '),
     ];
 
-    /// <summary>The ends of names of columns that tell nothing of nodes, although they may come in pairs.</summary>
-    private static readonly string[] s_others = ["time", "timestamp", "date", "day", "port", "tier"];
+    /// <summary>The last words of names of columns that tell nothing of nodes, although they may come in pairs.</summary>
+    private static readonly string[] s_others =
+    [
+        .. "time timestamp datetime date day weekday port tier ping status state result loss ttl seq size bytes packets protocol".Split(
+            ' '
+        ),
+    ];
 
     /// <summary>Whether some fields surely name both ends, so that their line is a header.</summary>
     public static bool AreNamedIn(string[] fields, GraphReading reading) =>
@@ -53,10 +59,11 @@ internal static class LinkEnds
                 ? (from, to)
                 : throw file.Wrong(line, $"'ends' with {WordList.Of(given)}", "the names of two columns");
         }
-        int[] open = Array.FindAll(free, k => names[k] != "" && !s_others.Any(Letters(names[k]).EndsWith));
+        int[] open = Array.FindAll(free, k => names[k] != "" && !IsOther(names[k]));
         (int From, int To)[] pairs = ByNames([.. names.Select((name, k) => open.Contains(k) ? name : "")]);
+        // The ends of a star share no value, so its table is known only by their usual place.
         if (pairs.Length == 0)
-            pairs = open is [var first, var second] ? [(first, second)] : ByCells(open, rows);
+            pairs = open is [0, 1] ? [(0, 1)] : ByCells(open, rows);
         if (pairs is [var only])
             return only;
         string found =
@@ -65,6 +72,11 @@ internal static class LinkEnds
                 : $"several pairs of columns ({WordList.Of([.. pairs.Select(pair => $"{names[pair.From]} with {names[pair.To]}")], 3)})";
         throw file.Wrong(line, found, "one pair for the ends of links, such as source and target; rename them, or name them in 'ends'");
     }
+
+    /// <summary>Whether a name is like src_port or srcport, and not like airport.</summary>
+    private static bool IsOther(string name) =>
+        LinkColumn.WordsOf(name).TakeLast(1).Any(s_others.Contains)
+        || Stems([name], [.. s_from, .. s_to, "start", "end"]).Any(each => s_others.Contains(each.Stem));
 
     /// <summary>The pairs of the clearest kind: bare words come before src_region, and that before src_pop.</summary>
     private static (int From, int To)[] ByNames(string[] names)
@@ -79,9 +91,9 @@ internal static class LinkEnds
         IEnumerable<Pair>[] kinds =
         [
             strong.Where(pair => pair.Stem == ""),
-            strong.Where(pair => s_nodes.Contains(pair.Stem)),
+            strong.Concat(weak).Where(pair => s_nodes.Contains(pair.Stem)),
             mixed,
-            weak.Where(pair => pair.Stem == "" || s_nodes.Contains(pair.Stem)),
+            weak.Where(pair => pair.Stem == ""),
             strong,
         ];
         return [.. kinds.FirstOrDefault(kind => kind.Any(), []).Select(pair => (pair.From, pair.To)).Distinct()];

@@ -73,10 +73,17 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
         // This is how ping sums up its round trips.
         if (reading.Columns is null && IndexOf(names, "mdev") >= 0 && IndexOf(names, "avg") is >= 0 and var mean)
             columns[mean] = new(LinkWeight.Time, 1);
+        // Beside a latency, a bare ping may be the number of the ping, as in PowerShell.
+        if (
+            reading.Columns is null
+            && IndexOf(names, "ping") is >= 0 and var ping
+            && columns.Any(each => each?.Weight == LinkWeight.Latency)
+        )
+            columns[ping] = null;
         int[] free = [.. Enumerable.Range(0, names.Length).Where(k => columns[k] is null && LinkColumn.Of(names[k]) is null)];
         (int from, int to) = LinkEnds.Of(file, line, names, free, rows);
         for (int k = 0; k < names.Length; k++)
-            if (k == from || k == to || (columns[k]?.Weight == LinkWeight.Time && AreTimeStamps(rows.Select(row => row[k]))))
+            if (k == from || k == to || (reading.Columns is null && AreTimeStamps(columns[k], rows.Select(row => row[k]))))
                 columns[k] = null;
         KeepOneOfEachMeaning(file, line, names, columns);
         return new(from, to, columns);
@@ -102,11 +109,14 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
         }
     }
 
-    private static bool AreTimeStamps(IEnumerable<string> cells)
+    private static bool AreTimeStamps(LinkColumn? column, IEnumerable<string> cells)
     {
         IEnumerable<string> filled = cells.Where(cell => cell != "");
-        return filled.Any()
-            && filled.All(cell => GraphText.Number(cell) is >= LeastStamp and < double.PositiveInfinity || Stamp().IsMatch(cell));
+        return column is { Weight: LinkWeight.Time, Factor: var milliseconds }
+            && filled.Any()
+            && filled.All(cell =>
+                GraphText.Number(cell) * milliseconds is >= LeastStamp and < double.PositiveInfinity || Stamp().IsMatch(cell)
+            );
     }
 
     /// <summary>The rule of earlier editions: unknown ends are the first two columns, and the last column of a meaning counts.</summary>
