@@ -51,6 +51,14 @@ public sealed class New_experiments : IDisposable
         run.Error.ShouldContain(refusal);
     }
 
+    [Fact]
+    public void Keep_years_that_follow_each_other()
+    {
+        _shell.Write("rows.csv", "id,year,y\n" + string.Concat(Enumerable.Range(1900, 100).Select(k => $"{k},{k},{k + k % 13}.25\n")));
+        _shell.Inside("new", "rows.csv").Code.ShouldBe(0);
+        _shell.Read("rows.yaml").ShouldContain("drop: [id]");
+    }
+
     [Theory]
     [InlineData("digits.csv", "softmax")]
     [InlineData("breast_cancer.csv", "logistic")]

@@ -126,6 +126,29 @@ public sealed partial class One_table_gives_one_model : IDisposable
         }
     }
 
+    /// <summary>The first class is the baseline of <c>newton</c>, so its intercepts do not add up to 0.</summary>
+    [Theory, InlineData("auto"), InlineData("last/model.json")]
+    public void And_free_intercepts_of_several_classes_have_one_optimum(string start)
+    {
+        Draw(1, classes: 3);
+        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+
+        Summary summary = Train(New("dadao", $"start.from={start}", "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000")).Summary;
+
+        summary.StopReason.ShouldBe(StopReason.Error);
+    }
+
+    [Theory, InlineData(0), InlineData(3)]
+    public void And_a_fit_with_reference_levels_starts_near_the_optimum(int classes)
+    {
+        Draw(1, classes);
+        Runner.Run(New("newton", "problem.l2=1e-6"), new() { Folder = _bench["last"] });
+        Experiment warm = New("extra", "start.from=last/model.json", "problem.test=null", "problem.l2=1e-6", "stop.time=1");
+
+        Train(warm).Summary.Error.ShouldBeLessThan(1e-2);
+        Should.Throw<InputException>(() => Runner.Run(warm, new() { Folder = _bench["last"] })).Message.ShouldContain("would replace");
+    }
+
     [Fact]
     public void And_a_run_from_its_own_optimum_has_reached_its_goal_at_once()
     {

@@ -68,6 +68,28 @@ public sealed class Parts_of_a_problem : IDisposable
         Should.Throw<InputException>(() => options.BuildFor([3], needsConstants: false)).Message.ShouldContain("node-3.csv: found other rows than in the sums");
     }
 
+    [Fact]
+    public void Centre_their_targets_only_by_the_sums_of_all_nodes()
+    {
+        for (int node = 0; node < 4; node++) _folder.Write($"node-{node}.csv", $"a,y\n1,{100 * node}\n2,{100 * node + 2}\n");
+        ProblemOptions options = new() { Data = _folder.Path, Loss = "least-squares", Nodes = 4, Bias = true };
+        options.WriteSums();
+        File.Delete(_folder.Of("node-0.csv"));
+        options = options with { FreeIntercept = true };
+        options.WriteSums();
+
+        Should.Throw<InputException>(() => options.BuildFor([1], needsConstants: false)).Message.ShouldContain("node-0.sums.json: found sums without the target");
+    }
+
+    [Fact]
+    public void Get_the_same_rows_with_a_free_intercept()
+    {
+        _folder.Write("ratings.csv", "a,y\n" + string.Concat(Enumerable.Range(0, 101).Select(r => $"{r},{1 + r * r % 5}\n")));
+        ProblemOptions options = new() { Data = _folder.Of("ratings.csv"), Loss = "least-squares", Nodes = 3, Bias = true, Split = new(SplitKind.Dirichlet) };
+
+        (options with { FreeIntercept = true }).Build().Objectives.Select(f => f.L).ShouldBe(options.Build().Objectives.Select(f => f.L));
+    }
+
     [Theory]
     [InlineData("least-squares", null, false, true, "problem.mu and problem.l as well")]
     [InlineData("softmax", null, false, false, "problem.classes as well")]

@@ -97,6 +97,17 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         stored[1..].SelectMany(site => site.Columns.Values.Concat(site.Described?.Values ?? [])).ShouldAllBe(sums => sums.Mean == 0);
     }
 
+    [Fact]
+    public void Fits_a_stored_study_that_lacks_the_sums_of_the_target()
+    {
+        ProblemOptions options = Options(["1,east,0", "2,west,1"], new());
+        (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { StartsAtMean = true }));
+
+        now.Columns.Count.ShouldBeGreaterThan(then.Columns.Count);
+        now.AreDescribedBy(then).ShouldBeTrue();
+        now.BoundTo([7]).AreDescribedBy(then.BoundTo([7])).ShouldBeTrue();
+    }
+
     private static SiteRows Describe(ProblemOptions options) => SiteRows.Of(options, options.Data, 0, null);
 
     private ProblemOptions Options(IEnumerable<string> lines, ColumnOptions table)

@@ -64,7 +64,9 @@ internal static class StartingPoints
         if (ParametersFile(experiment) is { } file)
             return network is not null ? Safetensors.Read(file, network.Parameters)
                 : throw InputException.At(place, found, $"a CSV file, or the model.json of a linear model: only a network (loss: {ProblemOptions.Network}) has named parameters");
-        return ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension);
+        double[]? x = ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension);
+        if (x is not null && Constraints.Terms.KeyOf(experiment) is null) ShortestModel.Shorten(x, problem.Features!, problem.OfRows!);
+        return x;
     }
 
     private static double[][] Read(string file, Experiment experiment, int nodes, int dimension)

@@ -70,8 +70,10 @@ internal static class IdentityParts
         // A node that has only positive rows cannot tell whether the others write -1 or 0.
         IEnumerable<string> classes = features.Classes is ["-1", "1"] ? ["0", "1"] : features.Classes;
         IEnumerable<double> shifts = features.Shifts.Zip(features.Factors, (shift, factor) => Math.Round(shift * factor * Steps) + 0.0);
-        IEnumerable<double> fills = (features.Matrix?.Fills ?? features.Fills).Values.Select(fill => Math.PI + fill);
-        IEnumerable<double> others = [.. features.Factors, .. fills, .. features.Gates.SelectMany(gate => gate)];
+        IEnumerable<double> means = (features.Matrix?.Fills ?? features.Fills)
+            .Values.Concat(features.TargetShifts)
+            .Select(mean => Math.PI + mean);
+        IEnumerable<double> others = [.. features.Factors, .. means, .. features.Gates.SelectMany(gate => gate)];
         byte[] names = Encoding.UTF8.GetBytes(string.Join('\n', features.Columns.Concat(classes)));
         double[] numbers = [.. shifts, .. others.Select(number => (double)(float)number)];
         return Convert.ToHexStringLower(

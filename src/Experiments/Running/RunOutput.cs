@@ -179,6 +179,8 @@ internal static class RunOutput
         foreach ((string key, string value) in experiment.Settings())
         {
             bool isInput = key.Split('.')[0] is "problem" or "local" && value.EndsWith(".csv", StringComparison.Ordinal);
+            // A learner may go on from its own folder, as it could in earlier releases.
+            isInput |= key is "start" or "start.from" && experiment is { Start.IsModel: true, Profile.IsOnline: false };
             if (isInput && folder.Replaces(experiment.Locate(value)))
                 throw InputException.At(
                     experiment.Source.PlaceOf(key),

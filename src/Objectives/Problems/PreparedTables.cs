@@ -103,16 +103,16 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         }
         if (options is { StartsAtMean: true, SumsTargets: true }) notes.AddRange(Intercept.OfMeanStart(columns));
         if (options.FreeIntercept) features = features with { TargetShifts = TargetSums.Means(targets) };
-        (tables, test) = ([.. tables.Select(Finished)], test is null ? null : Finished(test));
+        (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
         if (!options.Bias && loss is not (null or NonlinearLoss or CoxLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));
         if (!options.Standardise && options.Gates is null && !columns.IsOfFit && !hasCoordinates && advises) notes.AddRange(Sizes.Note(tables));
         // Each node is a stratum of Cox's model, and strata that were dealt at random would change its answer.
         if (isOneFile && loss is CoxLoss) tables = [tables[0], .. Enumerable.Range(1, (options.Nodes ?? 1) - 1).Select(_ => tables[0].Part([]))];
         else if (isOneFile && columns.Cluster is not null) tables = ByClusters(tables[0], options.Nodes!.Value);
         else if (isOneFile) tables = options.Split.Parts(tables[0], options.Nodes ?? throw new ArgumentException("splitting one file requires the number of nodes"), options.Seed);
+        // A split goes by the targets as the file has them.
+        (tables, test) = ([.. tables.Select(table => table.WithTargetsLess(features.TargetShifts))], test?.WithTargetsLess(features.TargetShifts));
         return new(tables, test, classes, features, isAll || options.Sites is not null && sums is not null ? notes : []) { MeanRows = sums is null ? tables.Average(table => table.Rows) : (double)sums.Rows / sums.Nodes, Described = described, Targets = targets };
-
-        Table Finished(Table rows) => features.Widen(rows).WithTargetsLess(features.TargetShifts);
     }
 
     /// <summary>A model of coordinates has no model.json that could say how its features were made, so they must be the file's own numbers.</summary>

@@ -29,7 +29,7 @@ public sealed class Problem
         Curvature = curvature ?? new(Mu, L, () => objectives);
         _exact = [.. objectives.Select(Minibatch.WholeOf).OfType<ITwiceDifferentiable>()];
         IsSmooth = _exact.Length == objectives.Count;
-        _optimum = new Lazy<Optimum>(() => Term is null || !IsSmooth ? Newton.Minimise(this, Twice()) : new ProximalGradient(this, Term).Minimise());
+        _optimum = new Lazy<Optimum>(() => Term is null || !IsSmooth ? Centred(Newton.Minimise(this, Twice())) : new ProximalGradient(this, Term).Minimise());
     }
 
     /// <summary>fᵢ of every node i.</summary>
@@ -198,6 +198,13 @@ public sealed class Problem
 
     private Problem Copy(IReadOnlyList<double>? weights, IProximal? term, Curvature? curvature = null) =>
         new(Objectives, Mu, L, weights, curvature ?? Curvature) { Earlier = Earlier, IsLegacy = IsLegacy, Term = term, Start = Start, Notes = Notes, Owners = Owners, Test = TestRows, Features = Features, OfRows = OfRows, Measures = Measures };
+
+    /// <summary>Of the optima of softmax with free intercepts, the one that methods reach. Rounding moves Newton's steps along the others.</summary>
+    private Optimum Centred(Optimum optimum)
+    {
+        if (OfRows is SoftmaxLoss) Losses.FreeIntercepts.Of(Objectives[0]).Centre(optimum.Point);
+        return optimum;
+    }
 
     private ITwiceDifferentiable[] Twice() => IsSmooth
         ? _exact

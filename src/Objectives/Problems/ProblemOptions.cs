@@ -242,6 +242,7 @@ public sealed record ProblemOptions
         foreach ((int k, int node) in own.Index())
             if (!RowSums.Of(this, mine.Files[k], node, reading).Match(sums[node], needsTargets: FreeIntercept))
                 throw InputException.At(mine.Files[k], "other rows than in the sums of this node", "the same; write them again with 'gossip data --sums'");
+        if (FreeIntercept && SumsTargets) RowSums.RequireTargets(sums, mine.Folder);
         return this with { Table = Table with { All = new(sums) { RowsByNode = sums.Index().ToDictionary(node => node.Index, node => node.Item.Rows) } } };
     }
 

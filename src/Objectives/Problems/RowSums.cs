@@ -92,6 +92,14 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
         return all;
     }
 
+    /// <summary>Refuses the sums of a node that lack the targets, since nodes would otherwise centre them by different means.</summary>
+    internal static void RequireTargets(IReadOnlyList<RowSums> all, string folder)
+    {
+        foreach ((int node, RowSums sums) in all.Index())
+            if (sums.Rows > 0 && !sums.Columns.Keys.Any(TargetSums.Has))
+                throw InputException.At(Path.Combine(folder, $"node-{node}{Ending}"), "sums without the target", "those that free-intercept needs; let that node write them again with 'gossip data --sums', and copy them here");
+    }
+
     /// <summary>Whether these are the stored sums. Those of earlier releases lack the targets, which only a free intercept cannot do without.</summary>
     internal bool Match(RowSums stored, bool needsTargets)
     {

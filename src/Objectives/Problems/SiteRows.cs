@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Objectives.Shares;
 
@@ -37,6 +38,9 @@ internal sealed record SiteRows(
     /// <summary>The sums of the <see cref="FirstTable"/>; null in stored studies of earlier releases.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
 
+    /// <summary>The sums without those of the targets, which studies of earlier releases lack.</summary>
+    private IEnumerable<KeyValuePair<string, ColumnSums>> OfFeatures => Columns.Where(column => !TargetSums.Has(column.Key));
+
     /// <summary>Describes a site's training rows. A column with more texts than <c>problem.categories</c> admits is refused.</summary>
     public static SiteRows Of(ProblemOptions options, string file, int node, ReadOptions? reading)
     {
@@ -69,7 +73,7 @@ internal sealed record SiteRows(
     public SiteRows BoundTo(byte[] hashOfTable)
     {
         byte[] sums = Encoding.UTF8.GetBytes(
-            string.Join('\n', Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
+            string.Join('\n', OfFeatures.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
         );
         return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. hashOfTable, .. sums])) };
     }
@@ -105,8 +109,8 @@ internal sealed record SiteRows(
             ? Digest == stored.Digest
             : Rows == stored.Rows
                 && Labels.SequenceEqual(stored.Labels)
-                && Columns.Count == stored.Columns.Count
-                && Columns.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
+                && OfFeatures.Count() == stored.Columns.Count
+                && OfFeatures.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
 
     /// <summary>The sites that have text in a column where most sites have numbers, or the reverse.</summary>
     public static IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>

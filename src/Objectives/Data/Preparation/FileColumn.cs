@@ -86,12 +86,13 @@ public sealed record FileColumn(string Name, string Role, string Kind, int Gaps,
         string Text(double cell) => Cells.TextOf(cell) is { } text ? mixed![text] : double.IsNaN(cell) ? "" : words?[(int)cell] ?? Number(cell);
     }
 
-    /// <summary>Whether each row has a whole number one above that of the row before it, as numbers of customers or invoices are.</summary>
+    /// <summary>Whether each row has a whole number one above that of the row before it, as numbers of customers or invoices are. Years are a feature all the same.</summary>
     private static bool Counts(RawData data, double[] values, int column)
     {
         for (int at = column + data.Width; at < values.Length; at += data.Width)
             if (values[at] != values[at - data.Width] + 1) return false;
-        return data.Rows > Texts && double.IsInteger(values[column]);
+        bool areYears = values[column] >= 1500 && values[column] + data.Rows <= 2200 && !data.FeatureOf(column).EndsWith("id", StringComparison.OrdinalIgnoreCase);
+        return data.Rows > Texts && double.IsInteger(values[column]) && !areYears;
     }
 
     private static string[]? Different(RawData data, double[] values, int column)
