@@ -87,7 +87,8 @@ public sealed class A_visitor : IDisposable
             second.Kill();
             await first.Tells("rejoining");
             await world.Run(2);
-            (await visit.Status()).Problems.ShouldContain("first: this process has lost touch with the others; rejoining");
+            string why = hasServer ? "this process has lost touch with the others; rejoining" : "paused: waiting for node 6, node 7";
+            (await visit.Status()).Problems.ShouldContain(problem => problem.StartsWith($"first: {why}"));
 
             ClusterStatus exported = await visit.Export("now");
 

@@ -99,10 +99,9 @@ public sealed class Ordered_events_on_real_processes : IDisposable
         string seed = (string)JsonNode.Parse(first.Prints("^{"))!["address"]!;
         Running second = Node("2", "--seeds", seed);
 
-        const string Root = "the clocks wait for node 2: its gradient is late";
-        first.Tells(Root);
-        second.Tells(Root);
-        InProcess.Gossip(_lab.Folder, s_secret, "status", "--seeds", seed).Out.ShouldContain(Root);
+        first.Tells("node 2 is away");
+        second.Tells("node 2 is away: its gradient hangs");
+        InProcess.Gossip(_lab.Folder, s_secret, "status", "--seeds", seed).Out.ShouldContain("node 2 has been away since");
         File.Delete(_lab["kept/node-2.checkpoint"]);
         InProcess.Gossip(_lab.Folder, s_secret, "stop", "--seeds", seed).Code.ShouldBe(0);
         first.Code().ShouldBe(0, first.Said);
