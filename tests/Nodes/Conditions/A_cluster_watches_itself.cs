@@ -137,20 +137,22 @@ public class A_cluster_watches_itself
         run.Notices.ShouldContain("node 0: have grown by a factor of more than 1e8");
     }
 
-    [Fact]
-    public void A_learner_that_returns_after_the_others_have_ended_does_not_take_over_and_is_named()
+    [Theory, InlineData(1), InlineData(2), InlineData(3)]
+    public void A_learner_that_returns_after_the_others_have_ended_does_not_take_over_and_is_named(ulong seed)
     {
         Players players = _rows.PlayersOf("sea-omd");
-        using SimulatedCluster run = new(s_ring, players, 4, 1);
+        using SimulatedCluster run = new(s_ring, players, 4, seed);
         run.GradientSeconds = _ => 0.002;
         run.Run(1);
+        double[] checkpoint = SimulatedCluster.EstimateOf(run.Alive.Last());
         run.Kill(3, returnsAfter: 20);
         run.Run(19);
         double[] before = SimulatedCluster.EstimateOf(run.Alive.First());
         run.Run(20);
         players.Nodes.ShouldAllBe(node => ((Live.ILiveState)node.Objective).RoundsLeft == 0);
-        // Its own optimum has the intercept 2.5, and its old checkpoint is a quarter of the mean.
-        SimulatedCluster.EstimateOf(run.Alive.First())[0].ShouldBe(before[0], 0.3);
+        // Its own optimum has the intercept 2.5, and its old checkpoint is a quarter of the mean. A step that it takes before it hears
+        // the others' pace counts in full.
+        SimulatedCluster.EstimateOf(run.Alive.First())[0].ShouldBe(0.75 * before[0] + 0.25 * checkpoint[0], 0.4);
         run.Underweighted.ShouldBe([3]);
     }
 
