@@ -16,6 +16,8 @@ internal static class EarlierDigests
 
     /// <summary>Whether the digest that a checkpoint stores stands for the same experiment as the present digest.</summary>
     public static bool Match(byte[] stored, ReadOnlySpan<byte> present) =>
-        SharedDigest.WithoutConstants(present).SequenceEqual(SharedDigest.WithoutConstants(stored))
-        || s_byPresentDigest.GetValueOrDefault(Convert.ToHexString(present), []).Any(earlier => earlier.AsSpan().SequenceEqual(stored));
+        s_byPresentDigest
+            .GetValueOrDefault(Convert.ToHexString(present), [])
+            .Prepend(present.ToArray())
+            .Any(digest => SharedDigest.WithoutConstants(digest).SequenceEqual(SharedDigest.WithoutConstants(stored)));
 }

@@ -31,6 +31,9 @@ internal static class SharedDigest
     public static byte[] Of(string settings, string nodes, string preparation = "", string constants = "") =>
         [.. Hash(settings), .. Hash(nodes), .. Hash(preparation), .. Hash(constants)];
 
+    /// <summary>The same digest with another text of the settings.</summary>
+    public static byte[] WithSettings(byte[] digest, string settings) => [.. Hash(settings), .. digest[PartBytes..]];
+
     /// <summary>What checkpoints are bound to. They hold estimates, which suit other constants too, such as those of a later stop.</summary>
     public static ReadOnlySpan<byte> WithoutConstants(ReadOnlySpan<byte> digest) => digest[..Math.Min(digest.Length, 3 * PartBytes)];
 

@@ -7,7 +7,7 @@ namespace Gossip.Experiments.Tests;
 public sealed class Checkpoints
 {
     private static readonly Checkpoint Example = new(
-        new SortedDictionary<string, string> { ["graph"] = "ring:4", ["seed"] = "7" }, new("a", "b", "c", ""), 12, 3.25, 1.5);
+        new SortedDictionary<string, string> { ["graph"] = "ring:4", ["seed"] = "7" }, 12, 3.25, 1.5) { Identity = new([new(PartKind.Setting, "seed", "7")]), NeedsExactChi = true };
     private static readonly byte[] Runtime = [1, 2, 3, 4, 5];
 
     [Fact]
@@ -44,7 +44,8 @@ public sealed class Checkpoints
     {
         Checkpoint found = Checkpoint.Load(folder);
         found.Settings.ShouldBe(Example.Settings);
-        (found with { Settings = Example.Settings }).ShouldBe(Example);
+        found.Identity!.Parts.ShouldBe(Example.Identity!.Parts);
+        (found with { Settings = Example.Settings, Identity = Example.Identity }).ShouldBe(Example);
         Checkpoint.Restore(folder, from => from.ReadBytes(Runtime.Length).ShouldBe(Runtime));
     }
 }

@@ -84,6 +84,16 @@ public sealed class Losses_of_a_program : IDisposable
     }
 
     [Fact]
+    public void Do_not_go_on_with_other_data()
+    {
+        Experiment experiment = Experiment.Parse(_experiment, _temp["run.yaml"]);
+        using CancellationTokenSource stop = new();
+        Runner.Run(experiment, new() { Folder = _temp["cut"], Stop = stop.Token, Progress = _ => stop.Cancel() });
+        File.WriteAllLines(_temp["rows.csv"], [.. File.ReadLines(_temp["rows.csv"]).Where((_, line) => line != 1)]);
+        Should.Throw<InputException>(() => Runner.Run(experiment, new() { Folder = _temp["cut"], Resume = true })).Message.ShouldContain("the code gives other answers");
+    }
+
+    [Fact]
     public void Are_reported_without_empty_plots_of_regret()
     {
         Run("plain", "graph=ring:2", "stop.rounds=4");

@@ -61,16 +61,52 @@ public sealed class Second_runs : IDisposable
     [LongFact]
     public Task Are_right_on_a_local_cluster() => Columns(Way.LocalCluster);
 
+    [Theory]
+    [InlineData("i,j\n0,1\n1,2\n2,3\n3,0\n", null)]
+    [InlineData("i,j,rate\n0,1,9\n1,2,8\n2,3,7\n3,0,6\n", "edge-rates: found 'uniform', expected 'auto'")]
+    public async Task Compare_the_rates_that_are_in_effect(string edges, string? refusal)
+    {
+        Place place = new(_temp["place"], Way.Simulation);
+        place.WriteInputs();
+        File.WriteAllText(place["edges.csv"], edges);
+        File.WriteAllText(place["run.yaml"], File.ReadAllText(place["run.yaml"]).Replace("ring:4", "edges.csv"));
+        Ended fresh = await Copy(place).Run([]);
+        await place.Run([], interrupts: true);
+
+        Ended second = await place.Run(["edge-rates=uniform"], resumes: true);
+        if (refusal is null)
+            second.Model.ShouldBe(fresh.Model, $"{fresh.Failure} {second.Failure}");
+        else
+            second.Failure.ShouldBeOfType<InputException>().Message.ShouldContain(refusal);
+        fresh.Model.ShouldNotBeEmpty();
+    }
+
+    [FullTheory]
+    [InlineData(Way.Node, "edge-rates=uniform nodes.overlap=true nodes.speed-correction=true record.formats=[csv]")]
+    [InlineData(Way.FederatedJob, "clients.lost-updates=0 record.pictures=[svg]")]
+    public async Task Of_an_interrupted_job_go_on_when_defaults_are_written_out(Way way, string defaults)
+    {
+        Place place = new(_temp["place"], way);
+        place.WriteInputs();
+        await place.Run([], interrupts: true);
+        Ended second = await place.Run(defaults.Split(' '));
+
+        second.Failure.ShouldBeNull();
+        second.Says(way == Way.Node ? "resumes from its checkpoint" : "found a checkpoint of the server").ShouldBeTrue();
+    }
+
     [FullFact]
-    public async Task Of_a_plain_job_keep_the_result_and_tell_of_no_site()
+    public async Task Of_a_plain_job_keep_the_result_when_defaults_are_written_out_and_tell_of_no_site()
     {
         Place place = new(_temp["place"], Way.Node);
         place.WriteInputs();
         Ended first = await place.Run([]);
-        Ended second = await place.Run([]);
+        byte[] curve = File.ReadAllBytes(place["out/metrics.csv"]);
+        Ended second = await place.Run(["edge-rates=uniform", "nodes.overlap=true", "record.formats=[csv]"]);
 
         second.Says("stored result").ShouldBeTrue();
         second.Model.ShouldBe(first.Model);
+        File.ReadAllBytes(place["out/metrics.csv"]).ShouldBe(curve);
         string[] files = [File.ReadAllText(place["out/report.html"]), File.ReadAllText(place["out/experiment.yaml"])];
         foreach (string text in files.Concat(first.Notices).Concat(second.Notices))
             text.ShouldNotMatch(@"\b[Ss]ites?\b");

@@ -38,6 +38,9 @@ internal static class ObjectiveProbe
     /// <summary>The answers at a result. They show a change of the code that matters there, however far that is from the start.</summary>
     public static string FingerprintAt(IObjective f, double[] result) => string.Join(' ', Answers(f, Padding.Copy(result)).Select(Text));
 
+    /// <summary>The fingerprint of one gradient.</summary>
+    public static string FingerprintOf(double[] g) => $"{Text(Projection(g, 1))} {Text(Projection(g, Math.E))}";
+
     /// <summary>Whether all answers of a fingerprint repeat, so that an equal fingerprint shows the same objective.</summary>
     public static bool IsComplete(string fingerprint) => !fingerprint.Contains(Unknown, StringComparison.Ordinal);
 

@@ -184,13 +184,17 @@ public sealed record Experiment
     internal bool HasSimulatedMachines => Nodes.IsSimulated || (Links != new LinkSettings() && !Links.PredictsSeconds);
 
     /// <summary>Whether the method counts a node by its gradients, and the run corrects that for unequal speeds.</summary>
-    internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? (Runtime.IsReal || Links.PredictsSeconds)) && Profile.CountsGradients;
+    internal bool CorrectsSpeed => (Nodes.SpeedCorrection ?? CorrectsSpeedByDefault) && Profile.CountsGradients;
+
+    internal bool CorrectsSpeedByDefault => Runtime.IsReal || Links.PredictsSeconds;
 
     /// <summary>Whether the run is a service, which predicts and learns on request until it is stopped.</summary>
     internal bool Serves => Problem.Stream is { IsServed: true };
 
     /// <summary>Whether nodes exchange while they compute; else the busiest node sets the pace.</summary>
-    public bool Overlaps => Nodes.Overlap ?? (!Profile.IsOnGraph || Links.PredictsSeconds || Rates.Plan?.Objective != Sdp.RateObjective.Time);
+    public bool Overlaps => Nodes.Overlap ?? OverlapsByDefault;
+
+    internal bool OverlapsByDefault => !Profile.IsOnGraph || Links.PredictsSeconds || Rates.Plan?.Objective != Sdp.RateObjective.Time;
 
     /// <summary>Reads an experiment file. Throws <see cref="InputException"/> for the user's mistakes.</summary>
     /// <param name="path">The file.</param>

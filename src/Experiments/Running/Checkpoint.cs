@@ -11,22 +11,25 @@ namespace Gossip.Experiments.Running;
 /// runtime saved. The checkpoint before is kept as the previous.
 /// </summary>
 /// <param name="Settings">The experiment, as <see cref="Experiment.Settings"/> lists it.</param>
-/// <param name="Fingerprint">What it computed on.</param>
 /// <param name="Rows">Rows of metrics.csv written by then.</param>
 /// <param name="Origin">What errors are relative to.</param>
 /// <param name="Seconds">Seconds it has computed.</param>
-internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, Fingerprint Fingerprint, int Rows, double Origin, double Seconds)
+internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, int Rows, double Origin, double Seconds)
 {
-    private const string Mark = "gossip checkpoint 3", MarkWithInputs = "gossip checkpoint 2", MarkWithoutInputs = "gossip checkpoint 1";
-
-    /// <summary>The hashes of the run's input files, by key; only in checkpoints of version 2.</summary>
-    public IReadOnlyDictionary<string, string>? Inputs { get; private init; }
+    private const string Mark = "gossip checkpoint ";
+    private const int Version = 4;
 
     /// <summary>The run's identity; null in checkpoints of versions 1 and 2.</summary>
     public RunIdentity? Identity { get; init; }
 
+    /// <summary>What versions 1 to 3 knew of the run's inputs besides; null in later ones.</summary>
+    public EarlierInputs? Earlier { get; private init; }
+
+    /// <summary>See <see cref="Experiment.NeedsExactChi"/>.</summary>
+    public bool NeedsExactChi { get; init; }
+
     /// <summary>Whether it knows the contents of the run's files, as all but those of version 1 do.</summary>
-    public bool HasHashes => Identity is not null || Inputs is not null;
+    public bool HasHashes => Identity is not null || Earlier?.Hashes is not null;
 
     /// <summary>Writes it to a run's folder, with what the runtime has to say.</summary>
     public void Save(RunFolder folder, Action<BinaryWriter> runtime) =>
@@ -67,29 +70,10 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     /// <summary>Refuses to go on with another experiment than the one that was interrupted.</summary>
     public void RequireSame(Setup setup, RunFolder folder)
     {
-        (Experiment experiment, Fingerprint fingerprint) = (setup.Experiment, setup.Fingerprint);
-        if (Identity is null) RequireSameSettings(experiment, folder);
         // the files of a resumed run equal those of one that was never interrupted, so it must also record the same
-        else if ((setup.Identity.DifferenceFrom(Identity) ?? setup.Identity.ChangesFrom(Identity).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
+        if (Identity is not null && (setup.Identity.DifferenceFrom(Identity) ?? setup.Identity.ChangesFrom(Identity).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
             throw difference.Refusal($"--resume {folder.Path}", "without --resume, a new run begins");
-        if (SameInputs.DifferingKey(this, experiment, fingerprint, folder) is { } changed)
-            throw InputException.At($"--resume {folder.Path}: {(experiment.Problem.Program is not null && changed == "problem.data" ? "problem.command" : changed)}", "different contents", "the contents of the interrupted run");
-    }
-
-    /// <summary>Compares the settings of a checkpoint that has no identity.</summary>
-    private void RequireSameSettings(Experiment experiment, RunFolder folder)
-    {
-        IReadOnlyDictionary<string, string> now = experiment.Settings();
-        foreach (string key in Settings.Keys.Union(now.Keys).Order(StringComparer.Ordinal))
-        {
-            string then = PortablePaths.Restore(Find(Settings, key) ?? "nothing", experiment.Folder), found = Find(now, key) ?? "nothing";
-            // a default that is written down today need not have been, and the other way round
-            bool isUsual = then == "nothing" ? !experiment.Source.IsGiven(key) || KnownKey.IsUsual(key, found) : found == "nothing" && KnownKey.IsUsual(key, then);
-            // the first release saved the state of servers and learners whatever this key said
-            bool isImplied = Inputs is null && (key, then, found) is ("record.state", "false", "true");
-            if (then != found && !isUsual && !isImplied)
-                throw InputException.At($"--resume {folder.Path}: {key}", $"'{found}'", $"'{then}', as in the interrupted run");
-        }
+        Earlier?.RequireSame(this, setup, folder);
     }
 
     /// <summary>The value of a key, also where the one word <c>method: dadao</c> stands for the section <c>method: { name: dadao }</c>, or the other way round.</summary>
@@ -127,24 +111,24 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
             ?? throw InputException.At(folder.Path, "damaged checkpoints", "an intact checkpoint.bin or checkpoint.previous.bin");
         BinaryReader reader = ChecksummedFile.Open(whole);
         long start = reader.BaseStream.Position;
-        if (reader.ReadString() is Mark or MarkWithInputs or MarkWithoutInputs)
+        if (VersionOf(reader.ReadString()) > 0)
         {
             reader.BaseStream.Position = start;
             return reader;
         }
         reader.Dispose();
-        throw InputException.At(whole, "a checkpoint of another version", $"a '{Mark}'");
+        throw InputException.At(whole, "a checkpoint of another version", $"a '{Mark}{Version}'");
     }
+
+    /// <summary>The version that a mark names; 0 for an unknown one.</summary>
+    private static int VersionOf(string mark) => Enumerable.Range(1, Version).FirstOrDefault(version => mark == $"{Mark}{version}");
 
     private void WriteFields(BinaryWriter to)
     {
-        to.Write(Identity is null ? MarkWithoutInputs : Mark);
+        to.Write($"{Mark}{Version}");
         WritePairs(to, Settings);
-        Identity?.Write(to);
-        to.Write(Fingerprint.Data);
-        to.Write(Fingerprint.Start);
-        to.Write(Fingerprint.Graph);
-        to.Write(Fingerprint.Clocks);
+        Identity!.Write(to);
+        to.Write(NeedsExactChi);
         to.Write(Rows);
         to.Write(Origin);
         to.Write(Seconds);
@@ -152,12 +136,13 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
 
     private static Checkpoint ReadFields(BinaryReader from)
     {
-        string mark = from.ReadString();
+        int version = VersionOf(from.ReadString());
         SortedDictionary<string, string> settings = ReadPairs(from);
-        SortedDictionary<string, string>? inputs = mark == MarkWithInputs ? ReadPairs(from) : null;
-        RunIdentity? identity = mark == Mark ? RunIdentity.Read(from) : null;
-        Fingerprint fingerprint = new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString());
-        return new(OldNames.Of(settings), fingerprint, from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Inputs = inputs, Identity = identity };
+        SortedDictionary<string, string>? hashes = version == 2 ? ReadPairs(from) : null;
+        RunIdentity? identity = version >= 3 ? RunIdentity.Read(from) : null;
+        EarlierInputs? earlier = version <= 3 ? new(hashes, new(from.ReadString(), from.ReadString(), from.ReadString(), from.ReadString())) : null;
+        bool needsExactChi = earlier is null ? from.ReadBoolean() : !earlier.Fingerprint.IsBounded;
+        return new(OldNames.Of(settings), from.ReadInt32(), from.ReadDouble(), from.ReadDouble()) { Identity = identity, Earlier = earlier, NeedsExactChi = needsExactChi };
     }
 
     private static void WritePairs(BinaryWriter to, IReadOnlyDictionary<string, string> pairs)

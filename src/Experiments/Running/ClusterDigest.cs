@@ -34,7 +34,7 @@ public static class ClusterDigest
         string constants = Constants(experiment, problem);
         byte[] digest = With(experiment, Nodes(experiment, graph, problem.Dimension), problem.Features, constants);
         // some releases hashed the constants of the rows in private runs too
-        EarlierDigests.Add(digest, Earlier(constants).Concat(Earlier(Constants(problem.Mu, problem.L))));
+        AddEarlier(experiment, digest, Earlier(constants).Concat(Earlier(Constants(problem.Mu, problem.L))));
         return digest;
 
         IEnumerable<byte[]> Earlier(string facts) => EarlierClusterDigests.OnGraph(experiment, graph, facts, problem.Dimension, isOfLearners: false);
@@ -47,7 +47,7 @@ public static class ClusterDigest
         double rate = federation.Method.Local.Rate;
         string constants = Invariant($"{rate:E8} {experiment.Stop.Time} {experiment.Stop.Rounds}");
         byte[] digest = With(experiment, $"{federation.Clients} {federation.Dimension} {Edges(federation.Graph)}", features, constants);
-        EarlierDigests.Add(digest, Earlier(rate).Concat(Earlier(earlierRate ?? rate)));
+        AddEarlier(experiment, digest, Earlier(rate).Concat(Earlier(earlierRate ?? rate)));
         return digest;
 
         IEnumerable<byte[]> Earlier(double then) => EarlierClusterDigests.OfFederated(experiment, federation, then);
@@ -58,9 +58,15 @@ public static class ClusterDigest
     {
         string facts = Invariant($"virtual={experiment.Runtime.IsVirtualCluster}\nrounds={rounds}\ndiameter={diameter:E8}\n");
         byte[] digest = With(experiment, Nodes(experiment, schedule.Graphs[0], dimension), features, facts);
-        EarlierDigests.Add(digest, EarlierClusterDigests.OnGraph(experiment, schedule.Graphs[0], facts, dimension, isOfLearners: true));
+        AddEarlier(experiment, digest, EarlierClusterDigests.OnGraph(experiment, schedule.Graphs[0], facts, dimension, isOfLearners: true));
         return digest;
     }
+
+    /// <summary>The digest that release 0.4.0 had in place of a present one.</summary>
+    internal static byte[] AsWritten(Experiment experiment, byte[] digest) => SharedDigest.WithSettings(digest, IdentityParts.TextAsWritten(experiment));
+
+    private static void AddEarlier(Experiment experiment, byte[] digest, IEnumerable<byte[]> earlier) =>
+        EarlierDigests.Add(digest, earlier.Prepend(AsWritten(experiment, digest)));
 
     private static byte[] With(Experiment experiment, string nodes, FeatureMap? features, string constants) =>
         SharedDigest.Of(IdentityParts.Text(experiment, KeyScope.Shared), nodes, IdentityParts.Preparation(features), constants);

@@ -47,6 +47,8 @@ internal static class IdentityParts
         // A probe of a program's own optimizer could change that optimizer's state.
         if (problem is null || setup.Experiment.Profile.Local is { Optimizer: Methods.Federated.ProgramOptimizer })
             yield return new(PartKind.Code, key, ObjectiveProbe.Unknown);
+        if (setup.FirstGradient.Length > 0)
+            yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(setup.FirstGradient), "its first round");
         foreach ((int k, IObjective f) in (problem?.Objectives ?? []).Index())
             yield return new(PartKind.Code, key, ObjectiveProbe.FingerprintOf(f, problem!.Start?[k]), $"node {own?[k] ?? k}");
     }
@@ -58,8 +60,10 @@ internal static class IdentityParts
         );
 
     /// <summary>The settings of a scope that differ from their defaults, as text. A key that a release adds leaves the text as it is.</summary>
-    public static string Text(Experiment experiment, KeyScope scope) =>
-        string.Concat(Settings(experiment, scope).Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));
+    public static string Text(Experiment experiment, KeyScope scope) => Text(Settings(experiment, scope));
+
+    /// <summary>The text of the shared settings in release 0.4.0, which knew no <see cref="ImpliedDefaults"/>.</summary>
+    public static string TextAsWritten(Experiment experiment) => Text(AsWritten(experiment, KeyScope.Shared));
 
     /// <summary>A hash of how columns become features. Its numbers are rounded, since sums in another order change their last bits.</summary>
     public static string Preparation(FeatureMap? features)
@@ -102,7 +106,14 @@ internal static class IdentityParts
             _ => null,
         };
 
-    private static IEnumerable<IdentityPart> Settings(Experiment experiment, params KeyScope[] scopes)
+    private static string Text(IEnumerable<IdentityPart> settings) =>
+        string.Concat(settings.Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));
+
+    private static IEnumerable<IdentityPart> Settings(Experiment experiment, params KeyScope[] scopes) =>
+        AsWritten(experiment, scopes)
+            .Select(part => part with { IsDefault = part.IsDefault || part.Value == ImpliedDefaults.Of(experiment, part.Key) });
+
+    private static IEnumerable<IdentityPart> AsWritten(Experiment experiment, params KeyScope[] scopes)
     {
         DeclaredKeys keys = experiment.Source.Declared;
         // Schedules of steps, the noise of privacy and streams are laid out for the length of the run.

@@ -37,11 +37,14 @@ public abstract class Setup : IDisposable
     /// <summary>What the user should know before trusting the numbers, a sentence each.</summary>
     public abstract IReadOnlyList<string> Warnings { get; }
 
-    /// <summary>What the run computes on, in hashes.</summary>
+    /// <summary>What the run computes on, in hashes. Each call computes them, which can take a gradient of every node.</summary>
     public abstract Fingerprint Fingerprint { get; }
 
     /// <summary>The identity of a run in this one process; computed at first use.</summary>
     internal RunIdentity Identity => field ??= new([.. IdentityParts.OfInputs(Experiment, new()), .. IdentityParts.OfBuilt(this, Data)]);
+
+    /// <summary>The first gradient of a stream that a program serves, which tells whether it still has the same data; else empty.</summary>
+    internal virtual double[] FirstGradient => [];
 
     /// <summary>The plans behind optimal rates, one for each different graph; none for other rates.</summary>
     public virtual IReadOnlyList<Plan> Plans => [];

@@ -73,7 +73,7 @@ public static class Runner
             options = options with { Resume = true };
         }
         Checkpoint? checkpoint = options.Resume ? Checkpoint.Load(folder) : null;
-        experiment = experiment with { NeedsExactChi = checkpoint is { Fingerprint.IsBounded: false } };
+        experiment = experiment with { NeedsExactChi = checkpoint is { NeedsExactChi: true } };
         using Setup setup = Interruptible.Run(() => Setup.Of(experiment, new() { Folder = options.Resume ? folder : null, Predicts = options.Predicts, Lines = options.Lines, SendsRequests = services is not null, Parsed = options.Parsed, SecretNoise = options.SecretNoise, ComparesLater = !experiment.Runtime.IsVirtualCluster, Told = options.Planning, Log = options.Cluster?.Told, Stop = options.Stop }), options.Stop);
         // a program that has crashed can no longer be asked
         if (experiment.Problem.Program is not null) _ = Interruptible.Run(() => setup.Identity, options.Stop);

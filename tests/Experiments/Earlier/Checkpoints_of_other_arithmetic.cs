@@ -25,7 +25,20 @@ public sealed class Checkpoints_of_other_arithmetic : IDisposable
         File.WriteAllLines(folder[RunFolder.Metrics], setup.Columns.Lines(session.Points));
         session.SaveTo(folder);
         Checkpoint saved = Checkpoint.Load(folder);
-        (saved with { Fingerprint = saved.Fingerprint with { Data = "other bits" } }).Save(folder, session.Runnable.Save);
+        ChecksummedFile.Write(folder[RunFolder.Checkpoint], folder[RunFolder.PreviousCheckpoint], WriteVersion3);
+
+        void WriteVersion3(BinaryWriter to)
+        {
+            to.Write("gossip checkpoint 3");
+            to.Write(0);
+            saved.Identity!.Write(to);
+            foreach (string hash in (string[])["other bits", setup.Fingerprint.Start, setup.Fingerprint.Graph, ""])
+                to.Write(hash);
+            to.Write(saved.Rows);
+            to.Write(saved.Origin);
+            to.Write(saved.Seconds);
+            session.Runnable.Save(to);
+        }
     }
 
     private string Table => Path.Combine(_folder, "two.csv");

@@ -43,7 +43,7 @@ internal sealed class Member : IMember, IDisposable
         Folder = request.Out is null ? null : new(request.Out);
         History = request.Checkpoints is null ? null : new(experiment, request);
         _earlier = History?.Agreement?.State;
-        Id = MemberDigest.Short($"{Convert.ToHexStringLower(Digest)} {request.Invitation}");
+        Id = MemberDigest.IdOf(Digest, request.Invitation);
         Continues = Folder is not null && HasOwnFiles(Folder);
         if (Folder is not null && !request.WithParent)
         {
@@ -354,6 +354,7 @@ internal sealed class Member : IMember, IDisposable
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
             return study == Id
+                || study == MemberDigest.IdOf(ClusterDigest.AsWritten(Experiment, Digest), Request.Invitation)
                 || MemberDigest
                     .Earlier(Experiment)
                     .Any(digest => study == EarlierClusterDigests.OfEnd(Experiment, Request.Invitation ?? digest));

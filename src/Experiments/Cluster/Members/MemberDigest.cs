@@ -17,6 +17,9 @@ internal static class MemberDigest
     public static IEnumerable<string> Earlier(Experiment experiment) =>
         EarlierClusterDigests.OfStudy(experiment, NodeCount.GraphOf(experiment));
 
+    /// <summary>What marks the files of a run.</summary>
+    public static string IdOf(byte[] digest, string? invitation) => Short($"{Convert.ToHexStringLower(digest)} {invitation}");
+
     /// <summary>A short hash of when a run ends and what it measures, and of further texts.</summary>
     public static string OfEnd(Experiment experiment, IEnumerable<string> further) =>
         Short(string.Join('\n', further.Prepend(IdentityParts.Text(experiment, KeyScope.End))));

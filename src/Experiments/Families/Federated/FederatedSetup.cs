@@ -29,7 +29,6 @@ public sealed class FederatedSetup : Setup
     /// <summary>Longer models are not written to the summary.</summary>
     private const int MostNumbers = 10_000;
 
-    private readonly Lazy<Fingerprint> _fingerprint;
     private readonly bool _isWhole;
 
     private FederatedSetup(Experiment experiment, Problem problem, Federation federation, double[]? point, bool isWhole, IReadOnlyList<string> notes) : base(experiment, ColumnsOf(experiment, federation), problem.Measures)
@@ -37,7 +36,6 @@ public sealed class FederatedSetup : Setup
         (Problem, Federation, Point, _isWhole) = (problem, federation, point, isWhole);
         KnowsOptimum = Problems.KnowsOptimum(experiment, problem);
         Warnings = [.. experiment.Choices, .. notes, .. problem.Notes, .. WarningsOf(), .. Constraints.Terms.Notes(experiment), .. Disclosure.Notes(experiment, problem.Features), .. ClipAdvice.Note(experiment, problem), .. Liars.Notes(experiment, federation.Graph)];
-        _fingerprint = new(FingerprintOf);
     }
 
     /// <summary>What the clients minimise together.</summary>
@@ -56,7 +54,7 @@ public sealed class FederatedSetup : Setup
     public override IReadOnlyList<string> Warnings { get; }
 
     /// <inheritdoc/>
-    public override Fingerprint Fingerprint => _fingerprint.Value;
+    public override Fingerprint Fingerprint => FingerprintOf();
 
     /// <inheritdoc/>
     internal override IReadOnlyList<string>? Classes => Problem.Features is { Classes: { Count: > 0 } known } ? known : null;
@@ -148,8 +146,6 @@ public sealed class FederatedSetup : Setup
         FederatedSetup setup = new(experiment, problem, federation, point, isWhole: own is null, network?.Notes ?? []) { Account = account, EarlierRate = earlierRate };
         if (own is not null) return setup;
         if (setup.KnowsOptimum) _ = problem.Optimum;
-        options.Begin("hashing the data");
-        _ = setup.Fingerprint;
         return setup;
     }
 

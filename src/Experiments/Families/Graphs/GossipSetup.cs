@@ -49,8 +49,6 @@ public sealed class GossipSetup : Setup
         _forecast = new(() => Forecasts.Beside(this));
         bool hasFurtherVectors = rounds?.Method.Rounds.SelectMany(round => round).Any(step => step.Takes.Length > 1) == true;
         Warnings = [.. parts.Notes(rounds?.Notes ?? [], Theories.Warnings(this), ClipAdvice.Note(experiment, problem), hasFurtherVectors)];
-        Fingerprint = Fingerprint.Of(this, start);
-        if (experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient }) Fingerprint = Fingerprint with { Start = "" };
     }
 
     /// <summary>What the file says of the method.</summary>
@@ -105,7 +103,15 @@ public sealed class GossipSetup : Setup
     public override IReadOnlyList<string> Warnings { get; }
 
     /// <inheritdoc/>
-    public override Fingerprint Fingerprint { get; }
+    public override Fingerprint Fingerprint
+    {
+        get
+        {
+            using StateVectors start = StartState();
+            Fingerprint whole = Fingerprint.Of(this, start);
+            return Experiment is { HasSecretNoise: true, Start.Kind: StartSettings.Gradient } ? whole with { Start = "" } : whole;
+        }
+    }
 
     /// <inheritdoc/>
     internal override IReadOnlyList<string>? Classes => Problem.Scored.Features is { Classes: { Count: > 0 } known } ? known : null;

@@ -56,7 +56,7 @@ internal sealed class OnlineSetup : Setup
         Start = StartOf(experiment, model);
         Comparators = comparing is null ? Comparators.None : ComparatorsOf(comparing);
         Warnings = [.. experiment.Choices, .. SparesComparators && comparing is not null ? [Spared] : Array.Empty<string>(), .. HalvedLoss.Notes(experiment), .. model?.Notes ?? [], .. table?.Notes ?? [], .. program is null ? [] : ProgramProblems.Notes(experiment, program), .. graph?.Notes ?? [], .. Disclosure.Notes(experiment, table?.Features, Facts.FromRows)];
-        Fingerprint = FingerprintOf();
+        FirstGradient = stream is LiveStream ? [] : AskFirstGradient();
 
         double Sigma() => account.Opened.Max(node => account[node].Sigma);
     }
@@ -99,7 +99,10 @@ internal sealed class OnlineSetup : Setup
     public override IReadOnlyList<string> Warnings { get; }
 
     /// <inheritdoc/>
-    public override Fingerprint Fingerprint { get; }
+    public override Fingerprint Fingerprint => FingerprintOf();
+
+    /// <inheritdoc/>
+    internal override double[] FirstGradient { get; }
 
     /// <inheritdoc/>
     internal override FeatureMap? Features => _table?.Features;
@@ -355,13 +358,12 @@ internal sealed class OnlineSetup : Setup
 
     private Fingerprint FingerprintOf()
     {
-        byte[] data = Stream is LiveStream ? [] : SHA256.HashData(MemoryMarshal.AsBytes<double>(Comparators.Fixed ?? FirstGradient()));
+        byte[] data = Stream is LiveStream ? [] : SHA256.HashData(MemoryMarshal.AsBytes<double>(Comparators.Fixed ?? FirstGradient));
         if (Experiment.Record.ComparatorFile is not null) data = SHA256.HashData([.. data, .. MemoryMarshal.AsBytes<double>([.. Comparators.Sequence.SelectMany(point => point)])]);
         return new(Convert.ToHexStringLower(data), Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes<double>(Start))), Graph is null ? "" : Fingerprint.Of(Graph.Schedule), "");
     }
 
-    /// <summary>What tells whether a program still has the same data.</summary>
-    private double[] FirstGradient()
+    private double[] AskFirstGradient()
     {
         // a process of a cluster has no comparators either, and leaves other nodes' data alone
         if (_program is null || Comparators == Comparators.None) return [];
