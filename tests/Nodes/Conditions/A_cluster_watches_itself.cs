@@ -150,9 +150,8 @@ public class A_cluster_watches_itself
         double[] before = SimulatedCluster.EstimateOf(run.Alive.First());
         run.Run(20);
         players.Nodes.ShouldAllBe(node => ((Live.ILiveState)node.Objective).RoundsLeft == 0);
-        // Its own optimum has the intercept 2.5, and its old checkpoint is a quarter of the mean. A step that it takes before it hears
-        // the others' pace counts in full.
-        SimulatedCluster.EstimateOf(run.Alive.First())[0].ShouldBe(0.75 * before[0] + 0.25 * checkpoint[0], 0.4);
+        // Its own optimum has the intercept 2.5, and its old checkpoint is a quarter of the mean.
+        SimulatedCluster.EstimateOf(run.Alive.First())[0].ShouldBe(0.75 * before[0] + 0.25 * checkpoint[0], 0.15);
         run.Underweighted.ShouldBe([3]);
     }
 

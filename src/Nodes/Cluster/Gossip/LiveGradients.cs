@@ -27,6 +27,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
     private readonly GradientSpans _spans = new(around.Pacer.Delays, around.ExpectedSeconds);
     private readonly SpeedCorrection? _correction = around.CorrectsSpeed ? new(node.Memory) : null;
     private Begun? _begun;
+    private Slowest? _pace;
 
     /// <summary>The seconds of the worker's computation, once it has answered.</summary>
     private double? _computed;
@@ -134,12 +135,10 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
             around.Log?.Invoke(
                 FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units")
             );
-        return new(_spans.Usual)
-        {
-            // A node that returns does not know the time before its era has started.
-            Pace = node.IsTicking ? _correction?.Own(node.Time, span, Slowest) : null,
-            IsUnderweighted = _correction?.IsUnderweighted == true,
-        };
+        // The time is unknown while an era starts. The last pace holds meanwhile, so a node that returns hears it before its first step.
+        if (node.IsTicking)
+            _pace = _correction?.Own(node.Time, span, Slowest);
+        return new(_spans.Usual) { Pace = _pace, IsUnderweighted = _correction?.IsUnderweighted == true };
     }
 
     private double EndOfSpan()
