@@ -317,6 +317,27 @@ public sealed class A_program_hosts_a_node : IDisposable
             Should.Throw<InputException>(() => new GossipNode(experiment, options)).Message;
     }
 
+    [Theory]
+    [InlineData("graph: complete:2", "a gradient of node 1")]
+    [InlineData("clients: 2\nmethod: async-fedavg", "a local round of client 1")]
+    public async Task Whose_health_fails_while_a_gradient_hangs_beyond_the_timeout(string keys, string work)
+    {
+        using ManualResetEventSlim answers = new(true);
+        Experiment experiment = Parse($"problem: {{ loss: process, command: given, timeout: 2 }}\n{keys}\n{Endless}");
+        GossipNode node = new(experiment, Options(0) with { Nodes = [0, 1], Objectives = [new Bowl(0), new Bowl(1) { Answers = answers }] });
+        using CancellationTokenSource stop = new();
+        Task running = node.RunAsync(stop.Token);
+        Until(() => node.Health.Ready().IsOk);
+
+        answers.Reset();
+        Until(() => node.Health.Live().Why.Any(why => why.StartsWith($"{work} has run for ")));
+        answers.Set();
+        Until(() => node.Health.Live().IsOk);
+
+        await stop.CancelAsync();
+        await Should.ThrowAsync<OperationCanceledException>(running);
+    }
+
     [Fact]
     public async Task As_two_hosted_services_with_a_log_and_a_health_check()
     {
@@ -573,6 +594,7 @@ public sealed class A_program_hosts_a_node : IDisposable
         public double NaNFrom { get; init; } = double.PositiveInfinity;
         public double PushedFrom { get; init; } = double.PositiveInfinity;
         public long ThrowsFrom { get; init; } = long.MaxValue;
+        public ManualResetEventSlim? Answers { get; init; }
 
         public double Mu => 1 + node;
 
@@ -582,6 +604,8 @@ public sealed class A_program_hosts_a_node : IDisposable
 
         public void Gradient(ReadOnlySpan<double> x, long draw, Span<double> gradient)
         {
+            if (draw > 2)
+                Answers?.Wait();
             if (draw >= ThrowsFrom)
                 throw new FormatException("a mistake");
             for (int k = 0; k < gradient.Length; k++)

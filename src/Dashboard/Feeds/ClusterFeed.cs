@@ -32,6 +32,7 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
     private readonly SortedDictionary<string, ProcessReport> _processes = new(StringComparer.Ordinal);
     private readonly HashSet<string> _there = [];
     private readonly PeerTable _peers = new();
+    private readonly AbsenceLog _absences = new();
     private HashSet<int> _members = [];
     private Graph? _graph;
     private bool _hasBegun, _isMeasured;
@@ -63,7 +64,8 @@ public sealed class ClusterFeed(DashboardState board, string title, string subti
             if (sight.Point is { } point) Measured?.Invoke(point.Columns.Names.Zip(point.Values));
             else if (!_isMeasured) Measured?.Invoke([("consensus_distance", consensus)]);
             Record(sight, reports, consensus);
-            RunStatus status = Status(reports) with { Title = title, Subtitle = subtitle };
+            _absences.Take(reports, Math.Max(0, _recorded));
+            RunStatus status = Status(reports) with { Title = title, Subtitle = subtitle, Absences = _absences.Bands };
             if (_nodes.Count == 0)
             {
                 board.Show(_peers.HasPeers ? _peers.Complete(status, sight) : status with { Tiles = [.. OwnTiles()] });

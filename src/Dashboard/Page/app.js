@@ -56,6 +56,7 @@ const world = { drawing: null, columns: [], charts: [], points: [], present: nul
 // ---- what is told -------------------------------------------------------------------------------------------------
 
 function take(update) {
+  const absences = JSON.stringify(world.present?.absences);
   world.present = update.present;
   if (update.isWhole) {
     world.drawing = update.drawing ?? null;
@@ -67,7 +68,7 @@ function take(update) {
   } else world.points.push(...update.points);
   for (const notice of update.notices) note(notice);
   show();
-  if (update.isWhole || update.points.length > 0) chart();
+  if (update.isWhole || update.points.length > 0 || absences !== JSON.stringify(world.present.absences)) chart();
 }
 
 function show() {
@@ -270,6 +271,7 @@ function chart() {
     if (curves.length > 0) wanted.push({ c, curves });
   }
   by('charts-section').hidden = wanted.length === 0;
+  keep(by('away'), world.present.absences.filter(a => a.to == null), a => a.words, a => make('li', '', a.words), () => {});
   keep(by('charts'), wanted, w => w.c.title,
     w => make('figure', '', null, make('figcaption', '', w.c.title), make('ul', 'keys'), make('div')),
     (e, w) => { keys(e.children[1], w); e.children[2].replaceChildren(plot(w)); });
@@ -312,6 +314,12 @@ function plot({ c, curves }) {
   svg.append(drawText({ x: (L + W - R) / 2, y: H - 4, 'text-anchor': 'middle' }, c.acrossName));
   svg.append(draw('path', { class: 'axis', fill: 'none', d: `M${L} ${T}V${H - B}H${W - R}` }));
   const inside = draw('g', { 'clip-path': `url(#${clip})` }), dots = draw('g', {});
+  for (const a of world.present.absences) {
+    // the time of a job stands still meanwhile, so a band has a least width
+    const right = X(a.to ?? x1), width = Math.max(4, right - X(a.from)), title = draw('title', {});
+    title.textContent = a.words;
+    inside.append(draw('rect', { class: 'away', x: Math.max(L, right - width), y: T, width: Math.min(width, Math.max(4, right - L)), height: H - T - B }, title));
+  }
   for (const k of curves) {
     const path = thin(k.dots).map(([x, y], n) => `${n ? 'L' : 'M'}${X(x).toFixed(1)} ${Y(c.isLog ? Math.log10(y) : y).toFixed(1)}`).join('');
     inside.append(draw('path', { class: `curve ${k.s.style}`, d: path }));

@@ -30,6 +30,9 @@ public sealed record Notice(string At, string Who, string Line);
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Chart(string Title, string Across, string AcrossName, bool IsLog, IReadOnlyList<Series> Series);
 
+/// <summary>A span of time that is marked on all charts. One without an end lasts until now.</summary>
+internal sealed record Band(string Words, double From, double? To);
+
 /// <summary>A curve of a chart.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record Series(string Column, string Name, string Style);

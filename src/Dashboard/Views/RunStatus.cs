@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Gossip.Dashboard.Views;
 
@@ -44,6 +45,10 @@ public sealed record RunStatus
 
     /// <summary>The edges.</summary>
     public IReadOnlyList<EdgeLine> Edges { get; init; } = [];
+
+    /// <summary>Where nodes were away.</summary>
+    [JsonInclude]
+    internal IReadOnlyList<Band> Absences { get; set; } = [];
 
     /// <summary>The training loops, where the run is one of peers.</summary>
     public IReadOnlyList<PeerLine> Peers { get; init; } = [];

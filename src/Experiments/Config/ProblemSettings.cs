@@ -110,6 +110,13 @@ public sealed record ProblemSettings(
     [Key("false lets GPUs take faster kernels, whose last bits may vary from run to run; default true", Beside = "device")]
     public bool? Deterministic { get; init; }
 
+    /// <summary>The seconds that a gradient may take on a cluster; null for the usual ones. A program has its own key.</summary>
+    [Key("on a cluster: seconds that a gradient may take, before the process fails its liveness probe; default 300", Above = 0, Without = "loss: process", Scope = KeyScope.None)]
+    public double? Timeout { get; init; }
+
+    /// <summary>The seconds that a gradient may take, whoever computes it.</summary>
+    internal double GradientTimeout => Timeout ?? (Program ?? Stream?.Program)?.Timeout ?? ProgramSettings.UsualTimeout;
+
     /// <summary>The precision of a linear loss; null for float64. A network has its own key.</summary>
     [Key("for built-in linear losses, the default is float64. float32 applies to all that a device holds and computes, and to messages on a graph", Name = "dtype", Words = "float32 | float64", Without = "loss: quadratic | loss: dispatch | loss: torch | loss: process")]
     public string? Type { get; init; }

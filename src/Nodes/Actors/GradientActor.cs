@@ -31,6 +31,9 @@ internal sealed record Work(WorkKind Kind, int Node, Action Run)
 {
     /// <summary>A speed below one makes the work take as many times longer.</summary>
     public double Speed { get; init; } = 1;
+
+    /// <summary>How many gradients it takes, one after another.</summary>
+    public int Gradients { get; init; } = 1;
 }
 
 /// <summary>What people call some work, and the node that it is for.</summary>

@@ -135,6 +135,7 @@ internal sealed record ProcessPlan(
             Spending = ledger?.Share(Experiment),
             NeedsMajority = !SetsAside,
             WaitForReturn = Options.WithParent ? 0 : Experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn,
+            GradientTimeout = Experiment.Problem.GradientTimeout,
             StableAfter = Experiment.Cluster.StableAfter,
             CheckpointFolder = checkpoints,
             CheckpointEvery = Experiment.Cluster.CheckpointEvery,

@@ -53,7 +53,7 @@ public sealed class Health : IDisposable
     /// <summary>Whether it is up and has read its data.</summary>
     public HealthCheckResult Startup() => Of(_hasStarted ? [] : [_phase]);
 
-    /// <summary>Whether its clock and its nodes' mailboxes answer. A process that starts or stands by is alive.</summary>
+    /// <summary>Whether its clock and its nodes' mailboxes answer, and no gradient hangs. A process that starts or stands by is alive.</summary>
     public HealthCheckResult Live() => Of(Pulse is { } pulse ? [.. Faults(pulse)] : []);
 
     /// <summary>Whether it has joined, has its share of the nodes, is in its epoch, and is not cut off from the majority.</summary>
@@ -74,6 +74,7 @@ public sealed class Health : IDisposable
         if (pulse.Host.Divergence is { } divergence) yield return divergence;
         if (pulse.Host.Clocks.SinceLook is > Longest and var late) yield return $"its clock has been stopped for {late:0} s";
         if (pulse.Silence is > Longest and var silent) yield return $"its nodes have not answered for {silent:0} s";
+        foreach (string hung in pulse.Host.HungWork) yield return hung;
     }
 
     private static IEnumerable<string> Lacks(StatusSampler pulse)
@@ -81,7 +82,7 @@ public sealed class Health : IDisposable
         if (pulse.Last is not { } report) yield return "its nodes have not answered yet";
         else if (report.Paused.Length > 0 && !pulse.Host.IsHeld) yield return report.Paused;
         else if (report.Epoch == 0) yield return report.Standing;
-        else if (report.Away.Intersect(pulse.Host.OwnNodes).Any()) yield return "a node of this process is set aside";
+        else if (report.Away.Keys.Intersect(pulse.Host.OwnNodes).Any()) yield return "a node of this process is set aside";
         else if (report.Away.Count > report.Members) yield return "most nodes are away";
     }
 

@@ -62,9 +62,13 @@ internal sealed class Attendance(LiveHost host)
 
     /// <summary>Who is away and since when, a sentence each.</summary>
     public IEnumerable<string> Describe() =>
-        from node in Away
-        let since = DateTimeOffset.FromUnixTimeSeconds(Register[node]?.Since ?? 0)
-        select FormattableString.Invariant($"{host.Options.NameOf(node)} has been away since {since:HH:mm:ss} UTC");
+        Away.Select(node => $"{host.Options.NameOf(node)} has been away since {TimeOfDay(Since(node))}");
+
+    /// <summary>When a node went away, in seconds since 1970.</summary>
+    public long Since(int node) => Register[node]?.Since ?? 0;
+
+    /// <summary>Such seconds for people.</summary>
+    public static string TimeOfDay(long since) => FormattableString.Invariant($"{DateTimeOffset.FromUnixTimeSeconds(since):HH:mm:ss} UTC");
 
     private bool IsOfRun(int node) => node < _lives.Length && !host.Orders.Excluded.Contains(node);
 

@@ -115,7 +115,7 @@ public sealed class LiveHost : ProcessHost
         return Reported(_epoch?.Id ?? 0, _epoch is null ? 0 : _epoch.Incarnations.Count(i => i != 0), nodes.Where(node => _epoch?.Has(node.Node) != false)) with
         {
             Underweighted = [.. Pacer.Underweighted],
-            Away = _epoch?.Away ?? [],
+            Away = (_epoch?.Away ?? []).ToDictionary(node => node, Attendance.Since),
             IsBehindGradient = Pacer.IsBehindGradient,
             Epochs = Interlocked.Read(ref _epochs),
             Dimension = _definition.Dimension,

@@ -87,6 +87,9 @@ public sealed record HostOptions
     /// <summary>Whether nodes on a graph stand still until a lost member is expelled, and then need a majority. Else they set it aside at once.</summary>
     internal bool NeedsMajority { get; init; } = true;
 
+    /// <summary>The seconds after which a gradient counts as hung for good, so that the process should be started again.</summary>
+    internal double GradientTimeout { get; init; } = double.PositiveInfinity;
+
     /// <summary>The seconds for which nodes on a graph keep the share of one that no member has, before they give it up.</summary>
     internal double WaitForReturn { get; init; }
 

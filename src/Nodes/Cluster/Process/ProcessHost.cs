@@ -22,6 +22,7 @@ public abstract class ProcessHost : ClusterHost
     private readonly Lock _ordering = new();
     private readonly ConcurrentDictionary<int, string> _suspects = new();
     private readonly IDisposable _clockThread;
+    private readonly WorkWatch _work;
     private ImmutableArray<ICanTell> _actors = [];
     private volatile string? _heldBecause, _divergence;
 
@@ -34,6 +35,7 @@ public abstract class ProcessHost : ClusterHost
         Clocks = new(Clock, checkSeconds);
         _clockThread = Platform.Drive(Clocks);
         Mean = new(options.Wall);
+        _work = new(options.Wall);
     }
 
     /// <summary>The actors of its nodes, in the present actor system.</summary>
@@ -81,6 +83,9 @@ public abstract class ProcessHost : ClusterHost
 
     /// <summary>How the run has diverged here, in one line; null where it has not.</summary>
     internal string? Divergence => _divergence;
+
+    /// <summary>The gradients that hang, a sentence each.</summary>
+    internal IEnumerable<string> HungWork => _work.Overdue(Options.GradientTimeout);
 
     /// <summary>Whether its nodes' states may be spoilt, so that the checkpoints on the disk are better than new ones.</summary>
     private bool IsSpoilt => HasFault || _divergence is not null;
@@ -220,7 +225,7 @@ public abstract class ProcessHost : ClusterHost
         List<ICanTell> actors = [];
         foreach (ActorPlan plan in plans)
         {
-            actors.Add(cluster.Spawn(plan));
+            actors.Add(cluster.Spawn(_work.Around(plan)));
             foreach (int node in plan.Nodes) places[node] = (actors[^1], plan.Inbox);
         }
         _actors = [.. actors];
@@ -304,6 +309,7 @@ public abstract class ProcessHost : ClusterHost
     private protected virtual IEnumerable<string> Troubles()
     {
         if (_divergence is not null) yield return _divergence;
+        foreach (string hung in HungWork) yield return hung;
         if (Pacer.Trouble is { } slow) yield return slow;
         foreach (int node in _suspects.Keys.Except(Orders.Excluded).Order().Take(10)) yield return _suspects[node];
         if (Checkpoints?.Trouble is { Length: > 0 } trouble) yield return trouble;

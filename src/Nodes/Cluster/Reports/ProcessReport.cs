@@ -94,9 +94,9 @@ public sealed record ProcessReport(
     [JsonInclude]
     internal bool IsBehindGradient { get; set; }
 
-    /// <summary>The nodes that take no part at present, but whose shares are kept.</summary>
+    /// <summary>The nodes that take no part at present, but whose shares are kept, with the seconds since 1970 at which they went.</summary>
     [JsonInclude]
-    internal IReadOnlyList<int> Away { get; set; } = [];
+    internal IReadOnlyDictionary<int, long> Away { get; set; } = new Dictionary<int, long>();
 
     /// <summary>Its time as that of the run; 0 where all its nodes are excluded.</summary>
     internal double RunTime => Nodes.IsEmpty && Excluded.Count > 0 ? 0 : Time;

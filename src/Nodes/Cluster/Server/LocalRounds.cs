@@ -21,7 +21,8 @@ internal sealed class LocalRounds(Federation federation, IReadOnlyList<int> clie
     /// <summary>The usual seconds of a round, for the clients that have done one.</summary>
     public Dictionary<int, double> Seconds { get; } = [];
 
-    public Work WorkOf(RoundTask task) => new(WorkKind.LocalRound, task.Client, () => Run(task));
+    public Work WorkOf(RoundTask task) =>
+        new(WorkKind.LocalRound, task.Client, () => Run(task)) { Gradients = federation.Method.Local.StepsOf(task.Client) };
 
     public void Count(WorkDone done, double now)
     {
