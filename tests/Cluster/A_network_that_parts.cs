@@ -39,6 +39,33 @@ public sealed class A_network_that_parts : IDisposable
         (first.Said + second.Said + third.Said).ShouldNotContain("[WARNING]", customMessage: "Akka's own lines stay unsaid");
     }
 
+    [FullFact]
+    public void Between_two_processes_alone_expels_nobody_and_their_job_ends_with_all_nodes()
+    {
+        if (Firewalls.Missing() is { } why) Assert.Skip(why);
+        _lab.KeepNoPlaces();
+        using Firewalls network = new(machines: 3, _lab.Folder);
+        string table = Repository.PathOf("examples/data/breast_cancer.csv");
+        _lab.Write("job.yaml", $$"""
+            problem: { data: '{{table}}', loss: logistic, l2: 1, standardise: true }
+            graph: path:3
+            stop: { time: 60 }
+            cluster: { min-time-scale: 0.3 }
+            """);
+        Running[] all = [.. Enumerable.Range(0, 3).Select(Member)];
+        all[0].Tells("3 of 3 nodes", 150);
+
+        network.Cut(0, 1);
+
+        foreach (Running process in all) process.Code(150).ShouldBe(0, process.Said);
+        string said = string.Concat(all.Select(process => process.Said));
+        said.ShouldContain("its process is silent", Case.Sensitive, said);
+        said.ShouldNotMatch("rejoining|given up|going on without", said);
+
+        Running Member(int k) => _lab.StartIn(network.Machines[k], Secret,
+            ["node", "job.yaml", "--nodes", $"{k}", "--host", Firewalls.AddressOf(k), "--port", "4053", "--seeds", $"{Firewalls.AddressOf(2)}:4053", "--out", $"out-{k}"]);
+    }
+
     [LongFact]
     public async Task Gets_another_server_where_the_majority_is_and_the_old_one_comes_back_as_a_client()
     {

@@ -86,6 +86,18 @@ internal sealed class Firewalls : IDisposable
         return site;
     }
 
+    /// <summary>From now on, no packet passes between two machines.</summary>
+    public void Cut(int machine, int other)
+    {
+        string rules = $$"""
+            table ip cut {
+              chain arriving { type filter hook input priority 0; ip saddr {{AddressOf(other)}} drop; }
+            }
+
+            """;
+        Spaces.Ip($"netns exec {Machines[machine]} nft -f {Written("cut.nft", rules)}");
+    }
+
     /// <summary>The TCP ports that are listened on in a namespace, as the kernel lists them.</summary>
     public static IEnumerable<string> Listeners(Running inside) =>
         ((string[])["tcp", "tcp6"])

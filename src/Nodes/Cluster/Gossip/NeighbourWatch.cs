@@ -18,6 +18,7 @@ internal sealed class NeighbourWatch
     private readonly ConcurrentDictionary<PeerAddress, double> _closedAt = [];
     private Dictionary<(PeerAddress Lane, uint Life), (long Bytes, double At)> _heard = [];
     private double _lookedAt;
+    private double _wokeAt;
 
     public NeighbourWatch(Transport lane)
     {
@@ -40,15 +41,20 @@ internal sealed class NeighbourWatch
     {
         double now = _lane.Platform.Seconds();
         if (now > _lookedAt + Asleep)
-            _heard.Clear();
+            (_heard, _wokeAt) = ([], now);
         Dictionary<PeerAddress, long> received = _lane.Peers.ToDictionary(peer => peer.Peer, peer => peer.BytesReceived);
         (_heard, _lookedAt) = (neighbours.Distinct().ToDictionary(life => life, LastHeard), now);
         Dictionary<PeerAddress, bool> suspects = [];
         foreach (((PeerAddress lane, _), (_, double heardAt)) in _heard)
         {
-            bool isClosed = !_lane.Connect(lane) && _closedAt.GetValueOrDefault(lane) > heardAt - ClusterListener.Period.TotalSeconds;
+            // A process that wakes finds that the others have hung up on it.
+            double since = Math.Max(heardAt - ClusterListener.Period.TotalSeconds, _wokeAt + Asleep);
+            bool isClosed = !_lane.Connect(lane) && _closedAt.GetValueOrDefault(lane) > since;
             if (isClosed || now > heardAt + Silence)
                 suspects[lane] = isClosed;
+            // If only the link is cut, a new call finds a way through another process.
+            if (now > heardAt + Silence)
+                _lane.CallAgain(lane);
         }
         return suspects;
 

@@ -31,15 +31,18 @@ internal abstract class MembershipListener : ClusterListener
 
     protected override void FollowMembers()
     {
-        _orders.Beat();
         _host.Options.Member?.Watcher?.Invoke(Cluster);
         Look();
+        _orders.Beat();
     }
 
     protected override void HearNodes(string line, Address sender)
     {
+        ControlState before = _host.Orders;
         if (Pace.Parse(line) is { } pace) _host.Pacer.Hear(sender, pace);
         else if (!_orders.Heard(line, sender)) _ = Heard(line);
+        // the others wait for this process in their new epoch
+        if (_host.Orders.Absences != before.Absences) Look();
     }
 
     /// <summary>Takes a line of another process; false if it is about the way in.</summary>

@@ -119,6 +119,9 @@ internal sealed class Transport : ITransport
     /// <summary>Dials a process unless there is a connection; says whether there is one already.</summary>
     public bool Connect(PeerAddress to) => Reach(to)?.Current is not null;
 
+    /// <summary>Ends the connection to a process that has fallen silent, and so dials it anew.</summary>
+    public void CallAgain(PeerAddress to) => _peers.GetValueOrDefault(to)?.Current?.Abort(new(RefusalCause.Lost, "it has fallen silent"));
+
     /// <summary>Gives the control messages of a channel to a receiver of their own, on the transport's threads.</summary>
     public void Listen(ControlChannel channel, Action<PeerAddress, byte[]> receiver) => _channels[(ulong)channel] = receiver;
 
