@@ -158,6 +158,34 @@ public sealed class No_machine_stops_the_run
             await ShouldEndAtOptimum(world, fleet);
         });
 
+    /// <summary>A job that waited for its processes would need more than twice its quiet time.</summary>
+    [LongFact]
+    public async Task A_job_that_lacks_a_process_half_of_the_time_needs_about_half_as_long_again()
+    {
+        foreach (double κ in (double[])[300, 7500])
+        {
+            double ratio = await SecondsOfJob(κ, hasLosses: true) / await SecondsOfJob(κ, hasLosses: false);
+            TestContext.Current.TestOutputHelper!.WriteLine($"L/μ = {κ}: {ratio:0.00} times the quiet time");
+            ratio.ShouldBeLessThan(1.7);
+        }
+    }
+
+    /// <summary>With losses, a process is killed after every 20 s, and started again 20 s later.</summary>
+    private static async Task<double> SecondsOfJob(double κ, bool hasLosses)
+    {
+        using World world = new();
+        Fleet fleet = new(world, Ring + "cluster: { min-time-scale: 0.25 }", processes: 4, κ: κ, isJob: true);
+        await fleet.Trains();
+        int second = 0;
+        for (; !fleet.All.Any(process => File.Exists(process["out/summary.json"])); second++)
+        {
+            if (hasLosses && second % 40 == 20)
+                Strike(world, fleet, victim: second / 40 % 4, "kill", seconds: 20);
+            await world.Run(1);
+        }
+        return second;
+    }
+
     private static async Task ShouldEndAtOptimum(World world, Fleet fleet)
     {
         await world.ShouldAllEndWell(fleet.All);

@@ -39,6 +39,52 @@ public sealed class A_job(TestCluster cluster)
     }
 
     [LongFact]
+    public void Of_four_pods_trains_on_while_it_loses_three_and_gives_the_coefficients_of_NumPy()
+    {
+        using Operator user = new(cluster.Real, "churn");
+        user.Claim("patients", Directory.GetFiles(user.Files["shards"]));
+        // The run needs a minute with all its pods.
+        user.Files.Write("my.yaml", Experiment("{ time: 300 }", unit: 0.2));
+        user.Run(Readme.Commands["Your experiment and data"].Replace("replicas=3", "replicas=4"));
+        user.Until(() => user.Logs("study-gossip-0").Any(log => log.Contains("8 of 8 nodes")) && HasCheckpoints(user));
+
+        // No pod can be made while this quota stands.
+        user.Run("kubectl create quota none --hard=pods=0");
+        Lose(pod: 1);
+        long before = Gradients();
+        Thread.Sleep(TimeSpan.FromMinutes(1));
+        // Six nodes take a gradient in each unit of 0.2 s.
+        (Gradients() - before).ShouldBeGreaterThan(6 * 300 / 2);
+        user.Logs("study-gossip-1").ShouldHaveSingleItem();
+        user.Run("kubectl delete quota none");
+        AwaitReturn(pod: 1);
+        foreach (int pod in (int[])[2, 3])
+        {
+            Lose(pod);
+            AwaitReturn(pod);
+        }
+
+        user.End("study-gossip").ShouldBe("Complete");
+        user.Follow("Fetch the model");
+        user.Unpack()["sites"]!.AsArray().Count.ShouldBe(4);
+        ShouldBeFitOfNumPy(user, "shards", l2: 4, tolerance: 1e-6);
+
+        void Lose(int pod)
+        {
+            user.Run($"kubectl delete pod -l batch.kubernetes.io/job-completion-index={pod} --grace-period=0 --force --wait=false");
+            user.Until(() => user.Logs("study-gossip-0")[0].Contains($"node {2 * pod} is away"));
+        }
+
+        void AwaitReturn(int pod) => user.Until(() => user.Logs("study-gossip-0")[0].Contains($"node {2 * pod} is back"));
+
+        long Gradients()
+        {
+            string pod = user.Run("kubectl get pod -l batch.kubernetes.io/job-completion-index=0 -o name");
+            return (long)JsonNode.Parse(user.Try($"kubectl exec {pod} -- gossip status --json 2>/dev/null").Said)!["gradients"]!;
+        }
+    }
+
+    [LongFact]
     public void Survives_a_kill_a_suspension_and_scaling_completes_and_hands_over_the_optimum()
     {
         using Operator user = new(cluster.Real, "story");

@@ -77,6 +77,26 @@ public class Kept_rows
         }
     }
 
+    /// <summary>Each node is lost every four hours, for two minutes. A unit of time lasts a quarter of a second.</summary>
+    [LongFact]
+    public void Cost_a_hundred_preemptible_nodes_little_time()
+    {
+        const int Period = 4 * 3600 * 4 / 100;
+        const int Away = 120 * 4;
+        int quiet = UnitsToGoal(int.MaxValue);
+        int units = UnitsToGoal(Period);
+        // A result needs all nodes.
+        double ratio = (double)Math.Max(units, units / Period * Period + Away) / quiet;
+        TestContext.Current.TestOutputHelper!.WriteLine($"{ratio:0.00} times the quiet {quiet} units; {units} for the nodes that are present");
+        ratio.ShouldBeLessThan(1.3);
+
+        int UnitsToGoal(int period)
+        {
+            using Simulation run = Hard("torus:10x10", κ: 7500, isCertified: false, span: 2);
+            return Flicker(run, period, Away, untilError: 1e-4, mostUnits: 20_000);
+        }
+    }
+
     [LongFact]
     public void Make_tuned_constants_give_way_to_certified_ones_where_a_quarter_of_the_nodes_is_always_away()
     {
