@@ -60,5 +60,6 @@ public sealed class PageRoom(DashboardState board) : IEndpointModule
             await Task.Delay(Rest, either.Token).ContinueWith(_ => { }, TaskScheduler.Default).ConfigureAwait(false);
             await Task.WhenAny(changed, Task.Delay(Beat, either.Token)).ConfigureAwait(false);
         }
+        if (!gone.IsCancellationRequested) yield return new(board.Read(ref at).ToJson());
     }
 }

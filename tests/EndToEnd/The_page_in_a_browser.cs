@@ -49,6 +49,7 @@ public sealed partial class The_page_in_a_browser : IDisposable
             steps.GetProperty("tablesWithoutCaption").GetInt32().ShouldBe(0, all);
             steps.GetProperty("overflow").GetInt32().ShouldBe(0, all);
             steps.GetProperty("stillRuns").GetString().ShouldBe("running", all);
+            steps.GetProperty("warnsOfLoss").GetBoolean().ShouldBeFalse(all);
             cluster.WaitForExit(Effort.Patience(60)).ShouldBeTrue();
             cluster.ExitCode.ShouldBe(0, string.Join('\n', told));
             JsonDocument.Parse(_shell.Read("run/summary.json")).RootElement.GetProperty("stop_reason").GetString().ShouldBe("stopped_by_operator");

@@ -154,7 +154,14 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         );
         _pageMetrics = hosted.IsOpen ? telemetry : null;
         _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
-        return node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token).GetAwaiter().GetResult();
+        ProcessEnd end = node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token).GetAwaiter().GetResult();
+        if (end.Work?.Summary is { } summary)
+            _board.End(summary);
+        else if (end.Failure is { Code: not (ExitCode.Done or ExitCode.Interrupted) } failure)
+            _board.End("failed", failure.Line);
+        else
+            _board.End("stopped", "the process of this page has ended");
+        return end;
     }
 
     /// <summary>How long the process goes on answering requests after a signal; null for not at all.</summary>

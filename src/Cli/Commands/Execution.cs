@@ -38,7 +38,7 @@ internal static class Execution
     /// <summary>What a rate of convergence measures.</summary>
     public const string RateUnit = "(fall of ln error per unit of time)";
 
-    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, ServedNodes? services = null)
+    public static int Run(Experiment experiment, string folder, bool resume, bool json, bool verbose, ClusterLaunch? cluster = null, ServedNodes? services = null, Action<Summary>? ended = null)
     {
         using Signals signals = new();
         using ProgressView view = new();
@@ -75,6 +75,7 @@ internal static class Execution
         {
             throw new RunFailedException($"{failure.Message}; resume with: gossip run --resume {Shown(folder)}");
         }
+        ended?.Invoke(result.Summary);
         Print(experiment, result.Summary, json, verbose);
         return ExitCode.Of(result.Summary);
     }

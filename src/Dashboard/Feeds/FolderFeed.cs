@@ -71,7 +71,7 @@ public sealed class FolderFeed : IAsyncDisposable
         Summary? summary = File.Exists(_folder[RunFolder.Summary]) ? Summary.FromJson(DiskFile.ReadText(_folder[RunFolder.Summary])) : null;
         TimeSpan silence = DateTime.UtcNow - File.GetLastWriteTimeUtc(_folder[RunFolder.Metrics]);
         if (summary is not null && summary.Outcome != _outcome) _board.Note("", _outcome = summary.Outcome);
-        (string state, string words) = summary is not null ? (summary.StopReason switch { StopReason.Diverged or StopReason.LostQuorum => "failed", StopReason.Interrupted or StopReason.StoppedByOperator => "paused", _ => "done" }, summary.Outcome)
+        (string state, string words) = summary is not null ? (RunStatus.StateAfter(summary), summary.Outcome)
             : !File.Exists(_folder[RunFolder.Metrics]) ? ("waiting", "no measurements yet")
             : silence > Silent ? ("lost", $"no output for {(int)silence.TotalMinutes} minutes and no {RunFolder.Summary}: the run has not started, or was interrupted or killed")
             : ("running", "writing results");

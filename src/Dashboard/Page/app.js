@@ -106,8 +106,9 @@ function show() {
   by('processes-section').hidden = p.processes.length === 0;
   keep(by('processes'), p.processes, q => q.name, () => row(['th', 'td', 'td', 'td', 'n', 'n', 'n', 'n', 'w']), (e, q) => {
     e.className = q.isThere ? '' : 'gone';
-    fill(e, 0, [q.name, q.number, q.nodes, q.epoch, q.time, q.unit, q.margin, q.sent, q.words]);
+    fill(e, 0, [q.name, q.number, q.nodes, q.epoch, q.time, q.unit, q.margin === '1' ? '' : q.margin, q.sent, q.words]);
   });
+  hideEmpty(by('processes').parentElement);
   by('edges-section').hidden = p.edges.length === 0;
   keep(by('edges'), p.edges, e => `${e.i}-${e.j}`, () => row(['th', 'td', 'n', 'n', 'n']), (r, e) => {
     r.className = e.state === 'gone' ? 'gone' : '';
@@ -382,5 +383,5 @@ addEventListener('resize', () => { if (world.present) chart(); });
 
 const events = new EventSource('/api/events');
 events.addEventListener('open', () => { by('offline').hidden = true; });
-events.addEventListener('error', () => { by('offline').hidden = false; });
+events.addEventListener('error', () => { by('offline').hidden = world.present?.isLast === true; });
 events.addEventListener('message', event => take(JSON.parse(event.data)));

@@ -31,7 +31,14 @@ public sealed class DashboardState
     public Func<OperatorCommand, CancellationToken, Task<bool>>? Tell { get; set; }
 
     /// <summary>Where a run stands now.</summary>
-    public void Show(RunStatus present) => Change(() => _present = present);
+    public void Show(RunStatus present) => Change(() => _present = _present.IsLast ? _present : present);
+
+    /// <summary>Says how the run has ended, before its page closes.</summary>
+    internal void End(string state, string words) =>
+        Change(() => _present = _present with { State = state, Words = words, TakesOrders = false, TakesRates = false, IsLast = true });
+
+    /// <inheritdoc cref="End(string, string)"/>
+    internal void End(Experiments.Running.Summary summary) => End(RunStatus.StateAfter(summary), summary.Outcome);
 
     /// <summary>Something was told, now.</summary>
     public void Note(string who, string line) => Change(() =>

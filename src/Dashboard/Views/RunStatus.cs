@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Text.Json.Serialization;
+using Gossip.Experiments.Running;
 
 namespace Gossip.Dashboard.Views;
 
@@ -16,7 +17,7 @@ public sealed record RunStatus
     /// <summary>What runs, in a line.</summary>
     public string Subtitle { get; init; } = "";
 
-    /// <summary>running, paused, waiting, stopping, done, failed or lost.</summary>
+    /// <summary>running, paused, waiting, stopping, stopped, done, failed or lost.</summary>
     public required string State { get; init; }
 
     /// <summary>The same for people.</summary>
@@ -45,6 +46,18 @@ public sealed record RunStatus
 
     /// <summary>The edges.</summary>
     public IReadOnlyList<EdgeLine> Edges { get; init; } = [];
+
+    /// <summary>Whether the process of the page ends, so that this state is the last.</summary>
+    [JsonInclude]
+    internal bool IsLast { get; set; }
+
+    /// <summary>The state of a run that has ended.</summary>
+    internal static string StateAfter(Summary summary) => summary.StopReason switch
+    {
+        StopReason.Diverged or StopReason.LostQuorum => "failed",
+        StopReason.Interrupted or StopReason.StoppedByOperator => "stopped",
+        _ => "done",
+    };
 
     /// <summary>Where nodes were away.</summary>
     [JsonInclude]

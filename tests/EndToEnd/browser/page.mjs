@@ -99,7 +99,9 @@ seen.steps.stillRuns = await page.locator('#state').textContent();
 await page.locator('#stop').click();
 const gone = seen.errors.length;
 await page.locator('#sure button[value=yes]').click();
-await page.waitForFunction(() => document.getElementById('state').textContent === 'stopping' || !document.getElementById('offline').hidden);
+await state('stopped');
+await page.waitForTimeout(1000);
+seen.steps.warnsOfLoss = await page.locator('#offline').isVisible();
 // the site ends with the run, and the browser complains of that
 seen.errors.length = gone;
 seen.steps.stopped = true;
