@@ -3,7 +3,7 @@ using Gossip.Experiments.Measures;
 namespace Gossip.Experiments.Report;
 
 /// <summary>
-/// How a run came closer to the optimum: its error against time, gradients and communications with the proven bound
+/// How a run came closer to the optimum: its error against time with the proven bound
 /// beside it, and its distance, consensus and suboptimality.
 /// </summary>
 public static class ConvergencePlot
@@ -33,7 +33,7 @@ public static class ConvergencePlot
         };
     }
 
-    /// <summary>The four plots of a run that is measured against its optimum.</summary>
+    /// <summary>The two plots of a run that is measured against its optimum.</summary>
     internal static PlotPanel[] Panels(IReadOnlyList<Row> points, double? expectedRate = null)
     {
         const string Time = "time, in expected gradients per node";
@@ -54,8 +54,6 @@ public static class ConvergencePlot
             isWallsOwn
                 ? new("Error against wall time", "simulated time, in gradients on a node of speed 1", wall, [error, expected, bound], y)
                 : new("Error against time", Time, time, [error, expected, bound], y),
-            new("Error against gradients", "gradients, all nodes together", points.Of("gradients"), [error, expected, bound], y),
-            new("Error against exchanges", "exchanges, all edges together", points.Of("exchanges"), [error, expected, bound], y),
             new("Distance, consensus and suboptimality", Time, time, parts, IAxis.Covering(parts.SelectMany(p => p.Values), [])),
         ];
     }

@@ -33,7 +33,6 @@ internal static class LossPlot
         return
         [
             new("Loss against time", Time, time, loss, y),
-            new("Loss against exchanges", "exchanges, all edges together", points.Of("exchanges"), loss, y),
             new("Share of misclassified rows", Time, time, mistakes, IAxis.Covering(mistakes.SelectMany(c => c.Values), [])),
             new("Consensus distance", Time, time, [consensus], IAxis.Covering(consensus.Values, [])),
         ];

@@ -43,6 +43,7 @@ internal static class PageStyle
         .facts td small{color:var(--soft);font-size:14px}
         .facts .value{font-weight:600;padding-right:10px}
         .numbers th,.numbers td{text-align:right;white-space:nowrap;font-size:14px;padding:6px 0 6px 16px}
+        .numbers small{display:block;color:var(--soft)}
         .numbers thead th{color:var(--soft);font-weight:500}
         .confusion{width:auto}
         .confusion th,.confusion td{padding:6px 12px}

@@ -66,10 +66,7 @@ internal static class FederatedReport
         return
         [
             new("Loss against time", Time, time, loss, y),
-            points.Any(p => double.IsFinite(p["accuracy"]))
-                ? new("Share of misclassified rows", Time, time, mistakes, IAxis.Covering(mistakes.SelectMany(c => c.Values), []))
-                : new("Loss against rounds", "rounds of the server", points.Of("rounds"), loss, y),
-            new("Loss against updates", "updates, all clients together", points.Of("updates"), loss, y),
+            new("Share of misclassified rows", Time, time, mistakes, IAxis.Covering(mistakes.SelectMany(c => c.Values), [])),
             new("Error and suboptimality", Time, time, distances, IAxis.Covering(distances.SelectMany(c => c.Values), [])),
         ];
     }

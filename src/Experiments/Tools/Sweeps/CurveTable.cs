@@ -5,7 +5,7 @@ namespace Gossip.Experiments.Sweeps.Page;
 /// <summary>Curves of a sweep in numbers: where each combination was at a few moments.</summary>
 internal static class CurveTable
 {
-    private const int Moments = 8, MostRows = 100;
+    private const int Moments = 6, MostRows = 100;
 
     /// <summary>A line for each combination, up to the end of the longest one that is drawn whole.</summary>
     public static void Write(Markup page, SweepReport report, Func<SweepGroup, IReadOnlyList<QuantileBand>> bands)
@@ -23,7 +23,7 @@ internal static class CurveTable
             page.Add($"<tr>");
             foreach (AxisValue value in group.Values) page.Add($"<th scope=\"row\">{value.Label}</th>");
             foreach (double time in times)
-                page.Add($"<td>{(time > bands(group)[^1].Time * (1 + 1e-9) ? "–" : PagePlan.Read(bands(group).Last(band => band.Time <= time * (1 + 1e-9) || band == bands(group)[0]).Value))}</td>");
+                page.Add($"<td>{(time > bands(group)[^1].Time * (1 + 1e-9) ? "–" : PagePlan.CenterOf(bands(group).Last(band => band.Time <= time * (1 + 1e-9) || band == bands(group)[0]).Value))}</td>");
             page.Add($"</tr>");
         }
         page.Add($"</tbody></table></div></details>");

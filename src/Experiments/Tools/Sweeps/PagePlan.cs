@@ -16,6 +16,9 @@ internal sealed class PagePlan
     /// <summary>So many curves are in a picture at most: there are eight colours, each with two kinds of line.</summary>
     public const int MostCurves = 16;
 
+    /// <summary>A page draws only as many curves as have a colour of their own.</summary>
+    public const int MostDrawn = MostCurves / 2;
+
     private readonly List<string> _drawn;
 
     /// <summary>Plans the page.</summary>
@@ -51,9 +54,9 @@ internal sealed class PagePlan
             : hasSeconds ? [Of("simulated_seconds"), Of(differsInBytes ? "bytes" : "exchanges")]
             : ComparesNetworks ? [Of("exchanges"), Of(hasOwnWall ? "simulated_time" : "gradients")] : differsInBytes ? [Of("bytes"), Of("gradients"), .. hasOwnWall ? [Of("simulated_time")] : (Quantity[])[]]
             : hasOwnWall ? [Of("simulated_time"), hasExchanges ? Of("exchanges") : Of("gradients")] : hasExchanges ? [Of("gradients"), Of("exchanges")] : [Of("gradients")];
-        Ranking = Ranking.Of(groups, Effort, sweep.Confidence);
+        Ranking = Ranking.Of(sweep, groups, Effort);
         IReadOnlyList<SweepGroup> bestFirst = Ranking?.Order ?? groups;
-        _drawn = [.. Curves.Intersect(bestFirst.Select(NameOf).Distinct().Take(MostCurves))];
+        _drawn = [.. Curves.Intersect(bestFirst.Select(NameOf).Distinct().Take(MostDrawn))];
         HashSet<string> shown = [.. bestFirst.Select(g => g.NameBy(axes, Others)).Distinct().Take(MostPictures)];
         ShownPictures = [.. Pictures.Where(picture => shown.Contains(picture.Name))];
 
@@ -138,11 +141,15 @@ internal sealed class PagePlan
     }
 
     /// <summary>An estimate with its band, as people read it.</summary>
-    public static string Read(Estimate e) =>
-        double.IsNaN(e.Center) ? "–"
-        : double.IsInfinity(e.Center) ? "not reached"
-        : double.IsNaN(e.Low) || e.Low == e.High ? Display.Number(e.Center)
-        : $"{Display.Number(e.Center)} ({Display.Number(e.Low)} – {Display.Number(e.High)})";
+    public static string Read(Estimate e) => $"{CenterOf(e)} {BandOf(e)}".TrimEnd();
+
+    /// <summary>The same as the cell of a table, which is narrower with the band below.</summary>
+    public static void Cell(Markup page, Estimate e, string before = "") => page.Add($"<td>{before}{CenterOf(e)}<small>{BandOf(e)}</small></td>");
+
+    /// <summary>An estimate without its band.</summary>
+    public static string CenterOf(Estimate e) => double.IsNaN(e.Center) ? "–" : double.IsInfinity(e.Center) ? "not reached" : Display.Number(e.Center);
+
+    private static string BandOf(Estimate e) => !double.IsFinite(e.Center) || double.IsNaN(e.Low) || e.Low == e.High ? "" : $"({Display.Number(e.Low)} – {Display.Number(e.High)})";
 
     /// <summary>The groups of one picture.</summary>
     internal sealed record PictureOf(string Name, IReadOnlyList<SweepGroup> Groups);

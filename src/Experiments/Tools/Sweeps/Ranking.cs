@@ -7,46 +7,58 @@ namespace Gossip.Experiments.Tools.Sweeps;
 
 /// <summary>
 /// The combinations of a sweep, the best first. With a target, the best reached it most often, and of those with the least effort.
-/// Where nobody reached a target, the best ended with the best value.
+/// Where nobody reached a target, the best ended with the best value. Combinations with other data are ranked apart, or the easiest data would win.
 /// </summary>
 internal sealed class Ranking
 {
+    /// <summary>The keys that say what is to be learned.</summary>
+    private static readonly string[] s_keysOfData = ["problem.data", "problem.target", "problem.loss", "problem.split", "problem.stream"];
+
     private readonly Column _measure;
     private readonly Quantity? _effort;
     private readonly double _confidence;
     private readonly string _caveat;
 
-    private Ranking(IReadOnlyList<SweepGroup> groups, Column measure, Quantity effort, double confidence)
+    private Ranking(Sweep sweep, IReadOnlyList<SweepGroup> groups, Column measure, Quantity effort)
     {
-        (_measure, _confidence) = (measure, confidence);
+        (_measure, _confidence) = (measure, sweep.Confidence);
         _effort = groups.Any(group => group.Reached > 0) ? effort : null;
         _caveat = _effort is null && effort.Name == "exchanges" ? UnequalExchanges(groups) : "";
         double sign = _effort is null && measure.Kind == MeasureKind.Quality ? -1 : 1;
-        Order =
-        [
-            .. groups
-                .OrderByDescending(ShareReached)
-                .ThenBy(group => double.IsFinite(ValueOf(group).Center) ? sign * ValueOf(group).Center : double.PositiveInfinity),
-        ];
-        Leaders = [Order[0], .. Order.Skip(1).Where(group => IsWithinNoise(group, Order[0]))];
+        int[] ofData = AxesOfData(sweep);
+        Within = [.. ofData.Select(axis => sweep.Axes[axis].Name)];
+        SweepGroup[][] orders = [.. groups.GroupBy(group => group.NameBy(sweep.Axes, ofData)).Select(BestFirst)];
+        Order = [.. orders.SelectMany(order => order)];
+        Leaders = [.. orders.SelectMany(order => order.Where(group => group == order[0] || IsWithinNoise(group, order[0])))];
+
+        SweepGroup[] BestFirst(IEnumerable<SweepGroup> comparable) =>
+            [
+                .. comparable
+                    .OrderByDescending(ShareReached)
+                    .ThenBy(group => double.IsFinite(ValueOf(group).Center) ? sign * ValueOf(group).Center : double.PositiveInfinity),
+            ];
     }
 
-    /// <summary>All combinations, the best first.</summary>
+    /// <summary>The axes that change the data. Only combinations with the same values there are compared.</summary>
+    public IReadOnlyList<string> Within { get; }
+
+    /// <summary>All combinations, the best first among those with the same data.</summary>
     public IReadOnlyList<SweepGroup> Order { get; }
 
-    /// <summary>The first combination, and those that the seeds cannot tell from it.</summary>
+    /// <summary>The first combination on the same data, and those that the seeds cannot tell from it.</summary>
     public IReadOnlyList<SweepGroup> Leaders { get; }
 
     /// <summary>What decides the order, such as "exchanges to the target".</summary>
     public string Criterion => _effort is null ? $"{_measure.Title} at the end{_caveat}" : $"{_effort.Title} to the target";
 
     /// <summary>Null where there is nothing to compare, or the combinations have different measures.</summary>
-    public static Ranking? Of(IReadOnlyList<SweepGroup> groups, Quantity effort, double confidence)
+    public static Ranking? Of(Sweep sweep, IReadOnlyList<SweepGroup> groups, Quantity effort)
     {
-        if (groups.Count < 2 || groups.Select(group => group.Measure).OfType<Column>().Distinct().ToArray() is not [var measure])
+        bool hasRivals = groups.DistinctBy(group => group.NameBy(sweep.Axes, AxesOfData(sweep))).Count() < groups.Count;
+        if (!hasRivals || groups.Select(group => group.Measure).OfType<Column>().Distinct().ToArray() is not [var measure])
             return null;
         return groups.Any(group => group.Reached > 0 || double.IsFinite(group.Final.Center))
-            ? new(groups, measure, effort, confidence)
+            ? new(sweep, groups, measure, effort)
             : null;
     }
 
@@ -62,6 +74,14 @@ internal sealed class Ranking
         string share = group.Reached < group.Rows.Count ? $", reached by {group.Reached} of {group.Rows.Count} runs" : "";
         return $"{value} {_effort.Title} to {_measure.Title} {Display.Number(group.Target)}{share}";
     }
+
+    private static int[] AxesOfData(Sweep sweep) =>
+        [
+            .. from axis in sweep.Axes.Index()
+            let changes = axis.Item.Values.SelectMany(value => value.Changes).ToArray()
+            where axis.Item.Values.Count > 1 && changes.Length > 0 && changes.All(change => s_keysOfData.Any(change.IsWithin))
+            select axis.Index,
+        ];
 
     /// <summary>Default rates give a poor graph more exchanges in the same time, so last values alone can favour it.</summary>
     private static string UnequalExchanges(IReadOnlyList<SweepGroup> groups)

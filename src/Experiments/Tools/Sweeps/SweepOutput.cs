@@ -74,6 +74,7 @@ internal static class SweepOutput
         {
             Best = ranking.Leaders is [var best] ? new(values[best], ranking.Why(best)) : null,
             RankedBy = ranking.Criterion,
+            RankedWithin = ranking.Within,
             Ranking = [.. ranking.Order.Select(group => new SweepSummary.Rank(values[group], ranking.ValueOf(group), ranking.Leaders.Contains(group)))],
         };
     }

@@ -143,9 +143,10 @@ internal static class SweepPage
             if (plan.HasTarget)
             {
                 page.Add($"<td>{group.Reached} of {group.Rows.Count}</td>");
-                foreach (Quantity quantity in plan.Quantities) page.Add($"<td>{PagePlan.Read(group.Needed[quantity.Name])}</td>");
+                foreach (Quantity quantity in plan.Quantities) PagePlan.Cell(page, group.Needed[quantity.Name]);
             }
-            page.Add($"<td>{(plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "")}{PagePlan.Read(group.Final)}</td></tr>");
+            PagePlan.Cell(page, group.Final, plan.IsApart(group) ? $"its {group.Measure!.Title}: " : "");
+            page.Add($"</tr>");
         }
         page.Add($"</tbody></table></div></details>");
         if (report.Groups.Count > MostTableRows) page.Add($"<p>The first {MostTableRows} of {report.Groups.Count} combinations; all are in summary.json.</p>");
@@ -200,7 +201,7 @@ internal static class SweepPage
     private static string LeftOut(PagePlan plan)
     {
         List<string> parts = [];
-        if (plan.Curves.Count > PagePlan.MostCurves) parts.Add($"the {(plan.Ranking is null ? "first" : "best")} {PagePlan.MostCurves} of {plan.Curves.Count} curves");
+        if (plan.Curves.Count > PagePlan.MostDrawn) parts.Add($"the {(plan.Ranking is null ? "first" : "best")} {PagePlan.MostDrawn} of {plan.Curves.Count} curves");
         if (plan.Pictures.Count > PagePlan.MostPictures) parts.Add($"the {(plan.Ranking is null ? "first" : "best")} {PagePlan.MostPictures} of {plan.Pictures.Count} combinations");
         return parts.Count == 0 ? "" : $" The plots show {string.Join(" and ", parts)}; all are in curves.csv.";
     }

@@ -84,7 +84,7 @@ internal sealed class SweepPanels(SweepReport report, PagePlan plan)
         int[] varied = [.. Enumerable.Range(0, axes.Count).Where(a => axes[a].Values.Count > 1)];
         return groups.Select(g => new BarPanel.Bar(
             plan.ComparesNetworks ? g.NameBy(axes, varied) : plan.NameOf(g),
-            PagePlan.StyleOf(plan.Curves.Count > PagePlan.MostCurves ? 0 : plan.CurveOf(g)),
+            PagePlan.StyleOf(plan.Curves.Count > PagePlan.MostDrawn ? 0 : plan.CurveOf(g)),
             quantity is null ? g.Final : g.Needed[quantity.Name],
             Reached(g)));
     }

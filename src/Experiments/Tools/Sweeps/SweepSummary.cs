@@ -40,6 +40,10 @@ public sealed record SweepSummary
     /// <summary>The combinations, the best first; empty where they cannot be compared.</summary>
     public IReadOnlyList<Rank> Ranking { get; init; } = [];
 
+    /// <summary>The axes that change the data. <see cref="Ranking"/> begins anew for each of their values.</summary>
+    [System.Text.Json.Serialization.JsonInclude]
+    internal IReadOnlyList<string> RankedWithin { get; init; } = [];
+
     /// <summary>Comparisons seed by seed.</summary>
     public required IReadOnlyList<Comparison> Paired { get; init; }
 
@@ -61,7 +65,8 @@ public sealed record SweepSummary
     /// <summary>The best combination, or why there is none, in words; null without a ranking.</summary>
     internal string? Verdict()
     {
-        string[] leaders = [.. Ranking.Where(rank => rank.Leads).Select(rank => string.Join(", ", rank.Values.Select(pair => $"{pair.Key} {pair.Value}")))];
+        string[] leaders = [.. Ranking.Where(rank => rank.Leads).Select(rank => string.Join(", ", rank.Values.ExceptBy(RankedWithin, pair => pair.Key).Select(pair => $"{pair.Key} {pair.Value}")))];
+        if (RankedWithin.Count > 0) return $"{(leaders.Distinct().Count() == 1 ? leaders[0] : "no single one")}, for all values of {string.Join(" and ", RankedWithin)}";
         if (leaders.Length < 2) return Best?.ToString();
         string others = leaders.Length == 2 ? leaders[1] : $"{leaders.Length - 1} others";
         return $"none, since the seeds cannot tell {leaders[0]} from {others}";
