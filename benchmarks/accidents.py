@@ -40,8 +40,11 @@ class Parabola:
     def start(self) -> Vector:
         return np.zeros(DIMENSION)
 
-    def loss(self, x: Vector, draw: int) -> float:
+    def measure(self, x: Vector) -> float:
         return float(self.curvature @ (x - self.centre) ** 2 / 2)
+
+    def loss(self, x: Vector, draw: int) -> float:
+        return self.measure(x)
 
     def gradient(self, x: Vector, draw: int) -> Vector:
         with Path("asked").open("a") as times:

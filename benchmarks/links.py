@@ -131,7 +131,7 @@ def constants(gossip: str, runs: int) -> str:
     units = {}
     for name in ("paper", "certified", "tuned"):
         with tempfile.TemporaryDirectory() as folder:
-            command = [gossip, "run", str(ROOT / "examples/quickstart.yaml"), "--set", f"method.constants={name}"]
+            command = [gossip, "run", str(ROOT / "examples/quickstart.yaml"), "--set", "clients=null", "--set", f"method.constants={name}"]
             units[name] = summary_of(command, folder)["time"]
     return f"{units}; paper over certified: {units['paper'] / units['certified']:.2f}"
 

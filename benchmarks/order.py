@@ -59,6 +59,7 @@ def units(gossip: str, runs: int) -> str:
 
 def seconds(gossip: str, runs: int) -> str:
     quickstart = ROOT / "examples/quickstart.yaml"
+    certified = ["--set", "clients=null", "--set", "method.constants=certified"]
     settings: dict[str, tuple[dict[str, Any] | Path, str]] = {
         "quickstart on two": (quickstart, "2"),
         "quickstart on four": (quickstart, "4"),
@@ -66,7 +67,7 @@ def seconds(gossip: str, runs: int) -> str:
     }
     parts = []
     for name, (experiment, processes) in settings.items():
-        command = ["cluster", "--processes", processes, "--time"]
+        command = ["cluster", *(certified if experiment == quickstart else []), "--processes", processes, "--time"]
         pairs = [[trained(gossip, experiment, *command, time)["seconds"] for time in ("real", "virtual")] for _ in range(runs)]
         real, virtual = np.median(pairs, axis=0)
         parts.append(f"{name} {real:.2f} s over {virtual:.2f} s: {real / virtual:.2f}")

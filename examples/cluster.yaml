@@ -7,6 +7,7 @@ problem:
   data: data/breast_cancer.csv
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
+clients: { weights: samples }
 graph: exponential:8
 method: { name: dadao, constants: tuned }
 runtime: { kind: cluster, processes: 4 }

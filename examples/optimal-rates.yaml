@@ -9,7 +9,8 @@ problem:
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
   bias: true
+clients: { weights: samples }
 graph: barbell:16
 edge-rates: optimal                              # plan.json in the output folder holds them with their proof
-method: { name: dadao, constants: certified }
+method: { name: dadao, constants: tuned }
 stop: { error: 1.0e-8, time: 5000 }

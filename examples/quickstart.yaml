@@ -5,12 +5,13 @@ name: quickstart
 seed: 1
 problem:
   loss: logistic
-  l2: 0.01                                  # makes the problem strongly convex
-  data: data/breast_cancer.csv              # one file, split over the nodes
-  split: { kind: dirichlet, alpha: 0.5 }    # every node sees another mix of the classes
+  l2: 0.01                                # the penalty on large coefficients
+  data: data/breast_cancer.csv
+  split: { kind: dirichlet, alpha: 0.5 }  # each node has another mix of the classes
   standardise: true
   bias: true
-graph: barbell:16                           # two cliques of eight, joined by one edge
-method: { name: dadao, constants: certified }
+clients: { weights: samples }             # every row counts alike
+graph: barbell:16                         # two groups of eight, joined by one link
+method: { name: dadao, constants: tuned }
 stop: { error: 1.0e-8, time: 5000 }
 record: { every: 1 }

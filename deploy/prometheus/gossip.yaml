@@ -9,13 +9,6 @@ groups:
         annotations:
           summary: Edge {{ $labels.edge }} exchanges less than half as often as planned
           description: "{{ $value | humanize }} exchanges per unit of time at {{ $labels.instance }}. Its processes or the way between them are slow, or messages are lost: see gossip_edge_latency_seconds and gossip_node_resends_total."
-      - alert: GossipOutsideSafeRegion
-        expr: gossip_stability_margin < 0.5
-        for: 2m
-        labels: { severity: warning }
-        annotations:
-          summary: "{{ $labels.instance }} is outside the safe region"
-          description: The unit of time is {{ $value | humanize }} of the shortest that is safe. It grows by itself; where it stays, the process has too little CPU or its links are overloaded.
       - alert: GossipNoProgress
         expr: >-
           (max by (namespace, job) (changes(gossip_time[5m])) == 0 or sum by (namespace, job) (increase(gossip_node_gradients_total[10m])) == 0)

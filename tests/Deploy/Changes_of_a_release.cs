@@ -42,6 +42,20 @@ public sealed class Changes_of_a_release(TestCluster cluster)
     }
 
     [FullFact]
+    public void Keep_the_example_of_an_earlier_chart()
+    {
+        const string Example = "deploy/helm/gossip/files/experiment.yaml";
+        const string Files = "kubectl get configmap -l app.kubernetes.io/instance=live -o name";
+        using Operator user = new(cluster.Idle, "example");
+        user.Run($"sed -i.new '/^clients:/d' {Example}; helm install live deploy/helm/gossip --set image.repository=registry.example/gossip");
+        string before = user.Run(Files);
+
+        user.Run($"mv {Example}.new {Example}; {Upgrade}");
+
+        user.Run(Files).ShouldBe(before);
+    }
+
+    [FullFact]
     public void Suspend_a_job_and_end_it_at_its_deadline()
     {
         using Operator user = new(cluster.Idle, "job");

@@ -28,7 +28,7 @@ install_and_kill() {
   await_line "$3" '8 of 8 nodes'
 }
 
-# The job needs at least 40 s, and stands still while a pod is missing. So it cannot end before it is scaled.
+# The job needs at least 40 s, and its time does not count while a pod is missing. So it cannot end before it is scaled.
 sed -e 's/^stop:.*/stop: { time: 400 }/; s/^cluster:.*/cluster: { min-time-scale: 0.1, checkpoint-every: 0.5 }/' \
   deploy/helm/gossip/files/experiment.yaml >"$work/my.yaml"
 sed -e "s#/opt/gossip#$PWD#; /^runtime:/d; /^cluster:/d" "$work/my.yaml" >"$work/simulated.yaml"

@@ -42,7 +42,7 @@ public sealed class Installed_from_packages : IDisposable
         Digest(installed).ShouldBe(Digest(own));
 
         _shell.Write("program.csproj", Project);
-        string lines = File.ReadAllText(Repository.PathOf("README.md")).Split("```csharp\n")[1].Split("```")[0];
+        string lines = File.ReadAllText(Repository.PathOf("src/Experiments/README.md")).Split("```csharp\n")[1].Split("```")[0];
         _shell.Write("Program.cs", $"using Gossip.Experiments;\n{lines}");
         Do("dotnet", "run").ShouldContain("reached error ");
 

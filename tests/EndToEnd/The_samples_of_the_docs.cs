@@ -60,7 +60,6 @@ public sealed class The_samples_of_the_docs : IDisposable
     }
 
     [Theory]
-    [InlineData("README.md")]
     [InlineData("docs/how-to/from-csharp.md")]
     [InlineData("docs/how-to/neural-networks.md")]
     [InlineData("src/Experiments/README.md")]

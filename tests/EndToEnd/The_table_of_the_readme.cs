@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 
 namespace Gossip.EndToEnd.Tests;
 
-/// <summary>Each command of the table runs as it stands, and shows what the table says. The tests of the chart run its Helm command.</summary>
+/// <summary>Each command in the tables of the README and the tutorial runs as it stands, and shows what they say.</summary>
 [Collection(nameof(InsideThisProcess))]
 public sealed partial class The_table_of_the_readme : IDisposable
 {
@@ -18,23 +18,23 @@ public sealed partial class The_table_of_the_readme : IDisposable
                 "DADAO",
                 "Asynchronous FedAvg",
                 "The SEA learner",
-                "Optimal rates",
                 "Actors on one machine",
                 "Topologies",
+                "Optimal rates",
                 "Your network",
                 "A local cluster",
             ]);
 
     [Fact]
-    public void Dadao_beats_its_bound_and_optimal_rates_save_three_quarters()
+    public void Dadao_beats_its_forecast_and_optimal_rates_save_three_quarters()
     {
         (JsonNode uniform, JsonNode optimal) = (Run("DADAO"), Run("Optimal rates"));
 
-        ((double)uniform["convergence_rate"]!).ShouldBeGreaterThan((double)uniform["proven_rate"]!);
+        ((double)uniform["convergence_rate"]!).ShouldBeGreaterThan((double)uniform["forecast_rate"]!);
         ((double)uniform["exchanges"]! / (double)optimal["exchanges"]!).ShouldBe((double)optimal["rate_gain"]!, 0.1);
         ((double)optimal["rate_gain"]!).ShouldBeInRange(3.7, 4);
-        // 557 of the 569 rows, as the confusion matrix has them
-        _shell.Read("runs/quickstart/report.html").ShouldMatch(@"<dt>accuracy</dt><dd>0\.979</dd>");
+        // 561 of the 569 rows, as the confusion matrix has them
+        _shell.Read("runs/quickstart/report.html").ShouldMatch(@"<dt>accuracy</dt><dd>0\.986</dd>");
     }
 
     [Fact]
@@ -50,13 +50,17 @@ public sealed partial class The_table_of_the_readme : IDisposable
     [Fact]
     public void Regret_follows_the_jumps()
     {
-        double[] regrets = [.. Run("The SEA learner")["groups"]!.AsArray().Select(group => (double)group!["final"]!["center"]!)];
+        JsonNode sweep = Run("The SEA learner");
+        double[] regrets = [.. sweep["groups"]!.AsArray().Select(group => (double)group!["final"]!["center"]!)];
 
         foreach ((int k, int jumps) in ((int[])[3, 15, 63]).Index())
         {
             (regrets[2 * k] / jumps).ShouldBeInRange(0.9, 1.3);
             regrets[2 * k + 1].ShouldBeGreaterThan(9 * regrets[2 * k]);
         }
+        // Each stream has its own ranking, and the easiest is not the best.
+        sweep["ranking"]!.AsArray().Select(rank => (bool)rank!["leads"]!).ShouldBe([true, false, true, false, true, false]);
+        sweep["best"].ShouldBeNull();
     }
 
     [Fact]
@@ -86,7 +90,7 @@ public sealed partial class The_table_of_the_readme : IDisposable
 
     private static Dictionary<string, string[]> Commands() =>
         Row()
-            .Matches(File.ReadAllText(Repository.PathOf("README.md")))
+            .Matches(File.ReadAllText(Repository.PathOf("README.md")) + File.ReadAllText(Repository.PathOf("docs/tutorial.md")))
             .ToDictionary(row => row.Groups[1].Value, row => row.Groups[2].Value.Split(' '));
 
     private JsonNode Run(string part, params string[] more)

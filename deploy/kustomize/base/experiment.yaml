@@ -5,8 +5,9 @@ problem:
   data: /opt/gossip/examples/data/breast_cancer.csv
   split: { kind: dirichlet, alpha: 0.5 }
   standardise: true
+clients: { weights: samples }
 graph: exponential:8
 method: { name: dadao, constants: tuned }
-stop: { error: 0.001, time: 2000 }   # only a job obeys it
+stop: { error: 1.0e-8, time: 2000 }  # only a job obeys it
 runtime: { kind: cluster }
 cluster: { min-time-scale: 0.005 }

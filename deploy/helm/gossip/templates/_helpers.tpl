@@ -51,7 +51,16 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 {{- end -}}
 
 {{- define "gossip.experiment" -}}
-{{- .Values.experiment | default (.Files.Get (ternary "files/service.yaml" "files/experiment.yaml" (eq (include "gossip.isService" .) "true"))) -}}
+{{- $example := ternary "files/service.yaml" "files/experiment.yaml" (eq (include "gossip.isService" .) "true") | .Files.Get -}}
+{{- /* A release that runs the example of an earlier chart keeps it, since its checkpoints belong to that one. */ -}}
+{{- if and .Release.IsUpgrade (not .Values.experiment) (not (include "gossip.isService" .)) -}}
+{{- range (lookup "v1" "ConfigMap" .Release.Namespace "").items -}}
+{{- $text := dig "data" "experiment.yaml" "" . -}}
+{{- $isOwn := eq .metadata.name (printf "%s-%s" (include "gossip.name" $) ($text | sha256sum | trunc 10)) -}}
+{{- if and $isOwn (hasPrefix "# What a fresh install runs: eight hospitals" $text) (not (contains "weights: samples" $text)) }}{{ $example = $text }}{{ end -}}
+{{- end -}}
+{{- end -}}
+{{- .Values.experiment | default $example -}}
 {{- end -}}
 
 {{/* Named by its content: a pod keeps the file that it was made with. */}}
