@@ -5,6 +5,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Experiments.Running;
 
@@ -64,8 +65,10 @@ internal static class StartingPoints
         if (ParametersFile(experiment) is { } file)
             return network is not null ? Safetensors.Read(file, network.Parameters)
                 : throw InputException.At(place, found, $"a CSV file, or the model.json of a linear model: only a network (loss: {ProblemOptions.Network}) has named parameters");
-        double[]? x = ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension);
-        if (x is not null && Constraints.Terms.KeyOf(experiment) is null) ShortestModel.Shorten(x, problem.Features!, problem.OfRows!);
+        if (ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension) is not { } x) return null;
+        // The optimum under a regulariser or in a domain need not have the shortest coefficients.
+        if (Constraints.Terms.KeyOf(experiment) is null) ShortestModel.Shorten(x, problem.Features!, problem.OfRows!);
+        else ShortestModel.ShortenIntercepts(x, problem.Features!, problem.OfRows!);
         return x;
     }
 

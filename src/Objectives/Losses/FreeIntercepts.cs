@@ -26,16 +26,6 @@ internal readonly record struct FreeIntercepts(int Width, int Outputs, double L2
         return sum;
     }
 
-    /// <summary>Makes the intercepts add up to 0. Softmax predicts the same with any sum, and no gradient changes it.</summary>
-    public void Centre(Span<double> x)
-    {
-        double mean = 0;
-        for (int output = 0; output < Outputs; output++)
-            mean += x[PlaceOf(output)] / Outputs;
-        for (int output = 0; output < Outputs; output++)
-            x[PlaceOf(output)] -= mean;
-    }
-
     /// <summary>Takes the intercepts' part of scale·l2·x out of a gradient.</summary>
     public void Release(double scale, ReadOnlySpan<double> x, Span<double> gradient)
     {

@@ -202,7 +202,7 @@ public sealed class Problem
     /// <summary>Of the optima of softmax with free intercepts, the one that methods reach. Rounding moves Newton's steps along the others.</summary>
     private Optimum Centred(Optimum optimum)
     {
-        if (OfRows is SoftmaxLoss) Losses.FreeIntercepts.Of(Objectives[0]).Centre(optimum.Point);
+        if (OfRows is { } loss && !Losses.FreeIntercepts.Of(Objectives[0]).AreNone) Problems.ShortestModel.ShortenIntercepts(optimum.Point.AsSpan(0, Dimension), Features!, loss);
         return optimum;
     }
 
