@@ -81,6 +81,23 @@ public sealed class Parts_of_a_problem : IDisposable
         Should.Throw<InputException>(() => options.BuildFor([1], needsConstants: false)).Message.ShouldContain("node-0.sums.json: found sums without the target");
     }
 
+    [Theory, InlineData("the class size"), InlineData("the target")]
+    public void Take_no_feature_for_their_target(string name)
+    {
+        for (int node = 0; node < 4; node++) _folder.Write($"node-{node}.csv", $"{name},y\n21,0\n25,0\n22,0\n{30 + node},1\n");
+        ProblemOptions options = new() { Data = _folder.Path, Loss = "logistic", Nodes = 4, Bias = true, FreeIntercept = true, L2 = 1, L = 1000 };
+        ProblemOptions ofNumbers = options with { Loss = "least-squares" };
+        options.WriteSums();
+        string first = File.ReadAllText(_folder.Of("node-0.csv"));
+        File.Delete(_folder.Of("node-0.csv"));
+
+        options.BuildFor([1], needsConstants: false).Mu.ShouldBe(0.25 * 0.75 / 4);
+        _folder.Write("node-0.csv", first);
+        ofNumbers.WriteSums();
+        File.Delete(_folder.Of("node-0.csv"));
+        ofNumbers.BuildFor([1], needsConstants: false).Features!.TargetShifts.ShouldBe([0.25]);
+    }
+
     [Fact]
     public void Get_the_same_rows_with_a_free_intercept()
     {

@@ -103,7 +103,7 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
         ProblemOptions options = Options(["1,east,0", "2,west,1"], new());
         (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { StartsAtMean = true }));
 
-        now.Columns.Count.ShouldBeGreaterThan(then.Columns.Count);
+        now.Targets.ShouldNotBeNull();
         now.AreDescribedBy(then).ShouldBeTrue();
         now.BoundTo([7]).AreDescribedBy(then.BoundTo([7])).ShouldBeTrue();
     }

@@ -14,6 +14,7 @@ internal static class MaskedRows
         return rows with
         {
             Columns = rows.Columns.ToDictionary(column => column.Key, column => Blank(column.Value)),
+            Targets = rows.Targets?.ToDictionary(each => each.Key, each => Blank(each.Value)),
             Described = rows.Described?.ToDictionary(each => each.Key, each => Blank(each.Value) with { Count = 0 }),
         };
 
@@ -46,6 +47,8 @@ internal static class MaskedRows
             [],
             []
         );
+        if (Problems.TargetSums.Together(open.Select(rows => rows.Targets)) is { } named)
+            total = total with { Targets = await Add(own.Select(rows => rows.Targets!), [named], sum) };
         if (Array.Exists(open, rows => rows.Described is null))
             return total;
         FirstTable[] offered = [.. open.Select(rows => new FirstTable(rows.Described!))];
@@ -95,6 +98,7 @@ internal static class MaskedRows
                             Value = share.Value with
                             {
                                 Columns = k == 0 ? total.Columns : none,
+                                Targets = k == 0 ? total.Targets : null,
                                 Described = k == 0 ? total.Described : null,
                             },
                         }

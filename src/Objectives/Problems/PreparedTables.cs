@@ -17,8 +17,8 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
     /// <summary>How many rows a node has on average, over all nodes.</summary>
     internal double MeanRows { get; private init; }
 
-    /// <summary>The <see cref="TargetSums"/> of all nodes' rows, as the files have them; empty where no intercept needs them.</summary>
-    internal IReadOnlyDictionary<string, ColumnSums> Targets { get; private init; } = new Dictionary<string, ColumnSums>();
+    /// <summary>The <see cref="TargetSums"/> of all nodes' rows, as the files have them; null where no intercept needs them.</summary>
+    internal IReadOnlyDictionary<string, ColumnSums>? Targets { get; private init; }
 
     /// <summary>The sums of a fit's first table, by site; one share stands for all where sites have added them up. Empty where there are none.</summary>
     internal IReadOnlyList<NodeShare<FirstTable>> Described { get; init; } = [];
@@ -74,7 +74,9 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
         if (columns is { Missing: MissingValues.Mean or MissingValues.Median } and ({ IsOfFit: true } or { Formula: not null })) notes.AddRange(Gaps.NoteOfLevels(read.Categories, truths.Where(fills.ContainsKey)));
         ModelMatrix? matrix = read.Formula is { } formula ? ModelMatrix.Of(formula, tables, read.Categories, areAgreed: !isAll) with { Fills = fills } : null;
         if (matrix is not null) (tables, test) = ([.. tables.Select(matrix.Apply)], test is null ? null : matrix.Apply(test));
-        IReadOnlyDictionary<string, ColumnSums> targets = options.SumsTargets && sums is not null ? sums.Columns : TargetSums.Of(options.SumsTargets && isAll ? tables : [], options.HasLabels);
+        IReadOnlyDictionary<string, ColumnSums>? targets = !options.SumsTargets ? null
+            : sums is not null ? TargetSums.Together(sums.Targets)
+            : isAll ? TargetSums.Together(tables.Select(table => TargetSums.Of(table, options.HasLabels))) : null;
         IReadOnlyList<Table> all = test is null ? tables : [.. tables, test];
         IReadOnlyList<string>? ofFit = columns.Positive is not null ? null
             : columns.AdmitsProportions ? new ClassLabels(all, true, notes, sums).FromProportions()

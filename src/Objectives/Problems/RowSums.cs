@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using Gossip.Core;
 using Gossip.Objectives.Data.Tables;
 using Gossip.Objectives.Models;
@@ -16,6 +17,10 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
     private const string Ending = ".sums.json", Expected = "a file that 'gossip data --sums' wrote";
 
     private static readonly JsonSerializerOptions s_json = new() { WriteIndented = true, NewLine = "\n", PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+
+    /// <summary>The <see cref="TargetSums"/>; null where no intercept needs them, and in files of earlier releases.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyDictionary<string, ColumnSums>? Targets { get; init; }
 
     /// <summary>What the sums of a problem depend on.</summary>
     public static string SettingsOf(ProblemOptions options) => $"{options.Table}, test {options.TestShare}{(options.TestShare is null ? "" : $" by seed {options.Seed}")}";
@@ -46,10 +51,12 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
             counts[text] = sparse?.EntriesOf(k) ?? values.LongCount(value => value == 1);
             columns[column] = new((columns.GetValueOrDefault(column)?.Count ?? 0) + counts[text], 0, 0, counts);
         }
-        foreach ((string name, ColumnSums sums) in options.SumsTargets ? TargetSums.Of(table, options.HasLabels) : []) columns.TryAdd(name, sums);
         double[] labels = table.Outputs > 1 ? [] : [.. table.Targets.Distinct().Order().Take(ClassLabels.MostClasses + 1)];
         bool areClasses = labels.Length <= ClassLabels.MostClasses && Array.TrueForAll(labels, double.IsInteger);
-        return new(SettingsOf(options), table.Rows, columns, !areClasses ? [] : [.. labels.Select(label => table.Texts?[(int)label] ?? FormattableString.Invariant($"{label}"))]);
+        return new(SettingsOf(options), table.Rows, columns, !areClasses ? [] : [.. labels.Select(label => table.Texts?[(int)label] ?? FormattableString.Invariant($"{label}"))])
+        {
+            Targets = options.SumsTargets ? TargetSums.Of(table, options.HasLabels) : null,
+        };
     }
 
     /// <summary>The rows of a node's table that are learnt from, and those that are held out; null for none.</summary>
@@ -96,16 +103,15 @@ public sealed record RowSums(string Settings, long Rows, IReadOnlyDictionary<str
     internal static void RequireTargets(IReadOnlyList<RowSums> all, string folder)
     {
         foreach ((int node, RowSums sums) in all.Index())
-            if (sums.Rows > 0 && !sums.Columns.Keys.Any(TargetSums.Has))
+            if (sums is { Rows: > 0, Targets: null })
                 throw InputException.At(Path.Combine(folder, $"node-{node}{Ending}"), "sums without the target", "those that free-intercept needs; let that node write them again with 'gossip data --sums', and copy them here");
     }
 
     /// <summary>Whether these are the stored sums. Those of earlier releases lack the targets, which only a free intercept cannot do without.</summary>
     internal bool Match(RowSums stored, bool needsTargets)
     {
-        Dictionary<string, ColumnSums> shared = Columns.Where(each => needsTargets || stored.Columns.ContainsKey(each.Key) || !TargetSums.Has(each.Key)).ToDictionary();
-        Dictionary<string, ColumnSums> used = stored.Columns.Where(each => Columns.ContainsKey(each.Key) || !TargetSums.Has(each.Key)).ToDictionary();
-        return (this with { Columns = shared }).ToJson() == (stored with { Columns = used }).ToJson();
+        bool comparesTargets = Targets is not null && (needsTargets || stored.Targets is not null);
+        return comparesTargets ? ToJson() == stored.ToJson() : (this with { Targets = stored.Targets }).ToJson() == stored.ToJson();
     }
 
     /// <summary>The same as text; equal for equal rows.</summary>

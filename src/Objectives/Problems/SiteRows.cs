@@ -38,8 +38,9 @@ internal sealed record SiteRows(
     /// <summary>The sums of the <see cref="FirstTable"/>; null in stored studies of earlier releases.</summary>
     public IReadOnlyDictionary<string, ColumnSums>? Described { get; init; }
 
-    /// <summary>The sums without those of the targets, which studies of earlier releases lack.</summary>
-    private IEnumerable<KeyValuePair<string, ColumnSums>> OfFeatures => Columns.Where(column => !TargetSums.Has(column.Key));
+    /// <inheritdoc cref="RowSums.Targets"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, ColumnSums>? Targets { get; init; }
 
     /// <summary>Describes a site's training rows. A column with more texts than <c>problem.categories</c> admits is refused.</summary>
     public static SiteRows Of(ProblemOptions options, string file, int node, ReadOptions? reading)
@@ -62,6 +63,7 @@ internal sealed record SiteRows(
             []
         )
         {
+            Targets = sums.Targets,
             Described = FirstTable.Of(RowSums.HoldOut(options, read.Tables[0], node).Kept, read.Categories, options).Sums,
             Codes = read.Tables[0].Keys.OutcomeCodes is null
                 ? null
@@ -73,7 +75,7 @@ internal sealed record SiteRows(
     public SiteRows BoundTo(byte[] hashOfTable)
     {
         byte[] sums = Encoding.UTF8.GetBytes(
-            string.Join('\n', OfFeatures.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
+            string.Join('\n', Columns.Select(column => (column.Key, column.Value.Count, column.Value.Mean)))
         );
         return this with { Digest = Convert.ToHexStringLower(SHA256.HashData([.. hashOfTable, .. sums])) };
     }
@@ -88,6 +90,7 @@ internal sealed record SiteRows(
             .ToDictionary(column => column.Key, column => column.Aggregate((sums, more) => sums.With(more)));
         SiteRows total = new(shares.Sum(share => share.Value.Rows), columns, [], [])
         {
+            Targets = TargetSums.Together(shares.Select(share => share.Value.Targets)),
             Described = tables.Length == 0 ? null : FirstTable.Together(tables.Select(site => site.Value)).Sums,
             Notes = SiteDifferences.Notes(tables),
         };
@@ -95,7 +98,7 @@ internal sealed record SiteRows(
         return
         [
             new("", -1, total),
-            .. shares.Select(share => share with { Value = share.Value with { Columns = none, Described = null } }),
+            .. shares.Select(share => share with { Value = share.Value with { Columns = none, Targets = null, Described = null } }),
         ];
     }
 
@@ -109,8 +112,8 @@ internal sealed record SiteRows(
             ? Digest == stored.Digest
             : Rows == stored.Rows
                 && Labels.SequenceEqual(stored.Labels)
-                && OfFeatures.Count() == stored.Columns.Count
-                && OfFeatures.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
+                && Columns.Count == stored.Columns.Count
+                && Columns.All(own => stored.Columns.TryGetValue(own.Key, out ColumnSums? then) && AreSame(own.Value, Occurring(then)));
 
     /// <summary>The sites that have text in a column where most sites have numbers, or the reverse.</summary>
     public static IEnumerable<(string Site, string Why)> Misfits(IReadOnlyList<NodeShare<SiteRows>> shares) =>
@@ -127,7 +130,7 @@ internal sealed record SiteRows(
 
     /// <summary>What is known of the rows of all these sites.</summary>
     public static AllSums Together(IReadOnlyList<NodeShare<SiteRows>> shares, bool omitsZeros = false) =>
-        new([.. shares.Select(share => new RowSums("", share.Value.Rows, share.Value.Columns, share.Value.Labels))])
+        new([.. shares.Select(share => share.Value.ToSums())])
         {
             OmitsZeros = omitsZeros,
             Gapped = shares.SelectMany(share => share.Value.Gaps).ToHashSet(),
@@ -151,6 +154,8 @@ internal sealed record SiteRows(
 
     private static bool AreNames(int texts, long rows, int? limit) =>
         limit is { } most ? texts > most : texts > ColumnOptions.MostTexts || (texts > FewTexts && texts >= 0.9 * rows);
+
+    private RowSums ToSums() => new("", Rows, Columns, Labels) { Targets = Targets };
 
     private string? KindOf(string column) =>
         Columns.GetValueOrDefault(column) is not { Count: > 0 } sums ? null

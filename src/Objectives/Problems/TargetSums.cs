@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Gossip.Objectives.Problems;
 
 /// <summary>
-/// What an intercept needs to know of the targets: the means of numbers, or the counts of classes. These sums travel among those of the
-/// feature columns, under names of their own.
+/// What an intercept needs to know of the targets: the means of numbers, or the counts of classes. These sums travel apart from those of
+/// the feature columns, which may have any names.
 /// </summary>
 internal static class TargetSums
 {
@@ -12,37 +12,35 @@ internal static class TargetSums
         OfClass = "the class ";
 
     /// <summary>The sums of a node's training rows, before labels become classes.</summary>
-    public static IEnumerable<KeyValuePair<string, ColumnSums>> Of(Table table, bool hasClasses)
+    public static Dictionary<string, ColumnSums> Of(Table table, bool hasClasses)
     {
         if (!hasClasses)
-            return Enumerable.Range(0, table.Outputs).Select(output => KeyValuePair.Create(NameOf(output), SumsOf(table, output)));
+            return Enumerable.Range(0, table.Outputs).ToDictionary(NameOf, output => SumsOf(table, output));
         // Amounts are refused as labels later on, and must not leave a site as the names of classes.
         KeyValuePair<double, int>[] counts = [.. table.Targets.CountBy(label => label).OrderBy(count => count.Key)];
         bool areLabels = counts.Length <= ClassLabels.MostClasses && counts.All(count => double.IsInteger(count.Key));
-        return areLabels
-            ? counts.Select(count => KeyValuePair.Create(NameOf(table, count.Key), new ColumnSums(count.Value, 0, 0, null)))
-            : [];
+        return areLabels ? counts.ToDictionary(count => NameOf(table, count.Key), count => new ColumnSums(count.Value, 0, 0, null)) : [];
     }
 
-    /// <summary>The sums of the rows of several nodes.</summary>
-    public static Dictionary<string, ColumnSums> Of(IEnumerable<Table> tables, bool hasClasses) =>
-        tables
-            .SelectMany(table => Of(table, hasClasses))
+    /// <summary>The sums of the rows of several nodes; null where no node has any.</summary>
+    public static Dictionary<string, ColumnSums>? Together(IEnumerable<IReadOnlyDictionary<string, ColumnSums>?> nodes)
+    {
+        Dictionary<string, ColumnSums> total = nodes
+            .OfType<IReadOnlyDictionary<string, ColumnSums>>()
+            .SelectMany(sums => sums)
             .GroupBy(each => each.Key, each => each.Value)
             .ToDictionary(same => same.Key, same => same.Aggregate((sums, more) => sums.With(more)));
-
-    /// <summary>Whether a name among the sums of columns is one of these.</summary>
-    public static bool Has(string name) =>
-        name.StartsWith(OfNumbers, StringComparison.Ordinal) || name.StartsWith(OfClass, StringComparison.Ordinal);
+        return total.Count > 0 ? total : null;
+    }
 
     /// <summary>The mean of each target; empty where the sums have none.</summary>
-    public static double[] Means(IReadOnlyDictionary<string, ColumnSums> sums) =>
-        [.. Enumerable.Range(0, sums.Count).Select(NameOf).TakeWhile(sums.ContainsKey).Select(name => sums[name].Mean)];
+    public static double[] Means(IReadOnlyDictionary<string, ColumnSums>? sums) =>
+        sums?.ContainsKey(OfNumbers) == true ? [.. Enumerable.Range(0, sums.Count).Select(output => sums[NameOf(output)].Mean)] : [];
 
     /// <summary>The share of the rarest class; 1/2 where the sums have no classes.</summary>
-    public static double RarestShare(IReadOnlyDictionary<string, ColumnSums> sums)
+    public static double RarestShare(IReadOnlyDictionary<string, ColumnSums>? sums)
     {
-        long[] counts = [.. sums.Where(each => each.Key.StartsWith(OfClass, StringComparison.Ordinal)).Select(each => each.Value.Count)];
+        long[] counts = sums is null || sums.ContainsKey(OfNumbers) ? [] : [.. sums.Values.Select(each => each.Count)];
         return counts.Length < 2 ? 0.5 : (double)counts.Min() / counts.Sum();
     }
 

@@ -285,7 +285,7 @@ internal sealed record SiteTable(SiteColumns? Columns, SiteRows? Rows)
         yield return isMasked
             ? "a hash of its table, and the names below; the numbers below only in the total of all sites"
             : "a hash of its table, and the numbers below, of which the others store only the total of all sites";
-        foreach ((string column, ColumnSums sums) in rows.Columns)
+        foreach ((string column, ColumnSums sums) in rows.Columns.Concat(rows.Targets?.ToArray() ?? []))
             yield return $"{column}: {Words(sums)}";
         FirstTable table = new(rows.Described!);
         yield return $"rows that are left out for a missing value: {table.DroppedRows}";

@@ -13,6 +13,7 @@ public sealed class AllSums
     public AllSums(IReadOnlyList<RowSums> nodes)
     {
         (Nodes, Rows) = (nodes.Count, nodes.Sum(node => node.Rows));
+        Targets = [.. nodes.Select(node => node.Targets)];
         Labels = [.. nodes.SelectMany(node => node.Labels).Distinct().Order(StringComparer.Ordinal)];
         foreach ((int node, RowSums sums) in nodes.Index())
         {
@@ -47,8 +48,8 @@ public sealed class AllSums
     /// <summary>Whether the sums are of sparse files: a node leaves out the columns in which it has only zeros, and nothing is missing.</summary>
     internal bool OmitsZeros { get; init; }
 
-    /// <summary>The sums of all rows, by column.</summary>
-    internal IReadOnlyDictionary<string, ColumnSums> Columns => _columns;
+    /// <summary>The sums that each node has told of its targets, if any.</summary>
+    internal IReadOnlyList<IReadOnlyDictionary<string, ColumnSums>?> Targets { get; }
 
     /// <summary>Whether some column has texts.</summary>
     public bool HasTexts => _columns.Values.Any(column => column.Texts is not null) || Labels.Any(label => !double.TryParse(label, CultureInfo.InvariantCulture, out _));
