@@ -233,6 +233,16 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule LostPings = new(
+        6,
+        "a link without a time above 0 whose pings were all lost",
+        "keeps it",
+        "leaves it out"
+    )
+    {
+        IsCorrection = true,
+    };
+
     public static readonly EditionRule LinkTimes = new(
         5,
         "round trips, bandwidths and a message's further vectors, in simulated times and plans",

@@ -40,6 +40,7 @@ public sealed partial class The_editions : IDisposable
     [InlineData(nameof(Editions.BothDirections), "net.csv", "source,target,latency\n0,1,5\n1,0,9\n1,2,5\n2,1,5\n", "graph=net.csv")]
     [InlineData(nameof(Editions.FailedLinks), "net.csv", "source,target,latency\n0,1,5\n1,2,5\n0,2,-1\n", "graph=net.csv")]
     [InlineData(nameof(Editions.NamedColumns), "net.csv", "day,from,dst,rtt\nmon,0,1,5\nmon,1,2,5\nmon,0,2,5\n", "graph=net.csv")]
+    [InlineData(nameof(Editions.LostPings), "net.csv", "source,target,loss,rtt\n0,1,0,5\n1,2,0,5\n0,2,100,0\n", "graph=net.csv")]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "source,target,rtt,length\n0,1,300,9\n1,2,300,9\n", Timed)]
     [InlineData(nameof(Editions.LinkTimes), "net.csv", "", "method=gradient-tracking;links={ bandwidth: 0.1, gradient-ms: 20 }")]
     public void Warn_exactly_while_a_wrong_rule_holds(string name, string file, string text, string keys)

@@ -9,7 +9,7 @@ public class Logs_of_pings
     [
         .. "source,destination src,dest from,target src_region,dst_region SourceIP,DestinationIP region_from,region_to".Split(' '),
         .. "origin,dst_host client,server local_host,remote_host site_a,site_b city1,city2 here,there".Split(' '),
-        .. "source_airport,destination_airport sending_region,receiving_region".Split(' '),
+        .. "source_airport,destination_airport sending_region,receiving_region from_state,to_state state1,state2".Split(' '),
     ];
 
     private static readonly (string Name, double Milliseconds)[] s_times =
@@ -21,6 +21,9 @@ public class Logs_of_pings
         ("RTT (s)", 1000),
         ("median_ping_us", 1e-3),
         ("rtt_ns", 1e-6),
+        ("avg_ms", 1),
+        ("Avg", 1),
+        ("milliseconds", 1),
     ];
 
     private static readonly (string Name, Func<int, string> Cell)[] s_further =
@@ -74,6 +77,7 @@ public class Logs_of_pings
     [Theory]
     [InlineData("source,target,rtt_ms,ping_ms|a,b,5,1|b,c,7,1", "line 1: found columns of one meaning (rtt_ms", null, "rtt_ms")]
     [InlineData("source,target,time,rtt|a,b,1,5|b,c,2,7", "line 1: found columns of one meaning (time", null, "RTT")]
+    [InlineData("source,target,time,avg,mdev|a,b,9012,5,1|b,c,9015,7,1", "line 1: found columns of one meaning (time", null, "avg")]
     [InlineData("source,target,min_rtt,max_rtt,km|a,b,5,9,1|b,c,7,9,1", "line 1: found columns of one meaning", null, "min_rtt")]
     [InlineData("src_ip,src_site,dst_ip,dst_site,rtt|p,a,q,b,5|r,b,s,c,7", "line 1: found several pairs", "src_site,dst_site", null)]
     [InlineData("node1,node2,src_site,dst_site,rtt|a,b,p,q,5|b,c,q,q,7", "line 1: found several pairs", "node1,node2", null)]
@@ -90,6 +94,7 @@ public class Logs_of_pings
 
     [Theory]
     [InlineData("host,status,rtt_ms|a,ok,5|b,ok,7")]
+    [InlineData("host,state,rtt_ms|a,up,5|b,up,7")]
     [InlineData("target,packet_loss,avg_rtt|a,0,5|b,0,7")]
     [InlineData("date,plan,host,rtt_ms|2026-03-01,PREMIUM,a,5|2026-03-01,PREMIUM,b,7")]
     public void Of_one_machine_have_no_links(string text) =>
@@ -104,6 +109,21 @@ public class Logs_of_pings
         file.Latencies!.Value.ShouldBe([8.0, 80]);
     }
 
+    [Theory]
+    [InlineData("loss_pct", "1", "100", "0")]
+    [InlineData("Loss", "1%", "100.0%", "0.000")]
+    [InlineData("packet_loss_rate", "0.1", "1.0", "")]
+    [InlineData("received", "4", "0", "0")]
+    [InlineData("PingSucceeded", "True", "False", "0")]
+    [InlineData("status", "Success", "TimedOut", "0")]
+    public void Tell_a_link_that_lost_all_pings_from_one_within_a_rack(string column, string answered, string lost, string time)
+    {
+        GraphFile file = Read($"src,dst,{column},rtt_ms|a,b,{answered},0|b,c,{answered},7|a,c,{lost},{time}", new());
+
+        file.Times!.Value.ShouldBe([0.1, 7]);
+        file.Notes.ShouldContain(note => note.Contains("left out, such as a - c"));
+    }
+
     [Fact]
     public void May_have_only_long_round_trips_in_nanoseconds() =>
         Read("source,target,rtt_ns|a,b,120000000|b,c,150000000", new()).Times!.Value.ShouldBe([120.0, 150], 1e-9);
@@ -116,6 +136,7 @@ public class Logs_of_pings
 
     [Theory]
     [InlineData("source,destination,timestamp,min,avg,max,mdev|a,b,1772000000,4,5,6,1|b,c,1772000001,6,7,8,1", null)]
+    [InlineData("source,target,rtt,avg|a,b,5,1|b,c,7,1", null)]
     [InlineData("source,target,probe_us,rtt|a,b,5000,1|b,c,7000,1", "probe_us")]
     [InlineData("graph { a -- b [probe=5, rtt=1]; b -- c [probe=7, rtt=1] }", "probe")]
     public void Take_a_column_by_its_neighbours_or_by_a_key(string text, string? column) =>

@@ -17,6 +17,7 @@ internal sealed partial class EdgeList : GraphFormat
     public override void Read(GraphText file, GraphDraft to)
     {
         LinkHeader? head = null;
+        LostPings? lost = null;
         int columns = 0, from = 0, end = 1;
         bool isOwn = true;
         to.IsDirected = Directed().IsMatch(file.Start);
@@ -33,7 +34,7 @@ internal sealed partial class EdgeList : GraphFormat
                 columns = cells.Length;
                 if ((head = LinkHeader.Of(file, to, cells)) is not null)
                 {
-                    (from, end, to.HasHeader) = (head.From, head.To, true);
+                    (from, end, to.HasHeader, lost) = (head.From, head.To, true, new(to, cells, head));
                     continue;
                 }
                 if (columns is < 2 or > 4) throw file.Wrong(line, $"{columns} columns", "i j [rate] [cost]");
@@ -43,6 +44,7 @@ internal sealed partial class EdgeList : GraphFormat
             to.Link(to.Node(Name(cells[from])), to.Node(Name(cells[end])));
             isOwn &= head is null && brace < 0;
             if (brace >= 0) Attributes(to, text[brace..]);
+            lost?.Mark(cells);
             for (int k = 0; k < columns; k++)
             {
                 if (head is not null) to.OfLink(to.Links.Count - 1, head.Columns[k], cells[k]);

@@ -13,6 +13,9 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
     /// <summary>Whether the numbers are the least or the greatest of several measurements.</summary>
     public bool IsExtreme { get; private init; }
 
+    /// <summary>Whether the name is only a statistic or a unit, which tools that ping use for the round trip.</summary>
+    public bool IsBare { get; private init; }
+
     /// <summary>Reads a name that has no unit beside its word.</summary>
     public static LinkColumn? OfWord(string name) =>
         LinkNumbers.Meaning(name) is { } weight
@@ -34,13 +37,19 @@ internal readonly partial record struct LinkColumn(LinkWeight Weight, double Fac
         if (Of(name, plain, MeaningInTools) is { Weight: LinkWeight.Time or LinkWeight.Latency } extreme)
             return extreme with { IsExtreme = true };
         if (reading is not { Columns: not null, Weight: { } weight })
-            return null;
+            return OfBare(name, string.Concat(words));
         return
             Enumerable.Range(0, words.Length).Select(k => FactorOf(weight, string.Concat(words[k..]))).FirstOrDefault(each => each > 0)
                 is { } factor
             ? new(weight, factor * BitsIn(weight, name)) { HasUnit = true }
             : new(weight, 1);
     }
+
+    /// <summary>Reads a name such as <c>avg</c>, <c>avg_ms</c> or <c>milliseconds</c>. Whole seconds are rather the length of a test.</summary>
+    private static LinkColumn? OfBare(string name, string unit) =>
+        name.ToLowerInvariant() is "avg" or "average" or "mean" or "median" ? new(LinkWeight.Time, 1) { IsBare = true }
+        : FactorOf(LinkWeight.Time, unit) is <= 1 and var factor ? new(LinkWeight.Time, factor) { IsBare = true, HasUnit = true }
+        : null;
 
     private static LinkWeight? MeaningInTools(string word) =>
         word switch

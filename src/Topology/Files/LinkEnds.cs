@@ -26,10 +26,10 @@ internal static class LinkEnds
     /// <summary>What stands beside such a word in the name of an end, as in src_region.</summary>
     private static readonly string[] s_nodes =
     [
-        .. "id name node nodeid host hostname ip addr address site region zone az dc datacenter city location server".Split(' '),
+        .. "id name node nodeid host hostname ip addr address site region zone az dc datacenter city state location server".Split(' '),
     ];
 
-    /// <summary>The last words of names of columns that tell nothing of nodes, although they may come in pairs.</summary>
+    /// <summary>The last words of columns that tell nothing of nodes, unless they come as a pair with a word of <see cref="s_nodes"/>.</summary>
     private static readonly string[] s_others =
     [
         .. "time timestamp datetime date day weekday port tier ping status state result loss ttl seq size bytes packets protocol".Split(
@@ -59,8 +59,8 @@ internal static class LinkEnds
                 ? (from, to)
                 : throw file.Wrong(line, $"'ends' with {WordList.Of(given)}", "the names of two columns");
         }
+        (int From, int To)[] pairs = ByNames([.. names.Select((name, k) => free.Contains(k) ? name : "")]);
         int[] open = Array.FindAll(free, k => names[k] != "" && !IsOther(names[k]));
-        (int From, int To)[] pairs = ByNames([.. names.Select((name, k) => open.Contains(k) ? name : "")]);
         // The ends of a star share no value, so its table is known only by their usual place.
         if (pairs.Length == 0)
             pairs = open is [0, 1] ? [(0, 1)] : ByCells(open, rows);
@@ -94,7 +94,7 @@ internal static class LinkEnds
             strong.Concat(weak).Where(pair => s_nodes.Contains(pair.Stem)),
             mixed,
             weak.Where(pair => pair.Stem == ""),
-            strong,
+            strong.Where(pair => !IsOther(names[pair.From]) && !IsOther(names[pair.To])),
         ];
         return [.. kinds.FirstOrDefault(kind => kind.Any(), []).Select(pair => (pair.From, pair.To)).Distinct()];
     }

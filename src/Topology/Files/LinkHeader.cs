@@ -24,6 +24,8 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
                 $"these columns are ignored: {WordList.Of(ignored)}; one each of rate, cost, price, time or rtt (round trip), "
                     + "latency (one way), bandwidth and length counts, also with a unit as in rtt_ms"
             );
+        if (file.Reading.Weight is null && header?.Columns.ToList().FindIndex(column => column?.IsBare == true) is >= 0 and var bare)
+            draft.Notes.Add($"the column {names[bare]} is read as round trips; set 'weight' to confirm or change that");
         if (NoteOnEdition(file, draft.Line, names, earlier, header) is { } note)
             draft.Notes.Add(note);
         return header;
@@ -70,16 +72,8 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
                     "a name that tells the meaning, such as rtt_ms, or that meaning in 'weight'"
                 );
         LinkColumn?[] columns = [.. names.Select(name => LinkColumn.OfTable(name, reading))];
-        // This is how ping sums up its round trips.
-        if (reading.Columns is null && IndexOf(names, "mdev") >= 0 && IndexOf(names, "avg") is >= 0 and var mean)
-            columns[mean] = new(LinkWeight.Time, 1);
-        // Beside a latency, a bare ping may be the number of the ping, as in PowerShell.
-        if (
-            reading.Columns is null
-            && IndexOf(names, "ping") is >= 0 and var ping
-            && columns.Any(each => each?.Weight == LinkWeight.Latency)
-        )
-            columns[ping] = null;
+        if (reading.Columns is null)
+            DropVagueTimes(names, columns);
         int[] free = [.. Enumerable.Range(0, names.Length).Where(k => columns[k] is null && LinkColumn.Of(names[k]) is null)];
         (int from, int to) = LinkEnds.Of(file, line, names, free, rows);
         for (int k = 0; k < names.Length; k++)
@@ -87,6 +81,21 @@ internal sealed partial record LinkHeader(int From, int To, LinkColumn?[] Column
                 columns[k] = null;
         KeepOneOfEachMeaning(file, line, names, columns);
         return new(from, to, columns);
+    }
+
+    /// <summary>Beside a latency, a bare ping may be the number of the ping, as in PowerShell. Beside any named time, avg may be anything.</summary>
+    private static void DropVagueTimes(string[] names, LinkColumn?[] columns)
+    {
+        bool hasLatency = columns.Any(column => column?.Weight == LinkWeight.Latency);
+        if (hasLatency && IndexOf(names, "ping") is >= 0 and var ping)
+            columns[ping] = null;
+        // In the summary of ping, time is that of all pings together.
+        bool hasRoundTrip = columns
+            .Where((_, k) => k != IndexOf(names, "time"))
+            .Any(column => column is { Weight: LinkWeight.Time, IsBare: false, IsExtreme: false });
+        for (int k = 0; k < columns.Length; k++)
+            if (columns[k] is { IsBare: true } && (hasLatency || hasRoundTrip))
+                columns[k] = null;
     }
 
     /// <summary>A typical value goes before a least or a greatest one. Any other choice is the user's.</summary>

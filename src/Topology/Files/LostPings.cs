@@ -1,0 +1,54 @@
+using Gossip.Core;
+
+namespace Gossip.Topology.Files;
+
+/// <summary>Tools write a time of 0, or none, where no ping was answered. Only another column tells that from a very fast link.</summary>
+/// <param name="draft">The network that is read.</param>
+/// <param name="names">The names of the table's columns.</param>
+/// <param name="header">What these columns are.</param>
+internal sealed class LostPings(GraphDraft draft, string[] names, LinkHeader header)
+{
+    private const string Failed = "-1";
+
+    private bool _hasWarned;
+
+    /// <summary>Marks the time in the cells of the draft's last link as failed, where they say that all its pings were lost.</summary>
+    public void Mark(string[] cells)
+    {
+        for (int k = 0; k < cells.Length; k++)
+        {
+            if (header.Columns[k]?.Weight is not (LinkWeight.Time or LinkWeight.Latency) || !IsNoTime(cells[k]) || !AreAllLost(cells))
+                continue;
+            if (draft.Follows(Editions.LostPings))
+                cells[k] = Failed;
+            else
+                Warn();
+        }
+    }
+
+    private static bool IsNoTime(string cell) => LinkMeasurements.ValueOf(cell) is double.NaN || NumberIn(cell) == 0;
+
+    /// <summary>The number before a unit or a percent sign.</summary>
+    private static double NumberIn(string cell) => GraphText.Number(string.Concat(cell.TakeWhile(c => char.IsAsciiDigit(c) || c == '.')));
+
+    private static bool TellsLoss(string name, string cell)
+    {
+        string[] words = LinkColumn.WordsOf(name);
+        bool isPercent = $"{name}{cell}".Contains('%') || words.Any(word => word is "pct" or "percent" or "percentage");
+        return words.Any(word => word is "loss" or "lost") ? NumberIn(cell) == 100 || (NumberIn(cell) == 1 && !isPercent)
+            : words.Any(word => word is "received" or "receive" or "recv" or "rcvd") ? NumberIn(cell) == 0
+            : words.Any(word => word is "status" or "result" or "success" or "succeeded")
+                && (cell.ToLowerInvariant() is "false" or "timedout" || LinkMeasurements.ValueOf(cell) is double.PositiveInfinity);
+    }
+
+    private bool AreAllLost(string[] cells) =>
+        Enumerable.Range(0, cells.Length).Any(k => k != header.From && k != header.To && TellsLoss(names[k], cells[k]));
+
+    private void Warn()
+    {
+        string link = draft.NameOf(draft.Links.Count - 1);
+        if (!_hasWarned)
+            draft.Notes.Add($"the link {link} has lost all pings{Editions.LostPings.Warning(draft.Reading.Edition)}");
+        _hasWarned = true;
+    }
+}
