@@ -11,11 +11,13 @@ internal static class Divergence
     /// <summary>How large error and loss are beside the start, the larger of the two; NaN where one of them is no number any more.</summary>
     public static double Of(Row start, Row now)
     {
-        double size = 0;
-        if (!double.IsNaN(start["relative_squared_distance"])) size = now["relative_squared_distance"];
+        double size = double.IsNaN(start["relative_squared_distance"]) ? 0 : GrowthOfError(start, now);
         if (!double.IsNaN(start["loss"])) size = Math.Max(size, now["loss"] / Math.Max(1, Math.Abs(start["loss"])));
         return size;
     }
+
+    /// <summary>The error as a multiple of the first one. That is at most 1, unless the run starts from a model that is worse than none.</summary>
+    public static double GrowthOfError(Row start, Row now) => now["relative_squared_distance"] / Math.Max(1, start["relative_squared_distance"]);
 
     /// <summary>
     /// What to tell, in brackets, of a run that has diverged with steps from the user's own <c>problem.l</c>. Null where none is given,

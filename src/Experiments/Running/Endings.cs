@@ -40,7 +40,7 @@ internal static class Endings
     private static string Size(Outcome run)
     {
         bool isOfLoss = !double.IsNaN(run.Points[0]["loss"]);
-        double value = run.Last[isOfLoss ? "loss" : "error"];
+        double value = isOfLoss ? run.Last["loss"] : Divergence.GrowthOfError(run.Points[0], run.Last);
         string limit = value > Divergence.Above ? $" (the limit is {Divergence.Above:0e0})" : "";
         return $"the {(isOfLoss ? "loss" : "error")} is {(!double.IsFinite(value) ? "no longer a finite number" : isOfLoss ? $"{NumberFormat.Number(value)}, up from {NumberFormat.Number(run.Points[0]["loss"])}," : $"{NumberFormat.Number(value)} times its initial value{limit}")}";
     }

@@ -18,6 +18,12 @@ internal static class FarFromOptimum
     /// <summary>The error below which a run is near, however precise its data are.</summary>
     private const double Near = 1e-4;
 
+    /// <summary>The share of their length by which the slopes of a fit may miss those of the optimum.</summary>
+    private const double FarSlopes = 0.05;
+
+    /// <summary>The first error above which an earlier model is a bad start: it is ten times as far away as the usual one.</summary>
+    private const double FarStart = 100;
+
     /// <summary>A shorter run is a trial, which nobody expects to arrive.</summary>
     private const double LeastTime = 100;
 
@@ -42,11 +48,19 @@ internal static class FarFromOptimum
     {
         if (setup.Experiment.Problem.FreeIntercept == true && HasOtherAim(setup.Experiment.Profile))
             return $"{summary.Method} {FirstMethod.FarAim}";
-        if (!Applies(setup) || run.Reason != StopReason.Time || summary.Error <= Near)
+        if (!Applies(setup) || run.Reason != StopReason.Time)
             return null;
-        string remedy = StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
+        double ofSlopes = DistanceOfSlopes(setup, run);
+        if (summary.Error <= Near && !(ofSlopes > FarSlopes))
+            return null;
+        string remedy =
+            run.Points[0]["relative_squared_distance"] > FarStart
+                ? "the model of start.from is much worse than none, as if its columns had other units; remove start.from"
+                : StaleUpdates.Remedy(setup.Experiment, run, Remedy(setup));
         if (summary.Error > Far || IsBeyondChance(setup.Data!, summary.Loss, summary.Suboptimality))
             return $"the model is far from the optimum, with error {NumberFormat.Number(summary.Error)}; {remedy}";
+        if (ofSlopes > FarSlopes)
+            return $"the model is far from the optimum: its slopes are {NumberFormat.Number(Math.Round(100 * ofSlopes))} % off; {remedy}";
         double excess =
             !setup.KnowsOptimum && run.Witness is Runnable ended ? Excess(setup.Data!, ended.Model, summary.Time, stop) : double.NaN;
         return IsBeyondChance(setup.Data!, summary.Loss, excess)
@@ -57,6 +71,22 @@ internal static class FarFromOptimum
     private static bool Applies(Setup setup) =>
         setup is { Data: not null, Experiment: { Privacy: null, Nodes.Attack: null, Problem.Network: null } }
         && !HasOtherAim(setup.Experiment.Profile);
+
+    /// <summary>
+    /// The distance of the slopes from the optimal ones, over the length of these; NaN unless a file asks for the usual fit by a free
+    /// intercept. The error hides it where a rare class makes the intercept large.
+    /// </summary>
+    private static double DistanceOfSlopes(Setup setup, Outcome run)
+    {
+        if (setup is not { KnowsOptimum: true, Experiment.Problem.FreeIntercept: true, Features.Width: var width })
+            return double.NaN;
+        if (run.Witness is not Runnable { Result: var model })
+            return double.NaN;
+        double[] optimum = setup.Data!.Optimum.Point;
+        int[] slopes = [.. Enumerable.Range(0, setup.Dimension).Where(k => k % width != width - 1)];
+        double length = slopes.Sum(k => optimum[k] * optimum[k]);
+        return length > 0 ? Math.Sqrt(slopes.Sum(k => Math.Pow(model[k] - optimum[k], 2)) / length) : double.NaN;
+    }
 
     private static bool HasOtherAim(MethodProfile method) => method.Is(Traits.Averages) || method.Is(Traits.ChangesProblem);
 

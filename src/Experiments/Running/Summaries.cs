@@ -157,7 +157,7 @@ internal static class Summaries
         // DADAO has no step size, and its error may rise before it falls
         string cure = setup.Experiment.Method.Name == "dadao" ? "more time, or method.falling-mu, may help" : "a smaller step size may help";
         return run.Reason is not (StopReason.Time or StopReason.Budget or StopReason.Goal) ? null
-            : run.Last["relative_squared_distance"] > 2 ? $"the run ended further from the optimum than it began; {cure}"
+            : Divergence.GrowthOfError(run.Points[0], run.Last) > 2 ? $"the run ended further from the optimum than it began; {cure}"
             : run.Points[0]["loss"] is > 0 and var first && run.Last["loss"] > 2 * first ? $"the loss rose from {NumberFormat.Number(first)} to {NumberFormat.Number(run.Last["loss"])}; {cure}"
             : null;
     }
