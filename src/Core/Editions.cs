@@ -295,7 +295,10 @@ internal static class Editions
         "a regression with `standardise` and `bias`",
         "starts from 0",
         "starts from the mean target, so that errors do not depend on its zero"
-    );
+    )
+    {
+        IsCorrection = true,
+    };
 
     public static readonly EditionRule StaleAdvice = new(
         5,

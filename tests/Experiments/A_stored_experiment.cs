@@ -55,4 +55,17 @@ public sealed class A_stored_experiment : IDisposable
         derived.ShouldContain(change => change.StartsWith($"{key}=", StringComparison.Ordinal));
         _bench.Run([.. changes, .. derived, "reading=4"]).Digest.ShouldBe(first.Digest);
     }
+
+    /// <summary>The feature reaches 2, and the target has the mean 11 and the deviation 1.</summary>
+    [Fact]
+    public void Has_the_first_box_and_the_rounds_of_a_learner()
+    {
+        _bench.Write("rows.csv", "a,y\n-2,10\n0,11\n2,12\n");
+        const string Problem = "problem={ stream: { file: rows.csv, loss: least-squares, passes: 4 }, bias: true, free-intercept: true }";
+
+        Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", Problem);
+
+        File.ReadAllText(_bench["out/experiment.yaml"]).ShouldEndWith("  box.first-radii: [0.5, 1]\n  stop.rounds: 12\n");
+        Runner.Run(Experiment.Read(_bench["out/experiment.yaml"]), new() { Folder = _bench["again"] }).Summary.Digest.ShouldBe(first.Digest);
+    }
 }

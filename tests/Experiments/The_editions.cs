@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Members;
 using Gossip.Experiments.Running;
 
 namespace Gossip.Experiments.Tests;
@@ -37,6 +38,7 @@ public sealed partial class The_editions : IDisposable
     [InlineData(nameof(Editions.SkippedLines), "rows.csv", Rows + "7,7,21.1\n", "")]
     [InlineData(nameof(Editions.SpeltCodes), "rows.csv", "a,y\n038,1\n38,2\nV1,3\n038,4\n38,5\nV1,6\n", "problem.categories=9")]
     [InlineData(nameof(Editions.NoneAmongTexts), "rows.csv", "a,y\nsome,1\nmuch,2\nNone,3\nsome,4\nmuch,5\n", "problem.missing=drop")]
+    [InlineData(nameof(Editions.StartAtMean), "rows.csv", "a,y\n1,1001\n2,1003\n4,1004\n", "problem.standardise=true;problem.bias=true")]
     [InlineData(nameof(Editions.BothDirections), "net.csv", "source,target,latency\n0,1,5\n1,0,9\n1,2,5\n2,1,5\n", "graph=net.csv")]
     [InlineData(nameof(Editions.FailedLinks), "net.csv", "source,target,latency\n0,1,5\n1,2,5\n0,2,-1\n", "graph=net.csv")]
     [InlineData(nameof(Editions.NamedColumns), "net.csv", "day,from,dst,rtt\nmon,0,1,5\nmon,1,2,5\nmon,0,2,5\n", "graph=net.csv")]
@@ -75,6 +77,21 @@ public sealed partial class The_editions : IDisposable
         Notes(server).ShouldContain("reading: 4 shrinks it with the momentum");
         Notes([.. server, "reading=5"]).ShouldNotContain("reading");
         Notes([.. server, "method.local.step-size=0.01"]).ShouldNotContain("reading");
+    }
+
+    [Fact]
+    public void Tell_a_cluster_that_goes_on_with_a_later_one()
+    {
+        using Setup setup = Setup.Of(_bench.Read());
+        RunIdentity now = setup.Identity;
+        RunIdentity then = new([.. now.Parts.Select(part => part.Key == "reading" ? part with { Value = "5" } : part)]);
+        List<string> notes = [];
+
+        foreach (RunIdentity stored in (RunIdentity[])[now, then])
+            StoredEdition.Note(new([new("member", stored, RunPhase.Training)], null, null, HasEnded: false), now, notes.Add);
+
+        now.DifferenceFrom(then).ShouldBeNull();
+        notes.ShouldHaveSingleItem().ShouldContain($"began with reading: 5, and goes on with reading: {Editions.Latest}");
     }
 
     private string Notes(string[] changes)

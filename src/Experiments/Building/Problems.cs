@@ -132,7 +132,7 @@ internal static class Problems
             Bias = settings.Bias,
             FreeIntercept = settings.FreeIntercept == true,
             KeepsPenalty = Support.CommonRules.HasOwnPenalty(experiment),
-            StartsAtMean = StartingPoints.AreAtMean(experiment),
+            SuitsMeanStart = StartingPoints.SuitMean(experiment),
             Gates = settings.Features?.Gates,
             GateDirections = settings.Features?.Directions,
             Batch = experiment.Profile.Local?.Batch ?? settings.Batch,

@@ -36,17 +36,16 @@ internal static class StartingPoints
             : Read(file, experiment, nodes, problem.Dimension) is var all ? [.. own.Select(node => all[node])] : null,
     };
 
-    /// <summary>
-    /// Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there. A free intercept
-    /// needs no such start, since its targets are centred. A private run must not use the mean.
-    /// </summary>
-    public static bool AreAtMean(Experiment experiment) =>
+    /// <summary>Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there.</summary>
+    public static bool AreAtMean(Experiment experiment) => SuitMean(experiment) && experiment.Follows(Editions.StartAtMean);
+
+    /// <summary>The same whatever the edition. A free intercept needs no such start, since its targets are centred. A private run must not use the mean.</summary>
+    public static bool SuitMean(Experiment experiment) =>
         experiment is { Privacy: null, Problem: { Standardise: true, Bias: true, FreeIntercept: not true } problem }
         && (problem.Stream?.OfRows ?? problem.OfRows) is { FollowsShifts: true } loss
         && (loss.IsCurved || problem.L2 is null or 0)
         && (experiment.Start.From == StartSettings.Auto || experiment.Start.IsModel)
-        && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages))
-        && experiment.Follows(Editions.StartAtMean);
+        && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages));
 
     /// <summary>The file with the named parameters that a network starts from; null where the start is no such file, and no model.json of one.</summary>
     public static string? ParametersFile(Experiment experiment)

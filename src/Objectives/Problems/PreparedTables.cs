@@ -96,14 +96,14 @@ public sealed record PreparedTables(IReadOnlyList<Table> Nodes, Table? Test, int
             : !options.Standardise ? null : sums is null ? Preparation.Standardise(tables, test, columns.Edition, options.Unfitted) : Preparation.Standardise(all, SparseScaling.Uncentred(sums.Standard(features, options.Scale, columns.Edition), tables[0]));
         notes.AddRange(standard?.Notes.Select(note => note == SparseScaling.Note ? note + columns.Contrast(Editions.SparseRows) : note) ?? []);
         if (standard is not null) features = features.With(standard, options.Scale);
-        if (options is { Bias: true, FreeIntercept: false } && isAll && loss is { FollowsShifts: true }) notes.AddRange(Intercept.OfFarTargets(tables, options.Standardise && loss.IsCurved ? options.L2 ?? 0 : 0, isStartFar: advises && options is { StartsAtMean: false, IsPrivate: false } && !columns.IsOfFit));
+        if (options is { Bias: true, FreeIntercept: false } && isAll && loss is { FollowsShifts: true }) notes.AddRange(Intercept.OfFarTargets(tables, options.Standardise && loss.IsCurved ? options.L2 ?? 0 : 0, isStartFar: advises && options is { SuitsMeanStart: false, IsPrivate: false } && !columns.IsOfFit));
         if (options.Gates is { } gates)
         {
             Capacity.Require(all.Sum(table => (long)table.Rows), (gates + 1L) * features.Width, "problem.features.gates");
             features = features with { Gates = options.GateDirections is { } directions ? Gates.Read(Path.Combine(options.Folder, directions), gates, features.Width) : Gates.Draw(gates, features.Width, options.Seed) };
             if (standard is null) notes.Add("gates divide the rows near 0: problem.standardise: true puts 0 in the middle of the rows");
         }
-        if (options is { StartsAtMean: true, SumsTargets: true }) notes.AddRange(Intercept.OfMeanStart(columns));
+        if (options.SuitsMeanStart && !columns.IsOfFit) notes.AddRange(Intercept.OfMeanStart(tables, columns));
         if (options.FreeIntercept) features = features with { TargetShifts = TargetSums.Means(targets) };
         (tables, test) = ([.. tables.Select(features.Widen)], test is null ? null : features.Widen(test));
         if (!options.Bias && loss is not (null or NonlinearLoss or CoxLoss) && advises) notes.AddRange(Intercept.Note(tables, labels, classes));

@@ -131,8 +131,11 @@ public sealed record ProblemOptions
     /// <summary>Whether l2 applies to free intercepts all the same, and pulls them towards the targets' means.</summary>
     internal bool KeepsPenalty { get; init; }
 
-    /// <summary>Whether a regression starts from the best model that has only an intercept.</summary>
-    internal bool StartsAtMean { get; init; }
+    /// <summary>Whether a regression should start from the best model that has only an intercept.</summary>
+    internal bool SuitsMeanStart { get; init; }
+
+    /// <summary>Whether its edition lets it start there.</summary>
+    internal bool StartsAtMean => SuitsMeanStart && Table.Follows(Editions.StartAtMean);
 
     /// <summary>Whether the intercept needs the <see cref="TargetSums"/> of all nodes. A private run must do without them, and a fit finds its intercept at once.</summary>
     internal bool SumsTargets => !IsPrivate && !Table.IsOfFit && (StartsAtMean || FreeIntercept && (LossOfRow is { FollowsShifts: true } || HasLabels && L2 > 0));

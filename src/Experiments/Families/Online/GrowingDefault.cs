@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Config.Yaml;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support;
@@ -48,5 +49,12 @@ internal static class GrowingDefault
                 radius *= target.Squares > 0 ? target.Deviation : 1;
         }
         return method with { FirstRadii = radii, Centre = centre };
+    }
+
+    /// <summary>Records the first box. It has no keys, since a <c>method.domain</c> replaces it.</summary>
+    public static void Record(GrowingMethod method, DerivedValues derived)
+    {
+        derived.Add("box.first-radii", method.FirstRadii ?? []);
+        derived.Add("box.centre", method.Centre);
     }
 }

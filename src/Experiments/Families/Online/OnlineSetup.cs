@@ -50,6 +50,8 @@ internal sealed class OnlineSetup : Setup
         Facts = new(experiment, stream, table, program?.Objectives[0], Rounds) { PrivateGradientBound = noisy, Sites = sites };
         Method = OnlineMethods.Of(experiment, Facts);
         if (Method is GrowingMethod growing && account is null) Method = table is null ? growing : GrowingDefault.Fitted(growing, experiment, table);
+        if (Method is GrowingMethod box) GrowingDefault.Record(box, experiment.Source.Derived);
+        if (experiment.Stop.Rounds is null && Rounds is { } rounds) experiment.Source.Derived.Add("stop.rounds", rounds);
         SparesComparators = table is not null && experiment.Record.ComparedWith is null && experiment.Follows(Editions.CheapMeasurements)
             && PointSearch.Work(stream.Dimension, (Rounds ?? 0) * Nodes * experiment.Problem.Stream!.Batches.Average()) > SideWork.Allowance;
         ModelStart? model = ModelStart.Of(experiment);
@@ -275,8 +277,8 @@ internal sealed class OnlineSetup : Setup
         table = table with { Loss = HalvedLoss.Of(experiment, table.Loss) };
         if (experiment is { Privacy: null, Problem.Bias: true } && s.OfRows!.FollowsShifts)
         {
-            bool isAtMean = StartingPoints.AreAtMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };
-            IEnumerable<string> notes = isAtMean ? Intercept.OfMeanStart(experiment.Problem.Table) : Intercept.OfFarTargets([table.Table], 0, isStartFar: true);
+            bool suitsMean = StartingPoints.SuitMean(experiment) && experiment.Method is SeaOmd { Map: Distance.Diagonal };
+            IEnumerable<string> notes = suitsMean ? Intercept.OfMeanStart([table.Table], experiment.Problem.Table) : Intercept.OfFarTargets([table.Table], 0, isStartFar: true);
             table = experiment.Problem.FreeIntercept == true ? table.Centred() : table with { Notes = [.. table.Notes, .. notes] };
         }
         return table.Smoothness > 0 ? table : throw Problems.NothingToLearn(experiment.Place("problem", "stream.file"));
