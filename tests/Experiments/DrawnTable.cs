@@ -76,7 +76,7 @@ internal sealed class DrawnTable
     }
 
     /// <summary>The scores of the pooled fit with the penalty 1/N on standardised features, and free intercepts.</summary>
-    private Vector<double>[] PooledScores(Row[] rows)
+    public Vector<double>[] PooledScores(Row[] rows)
     {
         Matrix<double> a = Matrix<double>.Build.DenseOfRowArrays(rows.Select(row => row.Features));
         foreach ((int k, Vector<double> column) in a.Clone().EnumerateColumnsIndexed())

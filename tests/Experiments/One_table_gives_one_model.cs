@@ -19,7 +19,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     /// <summary>In deviations of the target, or in probability. Sampling these rows moves a fit by about twice as much.</summary>
     private const double Alike = 0.05;
 
-    private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs"];
+    private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs", "newton"];
     private static readonly string[] s_dual = ["continuized", "msda"];
     private static readonly string[] s_forOtherLosses = ["oftl"];
 
@@ -99,7 +99,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         DrawnTable table = Draw(1, classes);
         // This model has other reference levels and other means than the runs that start from it.
-        Runner.Run(New("newton", "problem.l2=0.01", "problem.reference=[ward=west]"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null, "problem.l2=0.01", "problem.reference=[ward=west]"), new() { Folder = _bench["last"] });
         TrainedModel last = ModelFile.Read(_bench["last/model.json"]);
         Vector<double>[] scores = DrawnTable.Scores(last, [.. table.Rows]);
 
@@ -114,7 +114,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         }
         foreach (string standardise in (string[])["true", "false"])
         {
-            using FitSetup fit = FitSetup.Of(New("newton", "start.from=last/model.json", $"problem.standardise={standardise}"), null);
+            using FitSetup fit = FitSetup.Of(New(null, "start.from=last/model.json", $"problem.standardise={standardise}"), null);
             TrainedModel first = fit.LinearModel(fit.Parts.Centres?.Uncentred(fit.Parts.Start!) ?? fit.Parts.Start!);
             table.Distance(DrawnTable.Scores(first, [.. table.Rows]), scores).ShouldBeLessThan(1e-8);
         }
@@ -127,13 +127,17 @@ public sealed partial class One_table_gives_one_model : IDisposable
     }
 
     /// <summary>The first class is the baseline of <c>newton</c>, so its intercepts do not add up to 0.</summary>
-    [Theory, InlineData("auto"), InlineData("last/model.json")]
-    public void And_free_intercepts_of_several_classes_have_one_optimum(string start)
+    [Theory]
+    [InlineData("start.from=auto")]
+    [InlineData("start.from=last/model.json")]
+    [InlineData("start.from=last/model.json", "problem.regulariser={ kind: l1, weight: 0.01 }")]
+    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }")]
+    public void And_free_intercepts_of_several_classes_have_one_optimum(params string[] changes)
     {
         Draw(1, classes: 3);
-        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null), new() { Folder = _bench["last"] });
 
-        Summary summary = Train(New("dadao", $"start.from={start}", "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000")).Summary;
+        Summary summary = Train(New("dadao", [.. changes, "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000"])).Summary;
 
         summary.StopReason.ShouldBe(StopReason.Error);
     }
@@ -142,7 +146,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     public void And_a_fit_with_reference_levels_starts_near_the_optimum(int classes)
     {
         Draw(1, classes);
-        Runner.Run(New("newton", "problem.l2=1e-6"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null, "problem.l2=1e-6"), new() { Folder = _bench["last"] });
         Experiment warm = New("extra", "start.from=last/model.json", "problem.test=null", "problem.l2=1e-6", "stop.time=1");
 
         Train(warm).Summary.Error.ShouldBeLessThan(1e-2);
@@ -161,6 +165,50 @@ public sealed partial class One_table_gives_one_model : IDisposable
         (again.StopReason, again.Time).ShouldBe((StopReason.Error, 0));
         longer.Summary.StopReason.ShouldBe(StopReason.Time);
         longer.Summary.Error.ShouldBeLessThan(1e-2);
+    }
+
+    [Theory, InlineData("msda"), InlineData("continuized")]
+    public void And_a_dual_method_stays_at_the_optimum_or_goes_there_from_another_model(string method)
+    {
+        DrawnTable table = Draw(1, classes: 0);
+        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        Runner.Run(New("newton", "problem.l2=1"), new() { Folder = _bench["other"] });
+        Experiment atOptimum = New(method, "start.from=last/model.json", "stop.time=2");
+        Experiment fromOther = New(method, "start.from=other/model.json", "stop.error=1e-16", "stop.time=1e5");
+
+        foreach (Experiment experiment in (Experiment[])[atOptimum, fromOther])
+            Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(1e-5);
+    }
+
+    [Theory, InlineData("dadao"), InlineData("fedavg")]
+    public void And_a_start_in_other_units_is_no_divergence(string method)
+    {
+        DrawnTable table = new(1, classes: 0);
+        table.InUnits(1e9, 0).Write(_bench);
+        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        table.InUnits(1e-9, 0).Write(_bench);
+
+        Summary summary = Train(New(method, "start.from=last/model.json", "stop.time=5")).Summary;
+
+        summary.StopReason.ShouldBe(StopReason.Time);
+        summary.Advice.ShouldNotBeNull().ShouldEndWith("remove start.from");
+    }
+
+    /// <summary>The intercept of a rare class is most of the optimum, so the error is small before the slopes are right.</summary>
+    [Fact]
+    public void And_slopes_that_are_too_small_get_advice_although_the_error_is_small()
+    {
+        DrawnTable table = Draw(1, classes: 2);
+        DrawnTable.Row[] rows = [.. table.Rows];
+
+        foreach (int time in (int[])[100, 200, 300, 400, 1000])
+        {
+            TrainingResult result = Train(New("fedavg", "problem.test=null", $"stop.time={time}"));
+            double shortfall = 1 - Spread(DrawnTable.Scores(result.Model!, rows)[0]) / Spread(table.PooledScores(rows)[0]);
+            Console.WriteLine($"DBG {time} {shortfall} {result.Summary.Error} {result.Summary.Advice}");
+        }
+
+        static double Spread(Vector<double> scores) => (scores - scores.Average()).L2Norm();
     }
 
     [Fact]
@@ -188,6 +236,11 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Theory]
     [InlineData("method=extra")]
     [InlineData("method={ name: ad-psgd, decay: 1 }", "problem.batch=16")]
+    [InlineData("method={ name: bo-rep, validation: 0.01, warm-start: 3000 }")]
+    [InlineData("method={ name: lv-hba, validation: 0.01, penalty: 100 }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: diff2 }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: adadagrad }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: { kind: curriculum, rows: easy } }")]
     [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100 }")]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {

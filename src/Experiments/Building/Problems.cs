@@ -131,7 +131,6 @@ internal static class Problems
             Given = (settings.Means ?? settings.Deviations) is null ? null : new(settings.Means ?? [], settings.Deviations ?? []),
             Bias = settings.Bias,
             FreeIntercept = settings.FreeIntercept == true,
-            KeepsPenalty = Support.CommonRules.HasOwnPenalty(experiment),
             SuitsMeanStart = StartingPoints.SuitMean(experiment),
             Gates = settings.Features?.Gates,
             GateDirections = settings.Features?.Directions,

@@ -57,7 +57,7 @@ internal sealed class Recorder(Setup setup, Problem problem, Theory theory)
         Snapshot now = new(problem.Scored, _mean, models, model, () => _scorer.Of(_mean, onTraining: true, stop), () => _scorer.R2(_mean)) { StepSize = setup.StepSize, State = name => FirstNumber(name, 0), MeanState = name => Enumerable.Range(0, models).Average(node => FirstNumber(name, node)) };
         (string, double)[] measures = [.. setup.Measures.Select(measure => (Column.Of(measure).Name, measure.Of(now)))];
         ModelMetrics score = _score = IsScored || !knowsOptimum || now.IsScored ? now.Score : _scorer.Of(_mean, onTraining: false, stop);
-        if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(setup.Experiment.Start.IsModel ? SquaredDistance(Padding.Copy(setup.Data?.Start?[0] ?? new double[d]), optimum) : distance);
+        if (knowsOptimum && double.IsNaN(Origin)) Origin = OriginOf(setup.Experiment.Start.IsModel ? setup.UsualStarts.Average(start => SquaredDistance(Padding.Copy(start), problem.Optimum.Point)) : distance);
         return setup.Columns.Row(
         [
             ("time", time), .. counts, ("consensus_distance", spread / models),

@@ -58,6 +58,9 @@ public abstract class Setup : IDisposable
     /// <summary>What the nodes minimise; null for online learners.</summary>
     internal virtual Problem? Data => null;
 
+    /// <summary>Where the models would start without <c>start.from</c>.</summary>
+    internal virtual double[][] UsualStarts => [Data?.Start?[0] ?? new double[Dimension]];
+
     /// <summary>The run of a method with Poisson clocks on a graph; null for other methods.</summary>
     internal virtual Gossip.Nodes.RunDefinition? OnClocks => null;
 

@@ -3,7 +3,6 @@ using Gossip.Experiments.Measures;
 using Gossip.Experiments.Settings;
 using Gossip.Experiments.Support.Contracts;
 using Gossip.Methods;
-using Gossip.Methods.Federated;
 
 namespace Gossip.Experiments.Support;
 
@@ -11,9 +10,6 @@ namespace Gossip.Experiments.Support;
 internal static class CommonRules
 {
     public static Rule[] All => [.. Rule.At(Moment.Keys, [.. OfKeys(), .. OfIntercepts()]), .. OfPlaces()];
-
-    /// <summary>Whether a method applies the penalty by itself. A free intercept then only centres a numeric target.</summary>
-    public static bool HasOwnPenalty(Experiment e) => e.Profile.Is(Traits.ChangesProblem) || e.Method is FedAvg { Protocol: not null };
 
     private static Rule[] OfKeys() =>
         [
@@ -97,17 +93,6 @@ internal static class CommonRules
                 Check = (e, _) =>
                     e.Problem is { FreeIntercept: true, Stream.File: null }
                         ? new("problem.free-intercept", "none: a stream without a file has no l2, and no known mean")
-                        : null,
-            },
-            new Rule<MethodOptions>("free-intercept-beside-own-penalty", Reason.NotBuilt)
-            {
-                Example = Example.Graph("method=bo-rep", "problem.loss=logistic", "problem.bias=true", "problem.free-intercept=true"),
-                Check = (e, method) =>
-                    e.Problem is { FreeIntercept: true, OfRows: not { FollowsShifts: true } } && HasOwnPenalty(e)
-                        ? new(
-                            "problem.free-intercept",
-                            $"none: {(method is FedAvg ? "method.protocol" : method.Name)} applies its own penalty to all parameters"
-                        )
                         : null,
             },
         ];

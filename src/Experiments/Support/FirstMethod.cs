@@ -15,7 +15,7 @@ namespace Gossip.Experiments.Support;
 
 /// <summary>
 /// The lines of a first experiment that depend on its method. All methods get one problem, whose optimum is the model of the pooled rows.
-/// Only Newton's method takes R's instead, for its standard errors.
+/// Only somebody who names no method may get R's instead, for its tests and intervals.
 /// </summary>
 /// <param name="L2">The line after the loss: <c>problem.l2</c>, or the model of a network. A stream has none.</param>
 /// <param name="OfProblem">Further lines of <c>problem</c>.</param>
@@ -107,7 +107,8 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             name == "newton"
                 ? $"{coefficients} coefficients are few enough for Hessians: about ten passes, with standard errors"
                 : $"{coefficients} coefficients are too many for Hessians: it sends only gradients";
-        return WithSums(rows, name, why, time);
+        FirstMethod fit = WithSums(rows, name, why, time);
+        return name == "newton" ? fit.ForInference() : fit;
     }
 
     private static FirstMethod Of(MethodOptions method, long rows, PreparedTables tables, string network, double time)
@@ -145,11 +146,6 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
                 [s_free],
                 [named, (Stop(time), "the nodes average their own optima")]
             ),
-            GossipOptions onGraph when onGraph.Is(Traits.ChangesProblem) => new(
-                L2Of(rows, "shrinking the intercept too"),
-                tables.Features.Classes.Count == 0 ? [s_centred] : [],
-                [named, (Stop(time), OfTime)]
-            ),
             _ => new(L2Of(rows), [s_free], [s_weights, named, (Stop(time), OfTime)]),
         };
     }
@@ -176,18 +172,21 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
 
     private static FirstMethod WithSums(long rows, string name, string why, double time) =>
         new(
-            name == "newton"
-                ? ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and no p-values are shown")
-                : L2Of(rows),
-            [
-                s_free,
-                .. name == "newton" ? (Line[])[("  reference: first", "the levels of a text column are compared with its first")] : [],
-            ],
+            L2Of(rows),
+            [s_free],
             [s_weights, ($"method: {name}", why), (Stop(time), "the most passes over the rows; the fit ends by itself at the optimum")]
         )
         {
-            IsForInference = name == "newton",
             OfGraph = "a fit is the same on any edges; they matter for 'gossip new --method dadao'",
+        };
+
+    /// <summary>The same with R's problem. A penalty biases the estimates, so it admits no p-values.</summary>
+    private FirstMethod ForInference() =>
+        this with
+        {
+            L2 = ("  l2: 0", "no penalty, as in R's glm; one above 0 shrinks the coefficients, and no p-values are shown"),
+            OfProblem = [s_free, ("  reference: first", "the levels of a text column are compared with its first")],
+            IsForInference = true,
         };
 
     private static bool HasServer(string network) => network.StartsWith(Server, StringComparison.Ordinal);
@@ -211,10 +210,10 @@ internal sealed record FirstMethod(Line L2, Line[] OfProblem, Line[] OfRun)
             ]
         );
 
-    private static Line L2Of(long rows, string remark = "as scikit-learn's C = 1") =>
+    private static Line L2Of(long rows) =>
         (
             string.Create(CultureInfo.InvariantCulture, $"  l2: {1.0 / rows:0.0#####e+0}"),
-            $"1/N for {rows} training rows, {remark}; 0 for no penalty"
+            $"1/N for {rows} training rows, as scikit-learn's C = 1; 0 for no penalty"
         );
 
     private static string Stop(double time) => string.Create(CultureInfo.InvariantCulture, $"stop: {{ time: {time} }}");

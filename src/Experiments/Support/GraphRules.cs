@@ -52,8 +52,8 @@ internal static class GraphRules
             {
                 Example = Example.Graph("method=msda", "start.from=origin"),
                 Check = (e, method) =>
-                    method.Is(Traits.Dual) && e.Start.From != StartSettings.Auto
-                        ? new("start", $"no start: {method.Name} starts at the optima of the nodes' own objectives")
+                    method.Is(Traits.Dual) && e.Start is { From: not StartSettings.Auto, IsModel: false }
+                        ? new("start", $"no start: {method.Name} starts at the optima of the nodes' own objectives, or from a model.json")
                         : null,
             },
             new Rule<GossipOptions>("schedule-of-one-graph-method", Reason.Unsound)

@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Objectives;
+using Gossip.Objectives.Losses;
 
 namespace Gossip.Methods.Rounds;
 
@@ -21,6 +22,12 @@ public abstract class RoundNode
 
     /// <summary>d.</summary>
     public int Dimension => Objective.Dimension;
+
+    /// <summary>
+    /// The entries of the model that no penalty may shrink, by <c>problem.free-intercept</c>. The gradient of each row has −l2·x in
+    /// these entries, which cancels the quadratic term of an <see cref="IFiniteSum"/> there.
+    /// </summary>
+    public IEnumerable<int> FreePlaces => FreeIntercepts.Of(Objective).Places;
 
     /// <summary>The factor of <see cref="RoundMethod.Schedule"/> in this round, for the rule to apply; 1 without one.</summary>
     public abstract double StepFactor { get; }

@@ -12,12 +12,18 @@ public sealed unsafe class Conjugate : IObjective
 {
     private readonly ITwiceDifferentiable _f;
     private readonly SymmetricForm _inverse;
+    private readonly double[]? _origin;
 
     /// <summary>The conjugate of a quadratic with μ &gt; 0, <see cref="Accepts"/> says which.</summary>
-    public Conjugate(ITwiceDifferentiable f)
+    public Conjugate(ITwiceDifferentiable f) : this(f, null)
+    {
+    }
+
+    /// <summary>The same with its origin moved to the padded point ξ, which is y ↦ f*(ξ + y).</summary>
+    internal Conjugate(ITwiceDifferentiable f, double[]? origin)
     {
         if (!Accepts(f)) throw new ArgumentException("only strongly convex quadratics have a conjugate here", nameof(f));
-        _f = f;
+        (_f, _origin) = (f, origin);
         int d = f.Dimension;
         Capacity.Require(d, d, "the exact dual solve of this method");
         double[] zero = new double[Padding.Of(d)], g = new double[Padding.Of(d)];
@@ -25,7 +31,7 @@ public sealed unsafe class Conjugate : IObjective
         Matrix<double> h = Matrix<double>.Build.Dense(d, d);
         f.AddHessian(zero, 1, h);
         Matrix<double> inverse = h.Cholesky().Solve(Matrix<double>.Build.DenseIdentity(d));
-        Vector<double> centre = inverse * Vector<double>.Build.Dense(d, k => g[k]);
+        Vector<double> centre = inverse * Vector<double>.Build.Dense(d, k => g[k] - (origin?[k] ?? 0));
         _inverse = SymmetricForm.Of(inverse, centre.AsArray());
     }
 
@@ -47,7 +53,7 @@ public sealed unsafe class Conjugate : IObjective
         double[] at = new double[Padding.Of(Dimension)];
         Gradient(x, 0, at);
         double product = 0;
-        for (int k = 0; k < Dimension; k++) product += x[k] * at[k];
+        for (int k = 0; k < Dimension; k++) product += (x[k] + (_origin?[k] ?? 0)) * at[k];
         return product - _f.Value(at);
     }
 

@@ -8,6 +8,9 @@ internal readonly record struct FreeIntercepts(int Width, int Outputs, double L2
 {
     public bool AreNone => Outputs == 0;
 
+    /// <summary>The places of the intercepts among the parameters.</summary>
+    public IEnumerable<int> Places => AreNone ? [] : Enumerable.Range(0, Outputs).Select(PlaceOf);
+
     /// <summary>The free intercepts of a node's objective.</summary>
     public static FreeIntercepts Of(IObjective objective) => (Minibatch.WholeOf(objective) as WeightedRows)?.Free ?? default;
 

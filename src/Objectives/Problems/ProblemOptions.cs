@@ -128,9 +128,6 @@ public sealed record ProblemOptions
     /// <summary>Whether l2 leaves the intercepts out, and numeric targets are centred for the training.</summary>
     internal bool FreeIntercept { get; init; }
 
-    /// <summary>Whether l2 applies to free intercepts all the same, and pulls them towards the targets' means.</summary>
-    internal bool KeepsPenalty { get; init; }
-
     /// <summary>Whether a regression should start from the best model that has only an intercept.</summary>
     internal bool SuitsMeanStart { get; init; }
 
@@ -368,7 +365,7 @@ public sealed record ProblemOptions
     /// <summary>The objective times n pᵢ, as the nodes of a graph all count 1/n, and without the penalty of free intercepts.</summary>
     private IFiniteSum Weighted(IFiniteSum rows, int node, PreparedTables data)
     {
-        FreeIntercepts free = FreeIntercept && !KeepsPenalty && rows.L2 > 0 ? new(data.Features.Width, rows.Dimension / data.Features.Width, rows.L2) : default;
+        FreeIntercepts free = FreeIntercept && rows.L2 > 0 ? new(data.Features.Width, rows.Dimension / data.Features.Width, rows.L2) : default;
         if (!free.AreNone && rows is not IRowHessians) throw InputException.At("problem.free-intercept", "true", "false: this loss does not tell its intercept");
         if (!IsWeighted) return free.AreNone ? rows : new WeightedRows((IRowHessians)rows, 1, free);
         if (Weights is { } given && given.Count != Nodes && Nodes is not null) throw InputException.At("clients.weights", $"{given.Count} numbers", $"{Nodes}, one for each node");

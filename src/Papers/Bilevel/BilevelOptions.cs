@@ -55,5 +55,24 @@ public abstract record BilevelOptions : RoundOptions
             foreach (ref int row in some) row = next++;
             f.AddRowGradients(x, some, scale / (end - begin), to);
         }
+        foreach (int k in node.FreePlaces) to[k] += scale * f.L2 * x[k];
+    }
+
+    /// <summary>A vector with 0 for its free intercepts, in the node's spare vector.</summary>
+    private protected static Span<double> Penalised(RoundNode node, ReadOnlySpan<double> x)
+    {
+        Span<double> part = node.Spare();
+        x.CopyTo(part);
+        foreach (int k in node.FreePlaces) part[k] = 0;
+        return part;
+    }
+
+    /// <summary>Multiplies all entries of a vector but its free intercepts.</summary>
+    private protected static void Shrink(RoundNode node, double factor, Span<double> x)
+    {
+        Span<double> before = node.Spare();
+        x.CopyTo(before);
+        Vectors.Scale(factor, x);
+        foreach (int k in node.FreePlaces) x[k] = before[k];
     }
 }

@@ -55,14 +55,14 @@ public sealed record BoRep(
         ref double l2 = ref node.At(L2), m = ref node.At(M);
         if (node.Round == 0) l2 = GivenL2(node);
         double gamma = (1 - Validation) / (l + l2);
-        Vectors.Add(l2, y, ofY);
+        Vectors.Add(l2, Penalised(node, y), ofY);
         Vectors.Add(-gamma, ofY, y);
-        Vectors.Scale(1 - gamma * l2, z);
+        Shrink(node, 1 - gamma * l2, z);
         Vectors.Add(-gamma, node.Row(OfZ), z);
         if (node.Round < WarmStart || (node.Round - WarmStart) % Period != 0) return;
-        m = Beta * m - (1 - Beta) * l2 * Vectors.Dot(y, z);
+        m = Beta * m - (1 - Beta) * l2 * Vectors.Dot(Penalised(node, y), z);
         if (m == 0) return;
-        double lag = Vectors.Norm(ofY) / (l2 * Vectors.Norm(y));
+        double lag = Vectors.Norm(ofY) / (l2 * Vectors.Norm(Penalised(node, y)));
         // where the best weight is 0 or infinite, t would run out of numbers
         l2 = Math.Clamp(l2 * Math.Exp(-Eta / (1 + Math.Pow(10 * lag, 4)) * Dense.Sign(m)), 1e-12 * l, 1e12 * l);
     }

@@ -40,7 +40,7 @@ public sealed record LvHba(
         foreach ((int at, int to) in (ReadOnlySpan<(int, int)>)[(Y, OfY), (Theta, OfTheta)])
         {
             node.Row(to).Clear();
-            Vectors.Add(GivenL2(node), node.Row(at), node.Row(to));
+            Vectors.Add(GivenL2(node), Penalised(node, node.Row(at)), node.Row(to));
             AddGradient(node, validates: false, node.Row(at), 1, node.Row(to));
         }
         AddGradient(node, validates: true, node.Row(Y), 1 / C(node), node.Row(OfY));
@@ -52,15 +52,15 @@ public sealed record LvHba(
         ref double r = ref node.At(R), lambda = ref node.At(Lambda), z = ref node.At(Z);
         Vectors.Mix(1 / Gamma1, y, theta);
         Vectors.Add(-eta, node.Row(OfTheta), theta);
-        if (Vectors.Norm(theta) is > 0 and var length) Vectors.Scale(Math.Max(0, 1 - eta * lambda / length), theta);
-        lambda = Math.Max(0, lambda + Quarter * ((Vectors.Norm(theta) - r) / eta - (lambda - z)));
+        if (Vectors.Norm(Penalised(node, theta)) is > 0 and var length) Shrink(node, Math.Max(0, 1 - eta * lambda / length), theta);
+        lambda = Math.Max(0, lambda + Quarter * ((Vectors.Norm(Penalised(node, theta)) - r) / eta - (lambda - z)));
 
         // half the step that the curvatures of f and F/c allow
         double alpha = eta / 2 / (1 + (1 - Validation) / (Validation * C(node)));
         Vectors.Mix(-alpha / (Gamma1 * eta), theta, y);
         Vectors.Add(-alpha, node.Row(OfY), y);
         r -= alpha * lambda;
-        if (Vectors.Norm(y) is var norm && norm > r) Vectors.Scale((r = Math.Max(0, (norm + r) / 2)) > 0 ? r / norm : 0, y);
+        if (Vectors.Norm(Penalised(node, y)) is var norm && norm > r) Shrink(node, (r = Math.Max(0, (norm + r) / 2)) > 0 ? r / norm : 0, y);
         z += Quarter * (lambda - z);
         node.At(L2) = GivenL2(node) + (r > 0 ? lambda / r : 0);
     }

@@ -40,7 +40,7 @@ public sealed record Curriculum(
     {
         if (Rows == Ranking.All && !ChoosesClients) yield return new("method.protocol.rows", "easy, anti or random, or an order of clients");
         if (Rounds is not null && !ChoosesClients) yield return new("method.protocol.rounds", "an order of clients as well: rows are paced over the steps of each round");
-        if (Rows is Ranking.Easy or Ranking.Anti && facts.Rows(0) is not IRowLosses) yield return new("method.protocol.rows", "random or all: this loss does not tell the losses of its rows");
+        if (Rows is Ranking.Easy or Ranking.Anti && facts.Losses(0) is null) yield return new("method.protocol.rows", "random or all: this loss does not tell the losses of its rows");
         if (Rows != Ranking.All && facts.Local.Steps == 1) yield return new("method.local.steps", "2 or more: rows come into play over the steps of a local round");
         if (ChoosesClients && method.Weights is not UnbiasedWeights) yield return new("method.aggregation-weights", "unbiased: the clients in play share the weight of all");
     }

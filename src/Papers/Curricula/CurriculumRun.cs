@@ -45,7 +45,7 @@ internal sealed class CurriculumRun : ProtocolRun
         }
         if (order.Round != round)
         {
-            if (_rule.Rows != Ranking.Random) ((IRowLosses)f).RowLosses(x, order.Losses);
+            if (_rule.Rows != Ranking.Random) Facts.Losses(client)!.RowLosses(x, order.Losses);
             order.Sort(_rule.Rows, new(new CounterStream(Facts.Seed, RandomStreamId.Stream, client).Bits(round)));
             order.Round = round;
         }

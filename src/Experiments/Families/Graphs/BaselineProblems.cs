@@ -9,25 +9,48 @@ namespace Gossip.Experiments.Running;
 /// <summary>What baselines start from and compute with, where that is not the problem's own.</summary>
 internal static class BaselineProblems
 {
-    /// <summary>x₀ of the problem's nodes, which are <paramref name="own"/> of so many; the optima of the nodes' own objectives for dual methods, and for averaging where no file says otherwise.</summary>
-    public static double[][]? Points(Experiment experiment, Problem problem, int nodes, IReadOnlyList<int> own)
+    /// <summary>x₀ of the problem's nodes, which are <paramref name="own"/> of so many; the first solves of dual methods, and the optima of the nodes' own objectives for averaging where no file says otherwise.</summary>
+    public static double[][]? Points(Experiment experiment, Problem problem, int nodes, IReadOnlyList<int> own, IObjective[]? conjugates)
     {
-        if (Is(experiment, Traits.Dual)) RequireQuadratics(experiment, problem);
+        if (conjugates is not null && experiment.Start.IsModel) return [.. conjugates.Select(f => GradientAt(f, new double[f.Dimension])[..f.Dimension])];
         if (!BeginsAtOptima(experiment)) return StartingPoints.Of(experiment, problem, nodes, own);
         if (!problem.IsSmooth)
             throw InputException.At(experiment.Source.Root.Place("start"), "nothing", $"a file with one row per node: {experiment.Method.Name} averages these, and the optima of this loss are unknown");
-        return [.. problem.Objectives.Select(f => new Problem([f]) { IsLegacy = problem.IsLegacy }.Optimum.Point[..problem.Dimension])];
+        return OwnOptima(problem);
     }
+
+    /// <summary>The optimum of each node's own objective.</summary>
+    public static double[][] OwnOptima(Problem problem) => [.. problem.Objectives.Select(f => new Problem([f]) { IsLegacy = problem.IsLegacy }.Optimum.Point[..problem.Dimension])];
 
     /// <summary>The problem itself, or for averaging that of the vectors' mean: fᵢ(x) = ½|x − cᵢ|².</summary>
     public static Problem Of(Experiment experiment, Problem problem, double[][]? points) => Is(experiment, Traits.Averages)
         ? new([.. points!.Select(point => new Quadratic(1, point))]) { Start = points, Notes = problem.Notes, Scored = problem }
         : problem;
 
-    /// <summary>What the runtime takes gradients of: for dual methods those of the conjugates.</summary>
-    public static IReadOnlyList<IObjective> Objectives(Experiment experiment, Problem problem) => Is(experiment, Traits.Dual)
-        ? [.. problem.Objectives.Select(f => new Conjugate((ITwiceDifferentiable)f))]
-        : problem.Objectives;
+    /// <summary>
+    /// What a dual method takes gradients of; null for other methods. Its variables must add up to 0, so a start from a model x₀ moves their
+    /// origins to ξᵢ = ∇fᵢ(x₀) − ∇F(x₀). Where x₀ is the optimum, every node's first solve gives x₀.
+    /// </summary>
+    /// <param name="experiment">The experiment.</param>
+    /// <param name="problem">The objectives of the own nodes.</param>
+    /// <param name="whole">Builds those of all nodes.</param>
+    public static IObjective[]? Conjugates(Experiment experiment, Problem problem, Func<Problem> whole)
+    {
+        if (!Is(experiment, Traits.Dual)) return null;
+        RequireQuadratics(experiment, problem);
+        IEnumerable<ITwiceDifferentiable> objectives = problem.Objectives.Cast<ITwiceDifferentiable>();
+        if (!experiment.Start.IsModel) return [.. objectives.Select(f => new Conjugate(f))];
+        double[] model = StartingPoints.OfServer(experiment, problem)!, mean = new double[Padding.Of(model.Length)];
+        whole().Gradient(Padding.Copy(model), mean);
+        return [.. objectives.Select(f => new Conjugate(f, [.. GradientAt(f, model).Zip(mean, (own, common) => own - common)]))];
+    }
+
+    private static double[] GradientAt(IObjective f, double[] x)
+    {
+        double[] gradient = new double[Padding.Of(x.Length)];
+        f.Gradient(Padding.Copy(x), 0, gradient);
+        return gradient;
+    }
 
     private static bool Is(Experiment experiment, Traits traits) => ((GossipOptions)experiment.Method).Is(traits);
 

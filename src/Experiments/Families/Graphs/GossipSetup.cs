@@ -86,6 +86,8 @@ public sealed class GossipSetup : Setup
     /// <summary>x₀ of each node; null for the origin.</summary>
     public double[][]? Points { get; }
 
+    internal override double[][] UsualStarts => Options.Is(Traits.Dual) ? BaselineProblems.OwnOptima(Problem) : base.UsualStarts;
+
     /// <summary>The χ₁ that entered the method.</summary>
     public double Chi1 { get; }
 

@@ -25,14 +25,15 @@ internal sealed class GraphParts
         if (own is null)
             Problems.RequireEnd(experiment, problem);
         options.Begin("setting the starting points");
-        Points = BaselineProblems.Points(experiment, problem, graph.Nodes, Own);
+        IObjective[]? conjugates = BaselineProblems.Conjugates(experiment, problem, Whole);
+        Points = BaselineProblems.Points(experiment, problem, graph.Nodes, Own, conjugates);
         problem = BaselineProblems.Of(experiment, problem, Points);
         IProximal?[] terms = Terms.Of(experiment, graph, Own, problem.Features, problem.Dimension);
         problem = problem.With(Intersection.Of(terms));
         Problem = own is null ? Liars.Without(experiment, problem) : problem;
         Account = PrivacyAccount.Of(experiment, graph.Nodes, options);
         IEnumerable<IObjective> smooth = Account is null
-            ? BaselineProblems.Objectives(experiment, Problem)
+            ? conjugates ?? Problem.Objectives
             : Problem.Objectives.Zip(Own, new Protection(experiment, Account, options).OnGraph);
         Objectives = [.. smooth.Zip(terms, Composite.Of)];
         options.Begin("checking the rates");
@@ -45,6 +46,8 @@ internal sealed class GraphParts
             );
         Optimal = experiment.Rates.Plan is null ? null : new(experiment, options, problem.Dimension) { Pace = Pace };
         Schedule = Networks.Rate(experiment, graphs, experiment.LargestChiProduct, Optimal);
+
+        Problem Whole() => own is null ? problem : Problems.Build(experiment, graph.Nodes, options);
     }
 
     /// <summary>The experiment, with the side work that its problem can afford.</summary>

@@ -26,4 +26,7 @@ public sealed record ProtocolFacts(Protocol Protocol, IReadOnlyList<IObjective> 
 
     /// <summary>All rows of a client.</summary>
     public IFiniteSum Rows(int client) => (IFiniteSum)Minibatch.WholeOf(Objectives[client]);
+
+    /// <summary>The same rows for their losses, without any penalty; null where the loss does not tell its rows apart.</summary>
+    public IRowLosses? Losses(int client) => WeightedRows.Split(Rows(client)).Plain as IRowLosses;
 }
