@@ -17,6 +17,9 @@ internal abstract class Fit(FitProblem problem)
     private IEnumerator<SumRequest>? _steps;
     private double _leastScale;
 
+    /// <summary>Whether the next total is the first at the start.</summary>
+    private bool _begins = true;
+
     /// <summary>The sums that are needed next; null when the fit has ended.</summary>
     public SumRequest? Request
     {
@@ -54,8 +57,9 @@ internal abstract class Fit(FitProblem problem)
     public void Take(RowTotals totals)
     {
         Totals = totals;
-        if (At is null)
+        if (_begins)
         {
+            _begins = false;
             Penalty = problem.Penalty.Times(totals.Weight);
             Accept(X);
             _leastScale = 1e-22 * Scale(0) + 1e-300;
@@ -103,9 +107,25 @@ internal abstract class Fit(FitProblem problem)
     protected double Shortening(double value, double slope) =>
         double.IsFinite(value) ? Math.Clamp(-slope / (2 * (value - Value - slope)), 0.1, 0.5) : 0.1;
 
+    /// <summary>A model in other units saturates the loss. No curvature is left there, so a fit could stall or seem to have arrived.</summary>
+    private IEnumerable<SumRequest> TryGuess()
+    {
+        if (problem.Guess is null)
+            yield break;
+        double[] guess = problem.Penalty.Clamp(problem.Guess);
+        yield return new(X, Wanted.Gradient);
+        yield return new(guess, Wanted.Gradient);
+        if (ValueAt(guess) < Value)
+        {
+            Accept(guess);
+            problem = problem with { Start = guess };
+        }
+        _begins = true;
+    }
+
     private SumRequest First()
     {
-        _steps = Steps().GetEnumerator();
+        _steps = TryGuess().Concat(Steps()).GetEnumerator();
         _steps.MoveNext();
         return _steps.Current;
     }

@@ -11,4 +11,7 @@ internal sealed record FitProblem(GlmFamily Family, ModelShape Shape, bool HasIn
 {
     /// <summary>The parameters of an earlier attempt; null begins anew.</summary>
     public double[]? Start { get; init; }
+
+    /// <summary>The parameters of a model of other rows; null for none. They become the <see cref="Start"/> if they are better than it.</summary>
+    public double[]? Guess { get; init; }
 }

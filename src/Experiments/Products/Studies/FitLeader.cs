@@ -27,7 +27,7 @@ internal sealed class FitLeader
     public FitLeader(FitSetup setup, FitMembers members, FitProgress earlier, double[]? start)
     {
         (_setup, _members, Progress) = (setup, members, earlier);
-        _fit = setup.Method.Begin(setup.Parts.Problem with { Start = start ?? setup.Parts.Start });
+        _fit = setup.Method.Begin(setup.Parts.Problem with { Start = start, Guess = start is null ? setup.Parts.Start : null });
         Request = _fit.Request!;
     }
 
