@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
@@ -21,13 +22,20 @@ public sealed partial class One_table_gives_one_model : IDisposable
 
     private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs", "newton"];
     private static readonly string[] s_dual = ["continuized", "msda"];
-    private static readonly string[] s_forOtherLosses = ["oftl"];
+    private static readonly string[] s_forOtherLosses = ["oftl", "funbat", "multitask-bandits", "relu-admm"];
+
+    /// <summary>These search without gradients, so their files get a shorter time.</summary>
+    private static readonly string[] s_costly = ["cbo", "fzoos"];
 
     private readonly Bench _bench = new("");
 
-    /// <summary>The built-in methods that learn a linear model.</summary>
+    /// <summary>The methods of the program, with those of its papers. The network of <c>peers</c> has a test of its own.</summary>
     private static IEnumerable<string> Offered =>
-        Catalogue.Of<MethodOptions>().Where(entry => Catalogue.AddedBy(entry.Type) is null).Select(entry => entry.Name).Except(["peers"]);
+        Catalogue
+            .Of<MethodOptions>()
+            .Where(entry => Catalogue.AddedBy(entry.Type) is null or "papers")
+            .Select(entry => entry.Name)
+            .Except(["peers"]);
 
     public void Dispose() => _bench.Dispose();
 
@@ -49,6 +57,18 @@ public sealed partial class One_table_gives_one_model : IDisposable
                     ShouldArrive(table, method, $"{method}, seed {seed}");
             }
         }
+    }
+
+    /// <summary>A network has no coefficients to compare, so its loss stands for its predictions.</summary>
+    [Fact]
+    public void And_the_network_of_peers_predicts_about_as_well()
+    {
+        Draw(1, classes: 3);
+
+        Summary network = Runner.Run(New("peers"), new() { Folder = _bench["out"] }).Summary;
+        Summary pooled = Train(New("newton")).Summary;
+
+        network.TestLoss!.Value.ShouldBeLessThan(1.15 * pooled.TestLoss!.Value);
     }
 
     [Theory]
@@ -130,7 +150,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Theory]
     [InlineData("start.from=auto")]
     [InlineData("start.from=last/model.json")]
-    [InlineData("start.from=last/model.json", "problem.regulariser={ kind: l1, weight: 0.01 }")]
+    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }")]
     [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }")]
     public void And_free_intercepts_of_several_classes_have_one_optimum(params string[] changes)
     {
@@ -194,6 +214,20 @@ public sealed partial class One_table_gives_one_model : IDisposable
         summary.Advice.ShouldNotBeNull().ShouldEndWith("remove start.from");
     }
 
+    [Theory, InlineData("newton"), InlineData("lbfgs")]
+    public void And_a_fit_reaches_it_from_a_model_that_saturates_the_loss(string method)
+    {
+        DrawnTable table = Draw(1, classes: 2);
+        Runner.Run(New(method), new() { Folder = _bench["last"] });
+        JsonNode model = JsonNode.Parse(File.ReadAllText(_bench["last/model.json"]))!;
+        model["outputs"]![0]!["coefficients"]!["a"] = 1e8 * (double)model["outputs"]![0]!["coefficients"]!["a"]!;
+        _bench.Write("far.json", model.ToJsonString());
+
+        Experiment experiment = New(method, "start.from=far.json");
+
+        Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(Alike / 10);
+    }
+
     /// <summary>The intercept of a rare class is most of the optimum, so the error is small before the slopes are right.</summary>
     [Fact]
     public void And_slopes_that_are_too_small_get_advice_although_the_error_is_small()
@@ -201,12 +235,13 @@ public sealed partial class One_table_gives_one_model : IDisposable
         DrawnTable table = Draw(1, classes: 2);
         DrawnTable.Row[] rows = [.. table.Rows];
 
-        foreach (int time in (int[])[100, 200, 300, 400, 1000])
-        {
-            TrainingResult result = Train(New("fedavg", "problem.test=null", $"stop.time={time}"));
-            double shortfall = 1 - Spread(DrawnTable.Scores(result.Model!, rows)[0]) / Spread(table.PooledScores(rows)[0]);
-            Console.WriteLine($"DBG {time} {shortfall} {result.Summary.Error} {result.Summary.Advice}");
-        }
+        TrainingResult early = Train(New("fedavg", "problem.test=null", "stop.time=200"));
+        TrainingResult late = Train(New("fedavg", "problem.test=null"));
+
+        (Spread(DrawnTable.Scores(early.Model!, rows)[0]) / Spread(table.PooledScores(rows)[0])).ShouldBeInRange(0.85, 0.92);
+        early.Summary.Error.ShouldBeLessThan(FarFromOptimum.Far);
+        early.Summary.Advice.ShouldNotBeNull().ShouldContain("% off; method: newton");
+        late.Summary.Advice.ShouldBeNull();
 
         static double Spread(Vector<double> scores) => (scores - scores.Average()).L2Norm();
     }
@@ -240,7 +275,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [InlineData("method={ name: lv-hba, validation: 0.01, penalty: 100 }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: diff2 }")]
     [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: adadagrad }")]
-    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: { kind: curriculum, rows: easy } }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, local: { steps: 2 }, protocol: { kind: curriculum, b: 0.999 } }")]
     [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100 }")]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {
@@ -310,7 +345,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     private Experiment New(string? method, params string[] changes)
     {
         string data = FirstMethod.Find(method) is LearnerOptions ? "rows.csv" : "sites";
-        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), 1000) { Method = method };
+        int time = s_costly.Contains(method) ? 15 : 1000;
+        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), time) { Method = method };
         return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
     }
 
