@@ -233,6 +233,16 @@ internal static class Editions
         IsCorrection = true,
     };
 
+    public static readonly EditionRule LostPings = new(
+        6,
+        "a link without a time above 0 whose pings were all lost",
+        "keeps it",
+        "leaves it out"
+    )
+    {
+        IsCorrection = true,
+    };
+
     public static readonly EditionRule LinkTimes = new(
         5,
         "round trips, bandwidths and a message's further vectors, in simulated times and plans",
@@ -285,7 +295,10 @@ internal static class Editions
         "a regression with `standardise` and `bias`",
         "starts from 0",
         "starts from the mean target, so that errors do not depend on its zero"
-    );
+    )
+    {
+        IsCorrection = true,
+    };
 
     public static readonly EditionRule StaleAdvice = new(
         5,

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Gossip.Core;
 using Gossip.Experiments.Inspection;
@@ -19,15 +20,22 @@ public sealed partial class One_table_gives_one_model : IDisposable
     /// <summary>In deviations of the target, or in probability. Sampling these rows moves a fit by about twice as much.</summary>
     private const double Alike = 0.05;
 
-    private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs"];
+    private static readonly string[] s_exact = ["dadao", "async-fedavg", "lbfgs", "newton"];
     private static readonly string[] s_dual = ["continuized", "msda"];
-    private static readonly string[] s_forOtherLosses = ["oftl"];
+    private static readonly string[] s_forOtherLosses = ["oftl", "funbat", "multitask-bandits", "relu-admm"];
+
+    /// <summary>These search without gradients, so their files get a shorter time.</summary>
+    private static readonly string[] s_costly = ["cbo", "fzoos"];
 
     private readonly Bench _bench = new("");
 
-    /// <summary>The built-in methods that learn a linear model.</summary>
+    /// <summary>The methods of the program, with those of its papers. The network of <c>peers</c> has a test of its own.</summary>
     private static IEnumerable<string> Offered =>
-        Catalogue.Of<MethodOptions>().Where(entry => Catalogue.AddedBy(entry.Type) is null).Select(entry => entry.Name).Except(["peers"]);
+        Catalogue
+            .Of<MethodOptions>()
+            .Where(entry => Catalogue.AddedBy(entry.Type) is null or "papers")
+            .Select(entry => entry.Name)
+            .Except(["peers"]);
 
     public void Dispose() => _bench.Dispose();
 
@@ -49,6 +57,18 @@ public sealed partial class One_table_gives_one_model : IDisposable
                     ShouldArrive(table, method, $"{method}, seed {seed}");
             }
         }
+    }
+
+    /// <summary>A network has no coefficients to compare, so its loss stands for its predictions.</summary>
+    [Fact]
+    public void And_the_network_of_peers_predicts_about_as_well()
+    {
+        Draw(1, classes: 3);
+
+        Summary network = Runner.Run(New("peers"), new() { Folder = _bench["out"] }).Summary;
+        Summary pooled = Train(New("newton")).Summary;
+
+        network.TestLoss!.Value.ShouldBeLessThan(1.15 * pooled.TestLoss!.Value);
     }
 
     [Theory]
@@ -99,7 +119,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     {
         DrawnTable table = Draw(1, classes);
         // This model has other reference levels and other means than the runs that start from it.
-        Runner.Run(New("newton", "problem.l2=0.01", "problem.reference=[ward=west]"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null, "problem.l2=0.01", "problem.reference=[ward=west]"), new() { Folder = _bench["last"] });
         TrainedModel last = ModelFile.Read(_bench["last/model.json"]);
         Vector<double>[] scores = DrawnTable.Scores(last, [.. table.Rows]);
 
@@ -114,7 +134,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
         }
         foreach (string standardise in (string[])["true", "false"])
         {
-            using FitSetup fit = FitSetup.Of(New("newton", "start.from=last/model.json", $"problem.standardise={standardise}"), null);
+            using FitSetup fit = FitSetup.Of(New(null, "start.from=last/model.json", $"problem.standardise={standardise}"), null);
             TrainedModel first = fit.LinearModel(fit.Parts.Centres?.Uncentred(fit.Parts.Start!) ?? fit.Parts.Start!);
             table.Distance(DrawnTable.Scores(first, [.. table.Rows]), scores).ShouldBeLessThan(1e-8);
         }
@@ -127,13 +147,17 @@ public sealed partial class One_table_gives_one_model : IDisposable
     }
 
     /// <summary>The first class is the baseline of <c>newton</c>, so its intercepts do not add up to 0.</summary>
-    [Theory, InlineData("auto"), InlineData("last/model.json")]
-    public void And_free_intercepts_of_several_classes_have_one_optimum(string start)
+    [Theory]
+    [InlineData("start.from=auto")]
+    [InlineData("start.from=last/model.json")]
+    [InlineData("start.from=last/model.json", "problem.regulariser={ l1: 0.01 }")]
+    [InlineData("start.from=last/model.json", "problem.domain={ ball: 0.5 }")]
+    public void And_free_intercepts_of_several_classes_have_one_optimum(params string[] changes)
     {
         Draw(1, classes: 3);
-        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null), new() { Folder = _bench["last"] });
 
-        Summary summary = Train(New("dadao", $"start.from={start}", "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000")).Summary;
+        Summary summary = Train(New("dadao", [.. changes, "problem.l2=0.05", "stop.error=1e-14", "stop.time=20000"])).Summary;
 
         summary.StopReason.ShouldBe(StopReason.Error);
     }
@@ -142,7 +166,7 @@ public sealed partial class One_table_gives_one_model : IDisposable
     public void And_a_fit_with_reference_levels_starts_near_the_optimum(int classes)
     {
         Draw(1, classes);
-        Runner.Run(New("newton", "problem.l2=1e-6"), new() { Folder = _bench["last"] });
+        Runner.Run(New(null, "problem.l2=1e-6"), new() { Folder = _bench["last"] });
         Experiment warm = New("extra", "start.from=last/model.json", "problem.test=null", "problem.l2=1e-6", "stop.time=1");
 
         Train(warm).Summary.Error.ShouldBeLessThan(1e-2);
@@ -161,6 +185,65 @@ public sealed partial class One_table_gives_one_model : IDisposable
         (again.StopReason, again.Time).ShouldBe((StopReason.Error, 0));
         longer.Summary.StopReason.ShouldBe(StopReason.Time);
         longer.Summary.Error.ShouldBeLessThan(1e-2);
+    }
+
+    [Theory, InlineData("msda"), InlineData("continuized")]
+    public void And_a_dual_method_stays_at_the_optimum_or_goes_there_from_another_model(string method)
+    {
+        DrawnTable table = Draw(1, classes: 0);
+        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        Runner.Run(New("newton", "problem.l2=1"), new() { Folder = _bench["other"] });
+        Experiment atOptimum = New(method, "start.from=last/model.json", "stop.time=2");
+        Experiment fromOther = New(method, "start.from=other/model.json", "stop.error=1e-16", "stop.time=1e5");
+
+        foreach (Experiment experiment in (Experiment[])[atOptimum, fromOther])
+            Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(1e-5);
+    }
+
+    [Theory, InlineData("dadao"), InlineData("fedavg")]
+    public void And_a_start_in_other_units_is_no_divergence(string method)
+    {
+        DrawnTable table = new(1, classes: 0);
+        table.InUnits(1e9, 0).Write(_bench);
+        Runner.Run(New("newton"), new() { Folder = _bench["last"] });
+        table.InUnits(1e-9, 0).Write(_bench);
+
+        Summary summary = Train(New(method, "start.from=last/model.json", "stop.time=5")).Summary;
+
+        summary.StopReason.ShouldBe(StopReason.Time);
+        summary.Advice.ShouldNotBeNull().ShouldEndWith("remove start.from");
+    }
+
+    [Theory, InlineData("newton"), InlineData("lbfgs")]
+    public void And_a_fit_reaches_it_from_a_model_that_saturates_the_loss(string method)
+    {
+        DrawnTable table = Draw(1, classes: 2);
+        Runner.Run(New(method), new() { Folder = _bench["last"] });
+        JsonNode model = JsonNode.Parse(File.ReadAllText(_bench["last/model.json"]))!;
+        model["outputs"]![0]!["coefficients"]!["a"] = 1e8 * (double)model["outputs"]![0]!["coefficients"]!["a"]!;
+        _bench.Write("far.json", model.ToJsonString());
+
+        Experiment experiment = New(method, "start.from=far.json");
+
+        Distance(table, experiment, Train(experiment).Model!).ShouldBeLessThan(Alike / 10);
+    }
+
+    /// <summary>The intercept of a rare class is most of the optimum, so the error is small before the slopes are right.</summary>
+    [Fact]
+    public void And_slopes_that_are_too_small_get_advice_although_the_error_is_small()
+    {
+        DrawnTable table = Draw(1, classes: 2);
+        DrawnTable.Row[] rows = [.. table.Rows];
+
+        TrainingResult early = Train(New("fedavg", "problem.test=null", "stop.time=200"));
+        TrainingResult late = Train(New("fedavg", "problem.test=null"));
+
+        (Spread(DrawnTable.Scores(early.Model!, rows)[0]) / Spread(table.PooledScores(rows)[0])).ShouldBeInRange(0.85, 0.92);
+        early.Summary.Error.ShouldBeLessThan(FarFromOptimum.Far);
+        early.Summary.Advice.ShouldNotBeNull().ShouldContain("% off; method: newton");
+        late.Summary.Advice.ShouldBeNull();
+
+        static double Spread(Vector<double> scores) => (scores - scores.Average()).L2Norm();
     }
 
     [Fact]
@@ -188,6 +271,11 @@ public sealed partial class One_table_gives_one_model : IDisposable
     [Theory]
     [InlineData("method=extra")]
     [InlineData("method={ name: ad-psgd, decay: 1 }", "problem.batch=16")]
+    [InlineData("method={ name: bo-rep, validation: 0.01, warm-start: 3000 }")]
+    [InlineData("method={ name: lv-hba, validation: 0.01, penalty: 100 }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: diff2 }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, protocol: adadagrad }")]
+    [InlineData("graph=null", "clients.count=4", "method={ name: fedavg, local: { steps: 2 }, protocol: { kind: curriculum, b: 0.999 } }")]
     [InlineData("method={ name: dgd, step-size: 0.02 }", "privacy={ noise: 0.01, clip: 100 }")]
     public void Whose_intercepts_no_penalty_shrinks(params string[] changes)
     {
@@ -257,7 +345,8 @@ public sealed partial class One_table_gives_one_model : IDisposable
     private Experiment New(string? method, params string[] changes)
     {
         string data = FirstMethod.Find(method) is LearnerOptions ? "rows.csv" : "sites";
-        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), 1000) { Method = method };
+        int time = s_costly.Contains(method) ? 15 : 1000;
+        FirstExperiment first = new(data, "y", FirstMethod.UsualNetwork(method, 4), time) { Method = method };
         return Experiment.Parse(first.Text(_bench["new.yaml"], new()), _bench["new.yaml"], changes);
     }
 

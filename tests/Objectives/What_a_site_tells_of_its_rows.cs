@@ -101,9 +101,9 @@ public sealed class What_a_site_tells_of_its_rows : IDisposable
     public void Fits_a_stored_study_that_lacks_the_sums_of_the_target()
     {
         ProblemOptions options = Options(["1,east,0", "2,west,1"], new());
-        (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { StartsAtMean = true }));
+        (SiteRows then, SiteRows now) = (Describe(options), Describe(options with { SuitsMeanStart = true }));
 
-        now.Columns.Count.ShouldBeGreaterThan(then.Columns.Count);
+        now.Targets.ShouldNotBeNull();
         now.AreDescribedBy(then).ShouldBeTrue();
         now.BoundTo([7]).AreDescribedBy(then.BoundTo([7])).ShouldBeTrue();
     }

@@ -5,6 +5,7 @@ using Gossip.Experiments.Settings;
 using Gossip.Methods;
 using Gossip.Objectives;
 using Gossip.Objectives.Models;
+using Gossip.Objectives.Problems;
 
 namespace Gossip.Experiments.Running;
 
@@ -35,17 +36,16 @@ internal static class StartingPoints
             : Read(file, experiment, nodes, problem.Dimension) is var all ? [.. own.Select(node => all[node])] : null,
     };
 
-    /// <summary>
-    /// Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there. A free intercept
-    /// needs no such start, since its targets are centred. A private run must not use the mean.
-    /// </summary>
-    public static bool AreAtMean(Experiment experiment) =>
+    /// <summary>Whether a regression on standardised features starts from the mean of its targets, and measures its errors from there.</summary>
+    public static bool AreAtMean(Experiment experiment) => SuitMean(experiment) && experiment.Follows(Editions.StartAtMean);
+
+    /// <summary>The same whatever the edition. A free intercept needs no such start, since its targets are centred. A private run must not use the mean.</summary>
+    public static bool SuitMean(Experiment experiment) =>
         experiment is { Privacy: null, Problem: { Standardise: true, Bias: true, FreeIntercept: not true } problem }
         && (problem.Stream?.OfRows ?? problem.OfRows) is { FollowsShifts: true } loss
         && (loss.IsCurved || problem.L2 is null or 0)
         && (experiment.Start.From == StartSettings.Auto || experiment.Start.IsModel)
-        && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages))
-        && experiment.Follows(Editions.StartAtMean);
+        && !(experiment.Profile.Is(Traits.ChangesProblem) || experiment.Profile.Is(Traits.Dual) || experiment.Profile.Is(Traits.Averages));
 
     /// <summary>The file with the named parameters that a network starts from; null where the start is no such file, and no model.json of one.</summary>
     public static string? ParametersFile(Experiment experiment)
@@ -64,8 +64,10 @@ internal static class StartingPoints
         if (ParametersFile(experiment) is { } file)
             return network is not null ? Safetensors.Read(file, network.Parameters)
                 : throw InputException.At(place, found, $"a CSV file, or the model.json of a linear model: only a network (loss: {ProblemOptions.Network}) has named parameters");
-        double[]? x = ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension);
-        if (x is not null && Constraints.Terms.KeyOf(experiment) is null) ShortestModel.Shorten(x, problem.Features!, problem.OfRows!);
+        if (ModelStart.Of(experiment, problem.OfRows)?.For(problem.Features, problem.Dimension) is not { } x) return null;
+        // The optimum under a regulariser or in a domain need not have the shortest coefficients.
+        if (Constraints.Terms.KeyOf(experiment) is null) ShortestModel.Shorten(x, problem.Features!, problem.OfRows!);
+        else ShortestModel.ShortenIntercepts(x, problem.Features!, problem.OfRows!);
         return x;
     }
 

@@ -8,6 +8,9 @@ internal readonly record struct FreeIntercepts(int Width, int Outputs, double L2
 {
     public bool AreNone => Outputs == 0;
 
+    /// <summary>The places of the intercepts among the parameters.</summary>
+    public IEnumerable<int> Places => AreNone ? [] : Enumerable.Range(0, Outputs).Select(PlaceOf);
+
     /// <summary>The free intercepts of a node's objective.</summary>
     public static FreeIntercepts Of(IObjective objective) => (Minibatch.WholeOf(objective) as WeightedRows)?.Free ?? default;
 
@@ -24,16 +27,6 @@ internal readonly record struct FreeIntercepts(int Width, int Outputs, double L2
         for (int output = 0; output < Outputs; output++)
             sum += x[PlaceOf(output)] * y[PlaceOf(output)];
         return sum;
-    }
-
-    /// <summary>Makes the intercepts add up to 0. Softmax predicts the same with any sum, and no gradient changes it.</summary>
-    public void Centre(Span<double> x)
-    {
-        double mean = 0;
-        for (int output = 0; output < Outputs; output++)
-            mean += x[PlaceOf(output)] / Outputs;
-        for (int output = 0; output < Outputs; output++)
-            x[PlaceOf(output)] -= mean;
     }
 
     /// <summary>Takes the intercepts' part of scale·l2·x out of a gradient.</summary>
