@@ -63,7 +63,7 @@ public sealed partial class The_page_in_a_browser : IDisposable
         try
         {
             using HttpClient client = new() { BaseAddress = new(AddressOf(later, [])) };
-            Shell.Until(() => State(client) == "paused", "the folder's page does not say that the run was stopped");
+            Shell.Until(() => State(client) == "stopped", "the folder's page does not say that the run was stopped");
         }
         finally
         {

@@ -81,6 +81,24 @@ public sealed class Second_runs : IDisposable
         fresh.Model.ShouldNotBeEmpty();
     }
 
+    [Theory]
+    [InlineData("graph: ring:4\nedge-rates: table", "0 1 9\n1 2 9\n2 3 9\n3 0 1N\n")]
+    [InlineData("graph: table", "0 1\n1 2\n2 3\n3 N\n")]
+    [InlineData("graph: ring:4\nreplay-events: table", "time,event,i,j\n0.5,gradient,0,\n9,gradient,N,\n")]
+    public async Task Notice_an_edited_file_whose_name_looks_like_a_word(string keys, string contents)
+    {
+        Place place = new(_temp["place"], Way.Simulation);
+        place.WriteInputs();
+        File.WriteAllText(place["run.yaml"], File.ReadAllText(place["run.yaml"]).Replace("graph: ring:4", keys));
+        File.WriteAllText(place["table"], contents.Replace('N', '0'));
+        (await place.Run([], interrupts: true)).Failure.ShouldBeOfType<OperationCanceledException>();
+
+        File.WriteAllText(place["table"], contents.Replace('N', '1'));
+        Ended second = await place.Run([], resumes: true);
+
+        second.Failure.ShouldBeOfType<InputException>().Message.ShouldContain("different contents");
+    }
+
     [FullTheory]
     [InlineData(Way.Node, "edge-rates=uniform nodes.overlap=true nodes.speed-correction=true record.formats=[csv]")]
     [InlineData(Way.FederatedJob, "clients.lost-updates=0 record.pictures=[svg]")]

@@ -40,10 +40,14 @@ public sealed class Tasks_one_after_another : IDisposable
         File.WriteAllText(_bench["first, done/experiment.yaml"], Task.Replace("0.csv", "../0.csv", StringComparison.Ordinal));
         SweepRunner.Run(sweep, new() { Folder = _bench["sweep"] }).Done.ShouldBe(1);
         Fingerprint before = Now();
+        Experiment endless = _bench.Read([.. second, "stop={ time: 1e6 }"]);
+        using CancellationTokenSource stop = new();
+        Runner.Run(endless, new() { Folder = _bench["cut"], Stop = stop.Token, Progress = _ => stop.Cancel() });
 
         File.Copy(_bench["2.csv"], _bench["0.csv"], overwrite: true);
         Now().DifferingKey(before).ShouldBe("problem.data");
         Should.Throw<InputException>(() => SweepRunner.Run(sweep, new() { Folder = _bench["sweep"] })).Message.ShouldContain("problem.after");
+        Should.Throw<InputException>(() => Runner.Run(endless, new() { Folder = _bench["cut"], Resume = true })).Message.ShouldContain("problem.after");
 
         Fingerprint Now()
         {

@@ -111,7 +111,7 @@ public sealed record ProblemSettings(
     public bool? Deterministic { get; init; }
 
     /// <summary>The seconds that a gradient may take on a cluster; null for the usual ones. A program has its own key.</summary>
-    [Key("on a cluster: seconds that a gradient may take, before the process fails its liveness probe; default 300", Above = 0, Without = "loss: process", Scope = KeyScope.None)]
+    [Key("for nodes and clients in real time: seconds that a gradient may take, before the process fails its liveness probe; default 300", Above = 0, Without = "loss: process", Scope = KeyScope.None)]
     public double? Timeout { get; init; }
 
     /// <summary>The seconds that a gradient may take, whoever computes it.</summary>

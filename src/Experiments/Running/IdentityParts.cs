@@ -42,6 +42,8 @@ internal static class IdentityParts
     {
         yield return new(PartKind.Built, "the nodes", $"{setup.Nodes} of dimension {setup.Dimension}");
         yield return new(PartKind.Built, "the preparation of the data", Preparation(setup.Features));
+        foreach (IdentityPart part in OfEarlierTasks(problem).Concat(OfBareFiles(setup.Experiment)))
+            yield return part;
         if (CodeOf(setup.Experiment) is not { } key)
             yield break;
         // A probe of a program's own optimizer could change that optimizer's state.
@@ -105,6 +107,20 @@ internal static class IdentityParts
             { Problem.Stream.Program: not null } => "the program of problem.stream",
             _ => null,
         };
+
+    /// <summary>The files of an earlier task have an experiment of their own, so its objectives answer for them.</summary>
+    private static IEnumerable<IdentityPart> OfEarlierTasks(Problem? problem) =>
+        from task in problem?.Earlier.Index() ?? []
+        from f in task.Item.Problem.Objectives.Index()
+        let answers = ObjectiveProbe.FingerprintOf(f.Item, task.Item.Model)
+        select new IdentityPart(PartKind.Code, "problem.after", answers, $"task {task.Index}, node {f.Index}");
+
+    /// <summary>Files whose names look like words. Stored identities have such a name as a setting, so the contents are a further part.</summary>
+    private static IEnumerable<IdentityPart> OfBareFiles(Experiment experiment) =>
+        from setting in AsWritten(experiment, KeyScope.Shared)
+        where setting is { Key: "graph" or "edge-rates" or "start" or "replay-events", IsDefault: false }
+        where !setting.Value.AsSpan().ContainsAny('.', '/') && File.Exists(experiment.Locate(setting.Value))
+        select new IdentityPart(PartKind.Built, setting.Key, new FileHashes().Of(experiment.Locate(setting.Value)) ?? "", "its file");
 
     private static string Text(IEnumerable<IdentityPart> settings) =>
         string.Concat(settings.Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));

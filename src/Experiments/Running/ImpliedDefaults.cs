@@ -1,13 +1,12 @@
 using Gossip.Core;
 using Gossip.Experiments.Settings;
 using Gossip.Methods.Federated;
-using Gossip.Objectives;
 
 namespace Gossip.Experiments.Running;
 
 /// <summary>
 /// The defaults that no key declares, since the code works them out. A file that writes one out describes the same run.
-/// Defaults that are computed from the rows, such as a step size, are not among them: they are unknown when a start is compared.
+/// Defaults that depend on the data, such as a step size, are not among them: they are unknown when a start is compared.
 /// </summary>
 internal static class ImpliedDefaults
 {
@@ -18,9 +17,12 @@ internal static class ImpliedDefaults
             "edge-rates" when experiment.Rates.Kind == RateSettings.Uniform && !GraphHasRates(experiment) => RateSettings.Uniform,
             "nodes.overlap" => Key.Text(experiment.OverlapsByDefault),
             "nodes.speed-correction" => Key.Text(experiment.CorrectsSpeedByDefault),
-            "problem.l2" when !HasProblemFacts(experiment) => "0",
+            // A folder of data can bring the penalty of a logistic loss.
+            "problem.l2" when experiment.Problem.Loss is not (null or "logistic") => "0",
             "problem.hidden" => "128",
             "problem.stream.batch" => "1",
+            // Either key ends the measured round times of an asynchronous cluster.
+            "clients.distribution" or "clients.lost-updates" when experiment is { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true } => null,
             "clients.distribution" => "fixed",
             "clients.lost-updates" => "0",
             "method.local.proximal" when experiment.Profile.Local?.Correction is FedProx => "0.1",
@@ -32,10 +34,4 @@ internal static class ImpliedDefaults
     private static bool GraphHasRates(Experiment experiment) =>
         experiment.Graph.Specs.Count > 0 && Networks.Graphs(experiment).All(graph => graph.Rates is not null);
 
-    /// <summary>A folder of data can bring its own penalty.</summary>
-    private static bool HasProblemFacts(Experiment experiment)
-    {
-        string data = experiment.Locate(experiment.Problem.Data ?? "");
-        return new[] { data, Path.GetDirectoryName(data) ?? "" }.Any(folder => File.Exists(Path.Combine(folder, ProblemFacts.FileName)));
-    }
 }

@@ -34,14 +34,11 @@ public class PlotTests
     }
 
     [Fact]
-    public void The_three_plots_of_the_error_have_their_own_x()
+    public void The_error_is_drawn_once()
     {
         XElement[] panels = Panels(Samples.Run(81));
-        panels.Length.ShouldBe(4);
-        // the last point: time 80, gradients 1280, exchanges 1920
+        panels.Length.ShouldBe(2);
         Tick(panels[0], "80").Number("x").ShouldBe(424, 0.01);
-        Tick(panels[1], "1000").Number("x").ShouldBe(52 + 372 * 1000 / 1280.0, 0.01);
-        Tick(panels[2], "1500").Number("x").ShouldBe(52 + 372 * 1500 / 1920.0, 0.01);
     }
 
     [Fact]
@@ -52,7 +49,7 @@ public class PlotTests
         string drawn = Samples.Svg(with), left = Samples.Svg(without);
         drawn.ShouldContain("proven bound");
         left.ShouldNotContain("proven bound");
-        XDocument.Parse(drawn).Of("path", "bound").Count().ShouldBe(6);
+        XDocument.Parse(drawn).Of("path", "bound").Count().ShouldBe(2);
         XDocument.Parse(left).Of("path", "bound").ShouldBeEmpty();
     }
 
@@ -77,7 +74,7 @@ public class PlotTests
     {
         Row[] points = Samples.Run(50);
         points[0] = points[0].With("consensus_distance", 0);
-        Panels(points)[3].Of("text", "tick").ShouldNotContain(t => t.Value == "0" && t.Attribute("text-anchor")!.Value == "end");
+        Panels(points)[1].Of("text", "tick").ShouldNotContain(t => t.Value == "0" && t.Attribute("text-anchor")!.Value == "end");
     }
 
     [Fact]
@@ -95,11 +92,11 @@ public class PlotTests
     [InlineData(0)]
     [InlineData(1)]
     [InlineData(2)]
-    public void Few_points_are_drawn_too(int points) => Panels(Samples.Run(points)).Length.ShouldBe(4);
+    public void Few_points_are_drawn_too(int points) => Panels(Samples.Run(points)).Length.ShouldBe(2);
 
     [Fact]
     public void Nothing_measured_is_said() =>
-        Samples.Svg([]).Split("no measurements</text>").Length.ShouldBe(5);
+        Samples.Svg([]).Split("no measurements</text>").Length.ShouldBe(3);
 
     [Fact]
     public void A_long_run_is_a_small_file_that_keeps_its_peaks()

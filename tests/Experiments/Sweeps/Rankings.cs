@@ -51,7 +51,7 @@ public sealed class Rankings : IDisposable
         string[] ranked = [.. summary.Ranking.Select(rank => rank.Values["edge-rates.total"])];
         ranked[0].ShouldBe(totals[^1]);
         Labels("comparison.svg").Take(18).ShouldBe(ranked.Select(total => $"total {total}"));
-        Labels("convergence.svg").ShouldBe(ranked.Take(16), ignoreOrder: true);
+        Labels("convergence.svg").ShouldBe(ranked.Take(8), ignoreOrder: true);
     }
 
     private IEnumerable<string> Labels(string picture) =>

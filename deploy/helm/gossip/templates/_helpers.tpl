@@ -52,12 +52,14 @@ app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 
 {{- define "gossip.experiment" -}}
 {{- $example := ternary "files/service.yaml" "files/experiment.yaml" (eq (include "gossip.isService" .) "true") | .Files.Get -}}
-{{- /* A release that runs the example of an earlier chart keeps it, since its checkpoints belong to that one. */ -}}
-{{- if and .Release.IsUpgrade (not .Values.experiment) (not (include "gossip.isService" .)) -}}
-{{- range (lookup "v1" "ConfigMap" .Release.Namespace "").items -}}
-{{- $text := dig "data" "experiment.yaml" "" . -}}
-{{- $isOwn := eq .metadata.name (printf "%s-%s" (include "gossip.name" $) ($text | sha256sum | trunc 10)) -}}
-{{- if and $isOwn (hasPrefix "# What a fresh install runs: eight hospitals" $text) (not (contains "weights: samples" $text)) }}{{ $example = $text }}{{ end -}}
+{{- /* A StatefulSet that runs the example of an earlier chart keeps it, since its checkpoints belong to that one. */ -}}
+{{- if and .Release.IsUpgrade (not .Values.experiment) -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "gossip.name" .) -}}
+{{- range dig "spec" "template" "spec" "volumes" list $set -}}
+{{- if eq .name "experiment" -}}
+{{- $text := lookup "v1" "ConfigMap" $.Release.Namespace .configMap.name | dig "data" "experiment.yaml" "" -}}
+{{- if hasPrefix "# What a fresh install runs: eight hospitals" $text }}{{ $example = $text }}{{ end -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- .Values.experiment | default $example -}}
