@@ -11,7 +11,7 @@ public sealed class Live_rows_in_any_units
     private readonly Random _random = new(1);
     private int _nodes;
 
-    /// <summary>The first round of the logistic loss has g = −1/2 and S = g², and its curvature is taken as |g|/4.</summary>
+    /// <summary>The first round of the logistic loss has g = −1/2, z = 1 and S = 0, and its curvature is taken as 1/8.</summary>
     [Theory]
     [InlineData(Expectation.LastGradient, 2)]
     [InlineData(Expectation.None, 1)]
@@ -19,8 +19,69 @@ public sealed class Live_rows_in_any_units
     {
         SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(1, 1), hasBias: true, new SeaOmd { Optimism = optimism });
         learner.Learn([], [1], 1);
-        double η = 0.5 / Math.Sqrt(0.1 + 0.25 + 0.25);
+        double η = 0.5 / Math.Sqrt(0.1 + 1);
         Score(learner).ShouldBe(steps * 0.5 * η / (1 + η / 8), 1e-12);
+    }
+
+    /// <summary>Where step sizes are the same for both labels, the two steps are in the ratio of the slopes p − 1 and p.</summary>
+    [Fact]
+    public void Fix_the_step_sizes_of_probabilities_before_the_label()
+    {
+        Feature[] row = [Feature.Text(0), new(1, 0.5)];
+        (double before, double up) = StepFor(1);
+        (_, double down) = StepFor(-1);
+        (up / down).ShouldBe(-Math.Exp(-before), 1e-9);
+
+        (double Before, double Step) StepFor(double label)
+        {
+            SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(2, 1), hasBias: true, new SeaOmd());
+            for (int t = 0; t < 100; t++)
+                learner.Learn([Feature.Text(0), new(1, t % 2)], [t % 10 == 0 ? 1 : -1], 1);
+            double hidden = learner.Model[learner.Model.TextKey(0)].Weights[0].Hidden;
+            double score = learner.Learn(row, [label], 1)[0];
+            return (score, learner.Model[learner.Model.TextKey(0)].Weights[0].Hidden - hidden);
+        }
+    }
+
+    /// <summary>Rows have six texts of a true logistic model. With softmax, two other classes share the negatives.</summary>
+    [Theory]
+    [InlineData("logistic", -2.5)]
+    [InlineData("logistic", -6)]
+    [InlineData("poisson", -5)]
+    [InlineData("softmax", -5)]
+    public void Predict_as_many_positives_as_come(string name, double level)
+    {
+        bool isSoftmax = name == "softmax";
+        RowLoss loss = isSoftmax ? new SoftmaxRowLoss(3) : LossOf(name).OfRow(0);
+        Labels labels = isSoftmax ? Labels.Classes : LossOf(name).Labels;
+        SparseLearner learner = new(loss, labels, new(600, loss.DimensionFor(1)), hasBias: true, new SeaOmd());
+        double[] effects = [.. Enumerable.Range(0, 600).Select(_ => 0.7 * Noise())];
+        (double predicted, int positives) = (0, 0);
+        for (int t = 0; t < 90_000; t++)
+        {
+            Feature[] row = [.. Enumerable.Range(0, 6).Select(field => Feature.Text(100 * field + (int)(100 * Math.Pow(Noise(), 4))))];
+            bool isPositive = _random.NextDouble() < 1 / (1 + Math.Exp(-level - row.Sum(text => effects[text.Slot])));
+            double negative = isSoftmax ? 2 * _random.Next(2) : loss.Target(0)!.Value;
+            double[] scores = learner.Learn(row, [isPositive ? 1 : negative], 1);
+            double chance = isSoftmax ? Math.Exp(scores[1]) / scores.Sum(Math.Exp) : loss.Predict(scores, [1], 0);
+            (predicted, positives) = t < 20_000 ? (0, 0) : (predicted + chance, positives + (isPositive ? 1 : 0));
+        }
+        (predicted / positives).ShouldBe(1, 0.05);
+    }
+
+    [Fact]
+    public void Take_less_than_a_hundred_bytes_for_a_text()
+    {
+        const int Slots = 1 << 16;
+        Feature[][] rows = [.. Enumerable.Range(0, Slots).Select(Feature.Text).Chunk(64)];
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        SparseLearner learner = new(new LogisticRowLoss(), Labels.Signs, new(Slots, 1), hasBias: true, new SeaOmd());
+        foreach (Feature[] row in rows)
+        {
+            learner.Learn(row, [1], 1);
+            learner.Model.TakeChanged();
+        }
+        ((GC.GetAllocatedBytesForCurrentThread() - before) / Slots).ShouldBeLessThan(100);
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Text;
 using ADRaffy.ENSNormalize;
 
 namespace Gossip.Core.Texts;
@@ -10,6 +11,21 @@ internal static class SameText
 
     /// <inheritdoc cref="Normalise(ReadOnlySpan{char})"/>
     public static string Normalise(string text) => IsPlain(text) ? text.Trim() : Rewrite(text);
+
+    /// <summary>The text with composed accents (Unicode NFC), and no other change.</summary>
+    public static string Compose(string text) => text.Any(MayCompose) ? ENSNormalize.NF.NFC(text) : text;
+
+    /// <summary>The same for UTF-8, in which combining accents begin with the byte 0xCC.</summary>
+    public static ReadOnlySpan<byte> Compose(ReadOnlySpan<byte> text)
+    {
+        for (ReadOnlySpan<byte> rest = text; rest.IndexOfAnyInRange((byte)0xCC, byte.MaxValue) is >= 0 and var at; rest = rest[(at + 1)..])
+        {
+            Rune.DecodeFromUtf8(rest[at..], out Rune letter, out _);
+            if (letter.IsBmp && MayCompose((char)letter.Value))
+                return Encoding.UTF8.GetBytes(Compose(Encoding.UTF8.GetString(text)));
+        }
+        return text;
+    }
 
     /// <summary>The truth value of true or false in any letter case; null for other texts.</summary>
     public static bool? Truth(ReadOnlySpan<char> text) =>

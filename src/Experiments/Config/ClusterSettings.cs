@@ -18,6 +18,9 @@ public sealed record ClusterSettings(
     /// <summary>The <see cref="MinTimeScale"/> of a file that names none. The constructor's default is that of earlier releases, which programs have compiled in.</summary>
     internal const double UsualMinTimeScale = 0.0002;
 
+    /// <summary>Whether <see cref="TimeScale"/> differs from its default.</summary>
+    internal bool HasTimeScale => TimeScale != new ClusterSettings().TimeScale;
+
     /// <summary>Which vectors of others are suspect; null for the usual rules.</summary>
     [Key("rules for suspect vectors (docs/how-to/lying-nodes.md)")]
     public Screening? Screening { get; init; }

@@ -10,7 +10,12 @@ namespace Gossip.Experiments.Inputs;
 internal static class RateUse
 {
     /// <summary>Whether the rates of the edges matter to the method.</summary>
-    public static bool HasRates(Experiment experiment) => experiment.Profile.UsesRates && !experiment.Serves;
+    public static bool HasRates(Experiment experiment) => experiment.Profile.UsesRates && (!experiment.Serves || IsPaced(experiment));
+
+    /// <summary>
+    /// Whether a service sends at the ticks of Poisson clocks. A run's folder lists the defaults too, so only other values count.
+    /// </summary>
+    public static bool IsPaced(Experiment experiment) => experiment.Rates != new RateSettings() || experiment.Cluster.HasTimeScale;
 
     /// <summary>The files, with a note on unused rates in the place of the reader's note that it has read them.</summary>
     public static GraphFile[] Noted(Experiment experiment, GraphFile[] files)

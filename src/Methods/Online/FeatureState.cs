@@ -6,8 +6,9 @@ namespace Gossip.Methods.Online;
 /// <summary>
 /// All that a <see cref="SparseLearner"/> knows of one feature. It is the unit that nodes exchange and save. A version vector counts the
 /// rows of each node that it has taken in, so states may be merged in any order, and twice (docs/adr/cluster.md).
+/// The value itself only refers to a place in a page.
 /// </summary>
-internal sealed class FeatureState(int key, int weights)
+internal readonly struct FeatureState(FeaturePage page, int index)
 {
     /// <summary>A few rows move a weight by their sum, and many to their own optimum. So a side's say is its new rows and so many more.</summary>
     private const double LeastSay = 20;
@@ -18,102 +19,153 @@ internal sealed class FeatureState(int key, int weights)
     /// <summary>Rows are clearly older after so many seconds.</summary>
     private const double SecondsToOutdate = 5;
 
-    public RunningMoments Moments;
-
-    private (int Node, long Rows)[] _versions = [];
-
-    /// <summary>The node that has changed it last. Of two merges of the same rows, all nodes keep that of the lower node.</summary>
-    private int _author;
-
-    /// <summary>When its last row was learned, in seconds since 1970. It never falls, whatever the clocks say.</summary>
-    private double _learnedAt;
+    /// <summary>The intercept of an appended class lies so far below the mean of the others. Its probability is then below 1 %.</summary>
+    private const double Rarity = 4;
 
     /// <summary>Its place among the states of a learner.</summary>
-    public int Key => key;
+    public int Key => Header.Key;
+
+    /// <summary>A text has none.</summary>
+    public ref RunningMoments Moments => ref page.Moments[index];
 
     /// <summary>For each output, what the feature adds by being there. A number then has its slope for each output.</summary>
-    public Weight[] Weights { get; } = new Weight[weights];
+    public Span<Weight> Weights => page.Weights.AsSpan(index * page.Width, page.Width);
+
+    /// <summary>The array that holds its <see cref="Weights"/>, and the place of the first.</summary>
+    public (Weight[] Array, int First) Location => (page.Weights, index * page.Width);
 
     /// <summary>The rows that had the feature, at all nodes.</summary>
-    public long Rows { get; private set; }
+    public long Rows
+    {
+        get
+        {
+            long sum = 0;
+            foreach ((_, long[] rows) in page.Versions)
+                sum += rows[index];
+            return sum;
+        }
+    }
 
-    /// <summary>Whether the learner has listed it as changed.</summary>
-    public bool IsListed { get; set; }
+    /// <inheritdoc cref="FeatureHeader.Repeats"/>
+    public ref ushort Repeats => ref Header.Repeats;
 
-    /// <summary>How often the row that is being learned has it; 0 between rows.</summary>
-    public int Repeats { get; set; }
+    private FeaturePage Page => page;
+
+    private int Index => index;
+
+    private ref FeatureHeader Header => ref page.Headers[index];
+
+    /// <summary>Its moments, or nothing.</summary>
+    private Span<RunningMoments> AnyMoments => page.Moments.Length == 0 ? [] : page.Moments.AsSpan(index, 1);
 
     /// <summary>Counts rows that a node has learned at a time.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void CountRows(int node, long rows, double time)
     {
-        RowsOf(node) += rows;
-        (Rows, _author) = (Rows + rows, node);
-        _learnedAt = time > _learnedAt ? time : _learnedAt;
+        page.RowsOf(node)[index] += rows;
+        ref FeatureHeader header = ref Header;
+        header.Author = (ushort)node;
+        header.LearnedAt = time > header.LearnedAt ? time : header.LearnedAt;
     }
 
     /// <summary>
-    /// Takes in another node's state of the feature, and returns whether this one has changed. A state that has all rows of the other
+    /// Takes in another node's state of the feature, and says what became of this one. A state that has all rows of the other
     /// prevails, so nodes that learn in turn are one learner. Where each has rows that the other lacks, they are averaged.
     /// </summary>
-    public bool Merge(FeatureState other, int node)
+    public MergeOutcome Merge(FeatureState other, int node)
     {
-        long theirs = 0;
-        foreach ((int each, long rows) in other._versions)
-        {
-            ref long known = ref RowsOf(each);
-            theirs += Math.Max(0, rows - known);
-            known = Math.Max(known, rows);
-        }
-        Rows += theirs;
+        long theirs = CountRowsOf(other);
         long ours = Rows - other.Rows;
-        if (theirs == 0 && (ours > 0 || !other.WinsTieWith(this)))
-            return false;
+        if (theirs == 0 && (ours > 0 || !LosesTieWith(other)))
+            return MergeOutcome.Kept;
+        double lead = other.Header.LearnedAt - Header.LearnedAt;
         if (ours == 0)
-            CopyNumbers(other);
+            CopyKnownNumbers(other);
         else
-            Average(other, ShareOf(theirs, ours, lead: other._learnedAt - _learnedAt));
-        (_author, _learnedAt) = (ours == 0 ? other._author : node, Math.Max(_learnedAt, other._learnedAt));
-        return true;
+            Average(other, ShareOf(theirs, ours, lead));
+        Header.Author = ours == 0 ? other.Header.Author : (ushort)node;
+        Header.LearnedAt = Math.Max(Header.LearnedAt, other.Header.LearnedAt);
+        return ours == 0 ? MergeOutcome.Replaced : MergeOutcome.Averaged;
+    }
+
+    /// <summary>Becomes a copy of a later state of the feature.</summary>
+    public void Copy(FeatureState other)
+    {
+        CountRowsOf(other);
+        CopyNumbers(other);
+        Header = other.Header;
     }
 
     /// <summary>Takes the moments and the weights of another state, but not its version.</summary>
     public void CopyNumbers(FeatureState other)
     {
-        Moments = other.Moments;
-        other.Weights.CopyTo(Weights, 0);
+        other.AnyMoments.CopyTo(AnyMoments);
+        other.Weights.CopyTo(Weights);
+    }
+
+    /// <summary>Forgets the moments and the weights, but not the version.</summary>
+    public void ClearNumbers()
+    {
+        AnyMoments.Clear();
+        Weights.Clear();
+    }
+
+    /// <summary>
+    /// Gives the classes after the <paramref name="known"/> ones the mean weights of these, and a lower intercept. So an appended class is
+    /// never the likeliest before it has been learned, and the odds among the others stay.
+    /// </summary>
+    public void AppendClasses(int known)
+    {
+        for (int first = 0; known < page.Outputs && first < page.Width; first += page.Outputs)
+        {
+            Span<Weight> classes = Weights.Slice(first, page.Outputs);
+            (double sum, bool isUsed) = (0, false);
+            foreach (Weight weight in classes[..known])
+                (sum, isUsed) = (sum + weight.Played, isUsed || weight.Played != 0);
+            double start = sum / known - (Key == LiveModel.Intercept && isUsed ? Rarity : 0);
+            classes[known..].Fill(new() { Hidden = start, Played = start });
+        }
     }
 
     /// <summary>Writes all but its key.</summary>
-    public void Write(BinaryWriter to, bool hasMoments)
+    public void Write(BinaryWriter to)
     {
-        to.Write7BitEncodedInt(_author);
-        to.Write(_learnedAt);
-        to.Write7BitEncodedInt(_versions.Length);
-        foreach ((int node, long rows) in _versions)
+        int teachers = 0;
+        foreach ((_, long[] rows) in page.Versions)
+            teachers += rows[index] > 0 ? 1 : 0;
+        to.Write7BitEncodedInt(Header.Author);
+        to.Write(Header.LearnedAt);
+        to.Write7BitEncodedInt(teachers);
+        foreach ((int node, long[] rows) in page.Versions)
         {
+            if (rows[index] <= 0)
+                continue;
             to.Write7BitEncodedInt(node);
-            to.Write7BitEncodedInt64(rows);
+            to.Write7BitEncodedInt64(rows[index]);
         }
-        to.Write(hasMoments ? MomentBytes : []);
-        to.Write(WeightBytes);
+        to.Write(MemoryMarshal.AsBytes(AnyMoments));
+        to.Write(MemoryMarshal.AsBytes(Weights));
     }
 
-    /// <summary>Fills a new state with what <see cref="Write"/> wrote.</summary>
+    /// <summary>
+    /// Fills a new state with what <see cref="Write"/> wrote in a model of so many outputs. Further classes are left out.
+    /// </summary>
     /// <exception cref="InvalidDataException">A number is not finite.</exception>
-    public void Read(BinaryReader from, bool hasMoments)
+    public void Read(BinaryReader from, int outputs)
     {
         (int author, double time) = (from.Read7BitEncodedInt(), from.ReadDouble());
         for (int left = from.Read7BitEncodedInt(); left > 0; left--)
             CountRows(from.Read7BitEncodedInt(), from.Read7BitEncodedInt64(), time);
-        _author = author;
-        ReadFinite(from, hasMoments ? MomentBytes : []);
-        ReadFinite(from, WeightBytes);
+        Header.Author = (ushort)author;
+        ReadFinite(from, MemoryMarshal.AsBytes(AnyMoments));
+        for (int first = 0; first < page.Width; first += page.Outputs)
+        {
+            ReadFinite(from, MemoryMarshal.AsBytes(Weights.Slice(first, page.KnownOutputs)));
+            if (outputs > page.Outputs)
+                from.ReadBytes((outputs - page.Outputs) * Unsafe.SizeOf<Weight>());
+        }
+        AppendClasses(page.KnownOutputs);
     }
-
-    private Span<byte> MomentBytes => MemoryMarshal.AsBytes(new Span<RunningMoments>(ref Moments));
-
-    private Span<byte> WeightBytes => MemoryMarshal.AsBytes(Weights.AsSpan());
 
     private static void ReadFinite(BinaryReader from, Span<byte> numbers)
     {
@@ -131,31 +183,60 @@ internal sealed class FeatureState(int key, int weights)
         return 1 / (1 + Math.Exp(-advantage) * (LeastSay + ours) / (LeastSay + theirs));
     }
 
+    /// <summary>Raises its version vector to another state's, and returns the rows that it has lacked.</summary>
+    private long CountRowsOf(FeatureState other)
+    {
+        long lacked = 0;
+        foreach ((int node, long[] column) in other.Page.Versions)
+        {
+            long rows = column[other.Index];
+            if (rows == 0)
+                continue;
+            ref long known = ref page.RowsOf(node)[index];
+            lacked += Math.Max(0, rows - known);
+            known = Math.Max(known, rows);
+        }
+        return lacked;
+    }
+
+    /// <summary>A node that does not know a class yet has no say in its weights.</summary>
+    private void CopyKnownNumbers(FeatureState other)
+    {
+        other.AnyMoments.CopyTo(AnyMoments);
+        for (int first = 0; first < page.Width; first += page.Outputs)
+            other.Weights.Slice(first, other.Page.KnownOutputs).CopyTo(Weights[first..]);
+    }
+
     /// <summary>Slopes are in the units of the rows. The mean line goes through the pooled means, so it keeps a line that both have found.</summary>
     private void Average(FeatureState other, double share)
     {
-        Moments.Pool(other.Moments, share);
-        for (int k = 0; k < Weights.Length; k++)
-            Weights[k].MoveToward(other.Weights[k], share);
+        foreach (ref RunningMoments moments in AnyMoments)
+            moments.Pool(other.Moments, share);
+        for (int first = 0; first < page.Width; first += page.Outputs)
+            for (int k = first; k < first + other.Page.KnownOutputs; k++)
+                Weights[k].MoveToward(other.Weights[k], share);
     }
 
-    private bool WinsTieWith(FeatureState other) =>
-        _author != other._author ? _author < other._author : WeightBytes.SequenceCompareTo(other.WeightBytes) > 0;
-
-    [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private ref long RowsOf(int node)
+    /// <summary>
+    /// Orders two states of the same rows. One that has come through a node without the last class has learned less of that class.
+    /// </summary>
+    private bool LosesTieWith(FeatureState other)
     {
-        foreach (ref (int Node, long Rows) version in _versions.AsSpan())
-            if (version.Node == node)
-                return ref version.Rows;
-        return ref AddVersion(node);
+        if (Header.Author != other.Header.Author)
+            return other.Header.Author < Header.Author;
+        if (page.Width == 0 || other.Page.KnownOutputs < page.Outputs)
+            return false;
+        int order = other.Weights[^1].Deviation.CompareTo(Weights[^1].Deviation);
+        return order != 0 ? order > 0 : MemoryMarshal.AsBytes(other.Weights).SequenceCompareTo(MemoryMarshal.AsBytes(Weights)) > 0;
     }
+}
 
-    private ref long AddVersion(int node)
-    {
-        _versions = [.. _versions, (node, 0)];
-        return ref _versions[^1].Rows;
-    }
+/// <summary>What a merge has done to a state.</summary>
+internal enum MergeOutcome
+{
+    Kept,
+    Replaced,
+    Averaged,
 }
 
 /// <summary>One coordinate of optimistic mirror descent. Checkpoints hold the fields in this order.</summary>

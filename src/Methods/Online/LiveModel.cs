@@ -14,9 +14,10 @@ internal sealed class LiveModel(int slots, int outputs)
     /// <summary>The key of the intercept, which counts all rows. Its moments are those of the rows' weights.</summary>
     public const int Intercept = 0;
 
-    private readonly FeatureState?[] _byKey = new FeatureState?[1 + 2 * outputs + 2 * slots];
-    private readonly List<FeatureState> _states = [];
-    private readonly List<FeatureState> _changed = [];
+    /// <summary>The place of each key's state in the pages; 0 where it has none.</summary>
+    private readonly int[] _places = new int[1 + 2 * outputs + 2 * slots];
+    private readonly KeyQueue _changed = new();
+    private FeaturePages _pages = new(outputs, outputs);
 
     /// <summary>Held while states change, for one row or one message at most.</summary>
     public Lock Gate { get; } = new();
@@ -25,12 +26,19 @@ internal sealed class LiveModel(int slots, int outputs)
 
     public int Outputs => outputs;
 
-    public IReadOnlyList<FeatureState> States => _states;
+    public IEnumerable<FeatureState> States => _pages.States;
 
-    public IEnumerable<int> Keys => _states.Select(state => state.Key);
+    public IEnumerable<int> Keys => States.Select(state => state.Key);
 
     /// <summary>The rows that all nodes have taught it.</summary>
-    public long Rows => _byKey[Intercept]?.Rows ?? 0;
+    public long Rows => Find(Intercept)?.Rows ?? 0;
+
+    /// <summary>The state of a key that has one.</summary>
+    public FeatureState this[int key] => _pages[_places[key]];
+
+    /// <summary>The bytes of a model in which every slot has a state of one kind.</summary>
+    public static long BytesWhenFull(int slots, int outputs, FeatureKind kind) =>
+        slots * (2 * sizeof(int) + FeaturePage.BytesOf(kind, outputs));
 
     /// <summary>The key of the moments of a numeric target.</summary>
     public static int TargetKey(int output) => 1 + output;
@@ -45,21 +53,20 @@ internal sealed class LiveModel(int slots, int outputs)
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public int KeyOf(Feature feature) => feature.IsText ? TextKey(feature.Slot) : NumberKey(feature.Slot);
 
-    public FeatureState? Find(int key) => _byKey[key];
+    public FeatureState? Find(int key) => _places[key] == 0 ? null : this[key];
 
     /// <summary>The state of a key, made if need be, and listed as changed.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    public FeatureState Change(int key) => _byKey[key] is { IsListed: true } state ? state : ListAsChanged(key);
+    public FeatureState Change(int key)
+    {
+        if (_places[key] == 0)
+            _places[key] = _pages.Add(key, KindOf(key));
+        _changed.Add(key);
+        return this[key];
+    }
 
     /// <summary>The keys that have changed since the last call.</summary>
-    public int[] TakeChanged()
-    {
-        int[] keys = _changed.Count == 0 ? [] : new int[_changed.Count];
-        for (int k = 0; k < keys.Length; k++)
-            (keys[k], _changed[k].IsListed) = (_changed[k].Key, false);
-        _changed.Clear();
-        return keys;
-    }
+    public int[] TakeChanged() => _changed.TakeAll();
 
     /// <summary>Writes the scores of a row. Any thread may call it.</summary>
     public void Score(ReadOnlySpan<Feature> row, Span<double> scores)
@@ -73,11 +80,14 @@ internal sealed class LiveModel(int slots, int outputs)
     {
         bool isBeyond = false;
         for (int output = 0; output < outputs; output++)
-            scores[output] = _byKey[Intercept]?.Weights[output].Played ?? 0;
+            scores[output] = Find(Intercept)?.Weights[output].Played ?? 0;
         foreach (Feature feature in row)
         {
-            if (_byKey[KeyOf(feature)] is not { Weights: var weights } state)
+            int place = _places[KeyOf(feature)];
+            if (place == 0)
                 continue;
+            FeatureState state = _pages[place];
+            Span<Weight> weights = state.Weights;
             for (int output = 0; output < outputs; output++)
                 scores[output] += weights[output].Played;
             if (feature.IsText)
@@ -100,13 +110,13 @@ internal sealed class LiveModel(int slots, int outputs)
         int width = slots + (hasBias ? 1 : 0);
         for (int output = 0; output < outputs; output++)
         {
-            double intercept = _byKey[Intercept]?.Weights[output].Played ?? 0;
+            double intercept = Find(Intercept)?.Weights[output].Played ?? 0;
             for (int slot = 0; slot < slots; slot++)
             {
-                FeatureState? number = _byKey[NumberKey(slot)];
-                double weight = number?.Weights[outputs + output].Played ?? _byKey[TextKey(slot)]?.Weights[output].Played ?? 0;
+                FeatureState? number = Find(NumberKey(slot));
+                double weight = number?.Weights[outputs + output].Played ?? Find(TextKey(slot))?.Weights[output].Played ?? 0;
                 x[output * width + slot] = weight;
-                intercept += number is null ? 0 : number.Weights[output].Played - weight * number.Moments.Mean;
+                intercept += number?.Weights[output].Played - weight * number?.Moments.Mean ?? 0;
             }
             if (hasBias)
                 x[output * width + slots] = intercept;
@@ -114,31 +124,42 @@ internal sealed class LiveModel(int slots, int outputs)
     }
 
     /// <summary>The distance of some states' weights from the own ones, and whether they are the longer of the two.</summary>
-    public (double Distance, bool AreLonger) Compare(IEnumerable<FeatureState> heard)
+    public (double Distance, bool AreLonger) Compare(List<FeatureState> heard)
     {
         (double squares, double excess) = (0, 0);
         foreach (FeatureState state in heard)
-            for (int k = 0; k < state.Weights.Length; k++)
+        {
+            Span<Weight> weights = state.Weights;
+            Span<Weight> own = Find(state.Key) is { } known ? known.Weights : [];
+            for (int k = 0; k < weights.Length; k++)
             {
-                (double theirs, double ours) = (state.Weights[k].Played, _byKey[state.Key]?.Weights[k].Played ?? 0);
+                (double theirs, double ours) = (weights[k].Played, own.IsEmpty ? 0 : own[k].Played);
                 squares += (theirs - ours) * (theirs - ours);
                 excess += theirs * theirs - ours * ours;
             }
+        }
         return (Math.Sqrt(squares), excess > 0);
     }
 
-    /// <summary>Merges the states of another node into those of <paramref name="node"/>.</summary>
-    public void Merge(IEnumerable<FeatureState> heard, int node)
+    /// <summary>
+    /// Merges the states of another node into those of <paramref name="node"/>. Returns the keys at which each had new rows.
+    /// </summary>
+    public int[] Merge(List<FeatureState> heard, int node)
     {
+        List<int> averaged = [];
         lock (Gate)
             foreach (FeatureState state in heard)
             {
-                if (_byKey[state.Key] is not { } own)
-                    _states.Add(_byKey[state.Key] = state);
-                else if (!own.Merge(state, node))
-                    continue;
-                Change(state.Key);
+                if (Find(state.Key) is not { } own)
+                    Change(state.Key).Copy(state);
+                else if (own.Merge(state, node) is var outcome and not MergeOutcome.Kept)
+                {
+                    _changed.Add(state.Key);
+                    if (outcome == MergeOutcome.Averaged)
+                        averaged.Add(state.Key);
+                }
             }
+        return [.. averaged];
     }
 
     /// <summary>Puts other states in the place of all. Of two with the same key, the later one counts.</summary>
@@ -146,10 +167,11 @@ internal sealed class LiveModel(int slots, int outputs)
     {
         lock (Gate)
         {
-            Array.Clear(_byKey);
-            _states.Clear();
-            _changed.Clear();
-            Merge(states.Reverse().DistinctBy(state => state.Key).Reverse(), node: 0);
+            Array.Clear(_places);
+            _changed.TakeAll();
+            _pages = new(outputs, outputs);
+            foreach (FeatureState state in states)
+                Change(state.Key).Copy(state);
         }
     }
 
@@ -159,39 +181,34 @@ internal sealed class LiveModel(int slots, int outputs)
         foreach (int key in keys)
         {
             to.Write7BitEncodedInt(key + 1);
-            _byKey[key]!.Write(to, hasMoments: key < TextKey(0));
+            this[key].Write(to);
         }
         to.Write7BitEncodedInt(0);
     }
 
-    /// <summary>Reads what <see cref="Write"/> of a model of the same size wrote, without taking it in.</summary>
+    /// <summary>Reads what <see cref="Write"/> wrote, without taking it in.</summary>
+    /// <param name="from">The bytes.</param>
+    /// <param name="written">The outputs of the model that wrote them, if it has fewer or more classes than this one.</param>
     /// <exception cref="InvalidDataException">The bytes are no such states.</exception>
-    public List<FeatureState> Read(BinaryReader from)
+    public List<FeatureState> Read(BinaryReader from, int? written = null)
     {
+        int theirs = written ?? outputs;
+        FeaturePages pages = new(outputs, Math.Min(outputs, theirs));
         List<FeatureState> states = [];
-        while (from.Read7BitEncodedInt() - 1 is var key and not -1)
+        while (from.Read7BitEncodedInt() - 1 is var theirKey and not -1)
         {
-            states.Add((uint)key < _byKey.Length ? Blank(key) : throw new InvalidDataException("a feature has no slot"));
-            states[^1].Read(from, hasMoments: key < TextKey(0));
+            int key = theirKey == Intercept ? Intercept : theirKey + 2 * (outputs - theirs);
+            if ((uint)key >= _places.Length)
+                throw new InvalidDataException("a feature has no slot");
+            states.Add(pages[pages.Add(key, KindOf(key))]);
+            states[^1].Read(from, theirs);
         }
         return states;
     }
 
-    /// <summary>A state without rows, which is no part of the model.</summary>
-    public FeatureState Blank(int key) =>
-        new(
-            key,
-            key == Intercept || key >= TextKey(0) ? outputs
-                : key >= NumberKey(0) ? 2 * outputs
-                : 0
-        );
-
-    private FeatureState ListAsChanged(int key)
-    {
-        if (_byKey[key] is not { } state)
-            _states.Add(state = _byKey[key] = Blank(key));
-        _changed.Add(state);
-        state.IsListed = true;
-        return state;
-    }
+    private FeatureKind KindOf(int key) =>
+        key >= TextKey(0) ? FeatureKind.Text
+        : key >= NumberKey(0) ? FeatureKind.Number
+        : key == Intercept ? FeatureKind.Intercept
+        : FeatureKind.Target;
 }

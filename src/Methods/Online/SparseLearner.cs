@@ -39,6 +39,15 @@ internal sealed class SparseLearner
     /// <summary>Except for classes, a radius is at most so many usual residuals. Longer steps would add more noise than the rows have.</summary>
     private const double WidestRadius = 8;
 
+    /// <summary>
+    /// For probabilities and counts, the intercept's radius is at most this. It would otherwise grow as positives get rarer, so that the
+    /// intercept would rise faster than it falls.
+    /// </summary>
+    private const double WidestRadiusOfIntercept = 4;
+
+    /// <summary>L for probabilities. Their curvature p(1 − p) is twice as large only at even odds.</summary>
+    private const double UsualCurvature = 1.0 / 8;
+
     /// <summary>A residual of so many usual ones is a surprise. It is put down to a feature that has come with so many surprises in a row.</summary>
     private const double Surprising = 5;
     private const double SurprisesToBlame = 3;
@@ -51,7 +60,7 @@ internal sealed class SparseLearner
     private readonly Labels _labels;
     private readonly int _outputs;
     private readonly (double Old, double New) _optimism;
-    private readonly IReadOnlyList<FeatureState> _start;
+    private readonly IEnumerable<FeatureState> _start;
     private readonly double[] _predicted;
     private readonly double[] _scores;
     private readonly double[] _slopes;
@@ -106,6 +115,8 @@ internal sealed class SparseLearner
     public long Outliers { get; private set; }
 
     private bool HasNumericTargets => _labels is Labels.Numbers or Labels.Vectors;
+
+    private bool HasProbabilities => _loss is LogisticRowLoss or SoftmaxRowLoss;
 
     /// <summary>Plays a round on a row with its targets, whose loss has a weight. Returns the scores before that, until the next call.</summary>
     public double[] Learn(ReadOnlySpan<Feature> row, ReadOnlySpan<double> y, double weight)
@@ -178,7 +189,7 @@ internal sealed class SparseLearner
             Model.Change(Model.KeyOf(feature)).Repeats++;
         foreach (Feature feature in row)
         {
-            FeatureState state = Model.Find(Model.KeyOf(feature))!;
+            FeatureState state = Model[Model.KeyOf(feature)];
             if (state.Repeats > 0)
                 state.CountRows(Author, 1, Time);
             if (!feature.IsText)
@@ -227,7 +238,8 @@ internal sealed class SparseLearner
     private void AddTerm(FeatureState state, int first, double z, double unit = 1, double pace = 1)
     {
         ref Term term = ref _terms[_termCount++];
-        (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (state.Weights, first, z, unit, pace);
+        (Weight[] weights, int offset) = state.Location;
+        (term.Weights, term.First, term.Z, term.Unit, term.Pace) = (weights, offset + first, z, unit, pace);
     }
 
     /// <summary>Whether an effect on a numeric target stands out from the residuals.</summary>
@@ -238,6 +250,8 @@ internal sealed class SparseLearner
     private Slope MeasureScore(int output, double y)
     {
         double slope = Math.Clamp(_slopes[output], -LargestNumber, LargestNumber);
+        if (HasProbabilities)
+            return new(slope, Unit: 1, L: UsualCurvature);
         if (_labels != Labels.Counts)
             return new(slope, Unit: 1, L: _loss.Smoothness(1) * Math.Min(1, Math.Abs(slope)));
         ref RunningMoments slopes = ref CountRow(Model.ResidualKey(output)).Moments;
@@ -245,8 +259,10 @@ internal sealed class SparseLearner
         double size = Math.Max(1, slopes.Spread);
         double cut = Math.Clamp(slope, -RunningMoments.Spreads * size, RunningMoments.Spreads * size);
         double predicted = y + slope;
-        // The curvature is the predicted count. On the way up to a target, it is their logarithmic mean.
-        double curvature = y > 2 * predicted ? -slope / (Math.Log(y) - _scores[output]) : Math.Max(y, predicted);
+        // The curvature is the predicted count. On the way up to a target, it is their logarithmic mean. It is the same for 0 and 1.
+        double target = Math.Max(1, y);
+        double curvature =
+            target > 2 * predicted ? (target - predicted) / (Math.Log(target) - _scores[output]) : Math.Max(target, predicted);
         return new(cut / size, Unit: size / Math.Max(size, predicted), L: 2 * curvature / size);
     }
 
@@ -254,7 +270,7 @@ internal sealed class SparseLearner
     private Slope MeasureResidual(int output, double y, bool isBelieved)
     {
         ref RunningMoments targets = ref CountRow(LiveModel.TargetKey(output)).Moments;
-        ref Weight intercept = ref Model.Find(LiveModel.Intercept)!.Weights[output];
+        ref Weight intercept = ref Model[LiveModel.Intercept].Weights[output];
         bool isFirst = targets.IsEmpty && HasBias && intercept.Deviation == 0;
         double residual = _scores[output] - y;
         if (isBelieved && !targets.IsEmpty)
@@ -288,7 +304,7 @@ internal sealed class SparseLearner
     {
         double limit = Surprising * residuals.Spread;
         bool isSurprise = Math.Abs(residual) > limit;
-        ref double wasSurprise = ref Model.Find(LiveModel.Intercept)!.Weights[output].Surprises;
+        ref double wasSurprise = ref Model[LiveModel.Intercept].Weights[output].Surprises;
         // A run of bad targets comes with all features, so only its first row counts.
         if (isSurprise && wasSurprise != 0)
             return;
@@ -319,7 +335,11 @@ internal sealed class SparseLearner
         return slope[0];
     }
 
-    /// <summary>Both halves of a round for one output. All its step sizes shrink by one factor, which keeps the step below 1/L of the row.</summary>
+    /// <summary>
+    /// Both halves of a round for one output. All its step sizes shrink by one factor, which keeps the step below 1/L of the row.
+    /// For probabilities and counts, the step sizes allow for a slope of 1 whatever the label, and for more only if more has come.
+    /// Otherwise rare labels, whose slopes are large, would count less and be predicted too seldom.
+    /// </summary>
     private void Step(int output, Slope slope, double weight)
     {
         if (slope.Unit == 0)
@@ -328,18 +348,25 @@ internal sealed class SparseLearner
         double length = 0;
         double widest = _labels is Labels.Signs or Labels.Classes ? double.MaxValue : WidestRadius * slope.Unit;
         double centre = HasBias ? slope.Centre - _commonLevels[output] : 0;
+        bool isBlind = HasProbabilities || _labels == Labels.Counts;
+        double limit = isBlind && HasBias ? Math.Min(widest, WidestRadiusOfIntercept) : widest;
+        // A weight may depend on the label too, so a light row takes the step sizes of a usual one.
+        double load = isBlind ? Math.Max(1, weight) : weight;
+        double allowed = load * Math.Max(1, Math.Abs(slope.Value));
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];
             double g = weight * slope.Value * term.Z;
-            double faded = double.MaxNative(0, w.Deviation - Lasting) * (1 / Memory);
+            double earlier = w.Deviation;
+            double faded = double.MaxNative(0, earlier - Lasting) * (1 / Memory);
             w.Deviation += (g - w.Hint) * (g - w.Hint) - faded;
-            double r = double.MinNative(widest, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
-            term.StepSize = term.Pace * C * r / Math.Sqrt(Delta + g * g + w.Deviation);
+            double squares = isBlind ? Delta + allowed * allowed * term.Z * term.Z + earlier : Delta + g * g + w.Deviation;
+            double r = double.MinNative(limit, double.MaxNative(slope.Unit, 2 * Math.Abs(w.Hidden - centre) * term.Unit));
+            term.StepSize = term.Pace * C * r / Math.Sqrt(squares);
             length += term.StepSize * term.Z * term.Z;
-            centre = 0;
+            (centre, limit) = (0, widest);
         }
-        double bound = 1 / (1 + weight * slope.L * length);
+        double bound = 1 / (1 + load * slope.L * length);
         foreach (ref Term term in terms)
         {
             ref Weight w = ref term.Weights[term.First + output];
@@ -352,13 +379,13 @@ internal sealed class SparseLearner
     }
 
     private bool HasHadBadTarget() =>
-        Enumerable.Range(0, _outputs).Any(output => Model.Find(LiveModel.TargetKey(output))!.Moments.IsRecovering);
+        Enumerable.Range(0, _outputs).Any(output => Model[LiveModel.TargetKey(output)].Moments.IsRecovering);
 
     /// <summary>Forgets all that it has learned. That counts as a row of each feature, so that other nodes follow.</summary>
     private void ReturnToStart()
     {
         foreach (FeatureState state in Model.States)
-            CountRow(state.Key).CopyNumbers(Model.Blank(state.Key));
+            CountRow(state.Key).ClearNumbers();
         foreach (FeatureState state in _start)
             Model.Change(state.Key).CopyNumbers(state);
     }
@@ -366,7 +393,7 @@ internal sealed class SparseLearner
     /// <summary>A coordinate of the present row.</summary>
     private struct Term
     {
-        /// <summary>The weights of its feature.</summary>
+        /// <summary>The array that holds the weights of its feature.</summary>
         public Weight[] Weights;
 
         /// <summary>The place of its weight for the first output.</summary>

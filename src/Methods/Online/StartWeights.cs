@@ -31,6 +31,13 @@ internal sealed class StartWeights(LiveModel model, bool hasBias, bool hasTexts)
         return this;
     }
 
+    /// <summary>Gives the classes after the first <paramref name="known"/> ones their start.</summary>
+    public void AppendClasses(int known)
+    {
+        foreach (FeatureState state in model.States)
+            state.AppendClasses(known);
+    }
+
     /// <summary>Reads the state that a <see cref="GrowingLearner"/> has saved after some rounds.</summary>
     public void ReadDense(BinaryReader from, long rounds)
     {

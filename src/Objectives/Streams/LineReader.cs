@@ -6,6 +6,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using Gossip.Core;
+using Gossip.Core.Texts;
 using Gossip.Objectives.Data.Formats;
 using Gossip.Objectives.Models;
 
@@ -56,7 +57,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
     private static List<Feature>? t_features;
 
     private readonly HashSet<string> _unknown = [];
-    private readonly Dictionary<string, int>? _slots = options.Names?.Index().ToDictionary(name => name.Item, name => name.Index);
+    private readonly Dictionary<string, int>? _slots = options.Names is { } names ? SlotsOf(names) : null;
     private readonly ConcurrentDictionary<uint, bool> _quotedNames = [];
     private long _quotedNumbers;
 
@@ -65,6 +66,11 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
 
     /// <summary>Told once of each key that means nothing.</summary>
     public Action<string> Notice { get; set; } = _ => { };
+
+    /// <summary>
+    /// Whether accents are hashed as they are written, and not composed. Models of releases before 0.5.0 have their weights there.
+    /// </summary>
+    public bool KeepsSpelling { get; set; }
 
     public static ReadOnlySpan<byte> WhiteSpace => " \t\r\n"u8;
 
@@ -192,7 +198,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
             ReadOnlySpan<byte> bytes = TextOf(ref json);
             string name = prefix + json.GetString();
             json.Read();
-            bool isListed = _slots!.TryGetValue(name, out int slot);
+            bool isListed = _slots!.TryGetValue(name, out int slot) || _slots.TryGetValue(SameText.Compose(name), out slot);
             if (!isListed && json.TokenType == JsonTokenType.StartObject && name.Length <= LongestId)
                 AddNamed(ref json, name + ".", features, place);
             else if (!isListed)
@@ -209,7 +215,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         while (json.Read() && json.TokenType == JsonTokenType.PropertyName)
         {
             ReadOnlySpan<byte> name = TextOf(ref json);
-            uint hash = FeatureHash.Add(prefix, name);
+            uint hash = FeatureHash.Add(prefix, Spelled(name));
             json.Read();
             if (json.TokenType == JsonTokenType.String && IsNumeral(json.ValueSpan))
                 CountQuotedNumber(name, hash, place);
@@ -224,7 +230,7 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         if (IsMissing(ref json))
             return;
         if (IsText(ref json))
-            features.Add(Feature.Text(FeatureHash.Slot(FeatureHash.WithText(hash, TextOf(ref json)), bits)));
+            features.Add(Feature.Text(FeatureHash.Slot(FeatureHash.WithText(hash, Spelled(TextOf(ref json))), bits)));
         else if (json.TokenType == JsonTokenType.StartObject)
             AddMembers(ref json, FeatureHash.Add(hash, "."u8), features, place);
         else if (json.TokenType != JsonTokenType.StartArray)
@@ -232,6 +238,17 @@ internal sealed class LineReader(RowLoss loss, LineOptions options)
         else
             for (int k = 1; json.Read() && json.TokenType != JsonTokenType.EndArray; k++)
                 AddHashed(ref json, name, IsText(ref json) ? hash : FeatureHash.Add(FeatureHash.Add(hash, "."u8), k), features, place);
+    }
+
+    private ReadOnlySpan<byte> Spelled(ReadOnlySpan<byte> text) => KeepsSpelling || Ascii.IsValid(text) ? text : SameText.Compose(text);
+
+    /// <summary>The slots of listed names, as they are written and with composed accents.</summary>
+    private static Dictionary<string, int> SlotsOf(IReadOnlyList<string> names)
+    {
+        Dictionary<string, int> slots = names.Index().ToDictionary(name => name.Item, name => name.Index);
+        foreach ((int slot, string name) in names.Index())
+            slots.TryAdd(SameText.Compose(name), slot);
+        return slots;
     }
 
     private static bool IsNumeral(ReadOnlySpan<byte> text) =>

@@ -85,7 +85,13 @@ internal sealed class LiveClasses
             _texts = learned;
     }
 
-    private int PlaceOf(string label) => Array.FindIndex(_texts ?? [], text => SameText.AreSame(text, label));
+    /// <summary>A label in the very spelling of a class comes first, since a stored model may have a class for each spelling.</summary>
+    private int PlaceOf(string label)
+    {
+        string[] texts = _texts ?? [];
+        int place = Array.FindIndex(texts, text => SameText.AreSame(text, label));
+        return place >= 0 ? place : Array.FindIndex(texts, text => SameText.Compose(text) == SameText.Compose(label));
+    }
 
     private int Add(string label)
     {

@@ -210,6 +210,22 @@ public sealed class Requests_to_a_service
     }
 
     [Fact]
+    public void Find_their_predictions_after_a_restart_from_a_clock_that_was_ahead()
+    {
+        LearnerService service = Service();
+        _wall.Now += TimeSpan.FromHours(2);
+        Predict(service, WithId("a"), WithId("b"), WithId("c"));
+        using MemoryStream saved = new();
+        service.Save(new(saved), whole: true);
+        saved.Position = 0;
+        _wall.Now -= TimeSpan.FromHours(2);
+        LearnerService again = Service();
+        again.Load([new(saved)], "saved");
+        Predict(again, WithId("new"));
+        Learn(again, """{"id": "new", "y": 1}""", """{"id": "c", "y": 1}""").ShouldAllBe(answer => answer["error"] == null);
+    }
+
+    [Fact]
     public async Task Are_answered_while_the_learner_is_busy()
     {
         using HeldLoss loss = new();

@@ -1,3 +1,6 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json.Nodes;
 using Gossip.Experiments.Products.Serving;
 using Gossip.Methods.Online;
 using Gossip.Objectives;
@@ -74,15 +77,25 @@ internal sealed class SimulatedService : TimeProvider, IDisposable
             Generation = generation,
             Export = _ => throw new NotSupportedException(),
         };
-        if (new ServiceFiles(Disk(node), node) is { Exist: true } files)
-            files.Load(service);
-        _loops[node] = new([service], new(Replicas, _graph), this)
-        {
-            Checkpoints = new(Disk(node), Notices.Add, this),
-            SaveSeconds = 2,
-            Send = Send,
-        };
-        TellMembers();
+        Start(service, new(Replicas, _graph));
+    }
+
+    /// <summary>Starts a process of an experiment with a graph: a replica, unless the simulation has a graph.</summary>
+    public void Start(int node, Experiment experiment)
+    {
+        ServiceParts parts = new(experiment, _ => [node], this, new());
+        parts.Learners[0].Reader.Notice = Notices.Add;
+        Start(parts.Learners[0], parts.TopologyOf(replicas: null, isInvited: false) with { Nodes = Replicas, Graph = _graph });
+    }
+
+    /// <summary>Sends lines with labels or without, and returns the answers.</summary>
+    public JsonNode[] Request(int node, bool isLabelled, params IEnumerable<string> lines)
+    {
+        ArrayBufferWriter<byte> answers = new();
+        Task answering = new ServiceRequest(this[node], Encoding.UTF8.GetBytes(string.Join('\n', lines)), isLabelled).Answer(answers);
+        while (!answering.Wait(1))
+            Run(Tick);
+        return [.. Encoding.UTF8.GetString(answers.WrittenSpan).Split('\n')[..^1].Select(line => JsonNode.Parse(line)!)];
     }
 
     public void Pause(int node) => _loops[node].Nodes[0].IsPaused = true;
@@ -147,6 +160,20 @@ internal sealed class SimulatedService : TimeProvider, IDisposable
     }
 
     public void Dispose() => _disks.Delete(recursive: true);
+
+    private void Start(LearnerService service, ServiceTopology topology)
+    {
+        int node = service.Node;
+        if (new ServiceFiles(Disk(node), node) is { Exist: true } files)
+            files.Load(service);
+        _loops[node] = new([service], topology, this)
+        {
+            Checkpoints = new(Disk(node), Notices.Add, this),
+            SaveSeconds = 2,
+            Send = Send,
+        };
+        TellMembers();
+    }
 
     private void TellMembers()
     {

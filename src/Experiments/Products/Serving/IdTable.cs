@@ -22,14 +22,14 @@ internal abstract record IdRecord(string Id, long Ticks)
         to.Write(false);
     }
 
-    /// <summary>Reads them, for a model with so many outputs.</summary>
-    public static List<IdRecord> ReadAll(BinaryReader from, int outputs)
+    /// <summary>Reads those of a model with <paramref name="written"/> outputs, for one with <paramref name="outputs"/>.</summary>
+    public static List<IdRecord> ReadAll(BinaryReader from, int written, int outputs)
     {
         List<IdRecord> records = [];
         while (from.ReadBoolean())
         {
             (string id, long ticks, bool isOpen) = (from.ReadString(), from.ReadInt64(), from.ReadBoolean());
-            records.Add(isOpen ? OpenId.ReadContent(from, id, ticks, outputs) : new ClosedId(id, ticks, from.ReadUInt32()));
+            records.Add(isOpen ? OpenId.ReadContent(from, id, ticks, written, outputs) : new ClosedId(id, ticks, from.ReadUInt32()));
         }
         return records;
     }
@@ -37,16 +37,23 @@ internal abstract record IdRecord(string Id, long Ticks)
     protected abstract void WriteContent(BinaryWriter to);
 }
 
-/// <summary>A prediction that waits for its label, with the features and the scores that were served.</summary>
+/// <summary>A prediction that waits for its label, with the features and the scores that were served. An appended class has NaN.</summary>
 internal sealed record OpenId(string Id, long Ticks, Feature[] X, double[] Scores) : IdRecord(Id, Ticks)
 {
+    public const long LeaseTicks = 5 * TimeSpan.TicksPerSecond;
+
     /// <summary>The other node that has asked for it, and may learn its label until some ticks. Meanwhile, no further node may.</summary>
     public (int Node, long Until) Lease { get; set; }
 
-    public static OpenId ReadContent(BinaryReader from, string id, long ticks, int outputs)
+    /// <summary>Whether the lease lasts. One that ends too far ahead was given while the clock was wrong.</summary>
+    public bool IsLeased(long now) => Lease.Until - now is >= 0 and <= LeaseTicks;
+
+    public static OpenId ReadContent(BinaryReader from, string id, long ticks, int written, int outputs)
     {
-        double[] scores = new double[outputs];
+        double[] scores = new double[written];
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(scores.AsSpan()));
+        Array.Resize(ref scores, outputs);
+        scores.AsSpan(Math.Min(written, outputs)).Fill(double.NaN);
         uint count = from.ReadUInt32();
         Feature[] x = count <= ServiceLimits.WaitingFeatures ? new Feature[count] : throw new InvalidDataException("too many features");
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(x.AsSpan()));
@@ -96,8 +103,10 @@ internal sealed class IdTable(ServiceLimits limits)
 
     public IdRecord? Find(string id) => _records.GetValueOrDefault(id);
 
-    /// <summary>The time of a new record: now, but after the one that it replaces, and after all that were made here.</summary>
-    public long NextTicks(long now, IdRecord? replaced) => _lastTicks = Math.Max(now, 1 + Math.Max(_lastTicks, replaced?.Ticks ?? 0));
+    /// <summary>
+    /// The time of a new record: now, but after the one that it replaces, and after all that have been here, whatever their clocks.
+    /// </summary>
+    public long NextTicks(long now, IdRecord? replaced) => Math.Max(now, 1 + Math.Max(_lastTicks, replaced?.Ticks ?? 0));
 
     /// <summary>Keeps a record, unless a later one of its id is here. The copy of an open record replaces it, and has no lease.</summary>
     public void Put(IdRecord record)
@@ -108,6 +117,7 @@ internal sealed class IdTable(ServiceLimits limits)
                 return;
             Remove(known);
         }
+        _lastTicks = Math.Max(_lastTicks, record.Ticks);
         _records[record.Id] = record;
         _changed.Add(record.Id);
         (record is OpenId ? _open : _closed).Add(record);

@@ -29,8 +29,6 @@ internal sealed class FoundIds
 /// </summary>
 internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, CancellationToken stop)
 {
-    private const long LeaseTicks = 5 * TimeSpan.TicksPerSecond;
-
     private readonly Lock _gate = new();
     private readonly IdTable _ids = new(limits);
     private List<LabelledRow> _waiting = [];
@@ -101,8 +99,8 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         {
             long now = Now;
             List<IdRecord> records = [.. ids.Select(_ids.Find).OfType<IdRecord>()];
-            foreach (OpenId open in records.OfType<OpenId>().Where(open => open.Lease.Until < now))
-                open.Lease = (node, now + LeaseTicks);
+            foreach (OpenId open in records.OfType<OpenId>().Where(open => !open.IsLeased(now)))
+                open.Lease = (node, now + OpenId.LeaseTicks);
             return (records, [.. records.OfType<OpenId>().Where(open => open.Lease.Node != node).Select(open => open.Id)]);
         }
     }
@@ -217,7 +215,7 @@ internal sealed class LabelQueue(LineReader reader, ServiceLimits limits, Cancel
         string? doubt = Latest(row.Id, found) switch
         {
             null when row.X is null && found?.Away is { } node => $"may be open at node {node}, which is away",
-            OpenId open when open.Lease.Until >= now || found?.Leased.Contains(open.Id) == true => "is being looked up by another node",
+            OpenId open when open.IsLeased(now) || found?.Leased.Contains(open.Id) == true => "is being looked up by another node",
             _ => null,
         };
         if (doubt is not null)

@@ -12,7 +12,8 @@ namespace Gossip.Experiments.Products.Serving;
 internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOptions lines, ServiceLimits limits, CancellationToken stop)
 {
     /// <summary>Begins a saved state. Release 0.3.0 began with the <see cref="Kind"/>, and in the files of nodes with a mark before that.</summary>
-    private const string Mark = "gossip service 2";
+    private const string Mark = "gossip service 3";
+    private const string SecondMark = "gossip service 2";
     private const string FirstMark = "gossip service 1";
 
     private static readonly TimeSpan s_betweenComplaints = TimeSpan.FromMinutes(1);
@@ -21,8 +22,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     private readonly Lock _learning = new();
 
     private readonly ServiceMeter _meter = new(limits.Wall);
-    private readonly HashSet<int> _unsaved = [];
-    private readonly bool _hasStart = learner.Model.States.Count > 0;
+    private readonly KeyQueue _unsaved = new();
+    private readonly bool _hasStart = learner.Model.States.Any();
     private long _savedRows;
     private long _refusedLines;
     private long _wrongLines;
@@ -41,6 +42,12 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
 
     /// <summary>What a checkpoint must agree with, in words.</summary>
     public required string Kind { get; init; }
+
+    /// <summary>The <see cref="Kind"/> of a model with only so many of the classes; null where no class can be appended.</summary>
+    public Func<int, string>? KindWith { get; init; }
+
+    /// <inheritdoc cref="ServiceMessage.Classes"/>
+    public IReadOnlyList<uint> ClassHashes { get; init; } = [];
 
     /// <summary>Makes the model that users get of the weights.</summary>
     public required Func<LiveModel, TrainedModel> Export { get; init; }
@@ -157,12 +164,15 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         return (Prediction.Of(scores, loss, lines.Classes), paid);
     }
 
-    /// <summary>Merges the states of another node of the same generation. Returns the keys that this has changed.</summary>
-    public int[] Merge(List<FeatureState> states)
+    /// <summary>
+    /// Merges the states of another node of the same generation. Returns the keys that have changed, and the averaged ones.
+    /// </summary>
+    public (int[] Changed, int[] Averaged) Merge(List<FeatureState> states)
     {
+        int[] averaged;
         lock (_learning)
-            Weights.Merge(states, learner.Author);
-        return TakeChanged();
+            averaged = Weights.Merge(states, learner.Author);
+        return (TakeChanged(), averaged);
     }
 
     /// <summary>Takes the whole model of another node in the place of its own.</summary>
@@ -170,8 +180,7 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     {
         lock (_learning)
             Weights.Replace(states);
-        _unsaved.Clear();
-        TakeChanged();
+        Weights.TakeChanged();
         (Generation, HasModel, NeedsWholeSave) = (generation, true, true);
     }
 
@@ -187,13 +196,14 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         to.Write(Mark);
         to.Write(Kind);
         to.Write(Generation);
+        to.Write(Reader.KeepsSpelling);
         to.Write(learner.IsOddStart);
-        Weights.Write(to, whole ? Weights.Keys : _unsaved);
+        int[] unsaved = _unsaved.TakeAll();
+        Weights.Write(to, whole ? Weights.Keys : unsaved);
         _meter.Save(to);
         lines.Classes?.Save(to);
         IdRecord.WriteAll(to, HasHandedOver ? [] : ids);
         to.Flush();
-        _unsaved.Clear();
         (NeedsWholeSave, _savedRows) = (false, Totals.Rows);
     }
 
@@ -204,17 +214,14 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     public void Load(IEnumerable<BinaryReader> parts, string place)
     {
         List<FeatureState> states = [];
-        int generation = 0;
+        (int generation, bool keepsSpelling, int outputs) = (0, false, Weights.Outputs);
         foreach (BinaryReader from in parts)
         {
             string mark = from.ReadString();
-            string kind = mark is Mark or FirstMark ? from.ReadString() : mark;
-            if (kind.StartsWith(Mark[..^1], StringComparison.Ordinal))
-                throw InputException.At(place, "a checkpoint of another version", $"a '{Mark}'");
-            if (kind != Kind)
-                throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; another folder starts anew");
-            generation = mark == Mark ? from.ReadInt32() : 0;
-            states.AddRange(mark == Mark ? ReadPart(from) : ReadFirstFormat(from));
+            outputs = OutputsOf(mark is Mark or SecondMark or FirstMark ? from.ReadString() : mark, place);
+            generation = mark is Mark or SecondMark ? from.ReadInt32() : 0;
+            keepsSpelling = mark != Mark || from.ReadBoolean();
+            states.AddRange(mark is Mark or SecondMark ? ReadPart(from, outputs) : ReadFirstFormat(from, outputs));
         }
         if (generation < Generation)
         {
@@ -223,31 +230,49 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
         }
         string advice = _hasStart && lines.TakesIds ? $"; to return to start.from, set problem.stream.generation: {generation + 1}" : "";
         Reader.Notice($"node {Node} resumes from its checkpoint after {Totals.Rows} rows{advice}");
+        if (outputs < Weights.Outputs)
+            Reader.Notice($"node {Node} appends {WordList.Of([.. lines.Classes!.Names.Skip(outputs)])} to its {outputs} classes");
         Adopt(states, generation);
         HasModel = states.Count > 0 || generation > 0;
+        Reader.KeepsSpelling = keepsSpelling && states.Count > 0;
     }
 
-    private List<FeatureState> ReadPart(BinaryReader from)
+    /// <summary>The outputs of a saved model of some kind, which may lack the last classes.</summary>
+    private int OutputsOf(string kind, string place)
+    {
+        if (kind == Kind)
+            return Weights.Outputs;
+        if (kind.StartsWith(Mark[..^1], StringComparison.Ordinal))
+            throw InputException.At(place, "a checkpoint of another version", $"a '{Mark}'");
+        for (int classes = Weights.Outputs - 1; KindWith is not null && classes > 1; classes--)
+            if (kind == KindWith(classes))
+                return classes;
+        string cure = KindWith is null ? "" : "new classes go to the end of the list, and ";
+        throw InputException.At(place, $"a model of {kind}", $"one of {Kind}; {cure}another folder starts anew");
+    }
+
+    private List<FeatureState> ReadPart(BinaryReader from, int outputs)
     {
         learner.IsOddStart = !from.ReadBoolean();
-        List<FeatureState> states = Weights.Read(from);
+        List<FeatureState> states = Weights.Read(from, outputs);
         ReadCounts(from);
-        Labels.RestoreIds(IdRecord.ReadAll(from, Weights.Outputs));
+        Labels.RestoreIds(IdRecord.ReadAll(from, outputs, Weights.Outputs));
         return states;
     }
 
     /// <summary>In release 0.3.0, a text was a feature with the value 1.</summary>
-    private IReadOnlyList<FeatureState> ReadFirstFormat(BinaryReader from)
+    private IEnumerable<FeatureState> ReadFirstFormat(BinaryReader from, int outputs)
     {
         bool hasTexts = lines.HashBits is not null;
         StartWeights earlier = new(new(Weights.Slots, Weights.Outputs), lines.Bias, hasTexts);
         HashSet<int> numbers = earlier.ReadSparse(from, learner.Author);
+        earlier.AppendClasses(outputs);
         ReadCounts(from);
         List<IdRecord> ids = [];
         for (int left = from.ReadInt32(); left > 0; left--)
         {
             (string id, DateTimeOffset servedAt) = (from.ReadString(), DateTimeOffset.FromUnixTimeMilliseconds(from.ReadInt64()));
-            OpenId open = OpenId.ReadContent(from, id, servedAt.UtcTicks, Weights.Outputs);
+            OpenId open = OpenId.ReadContent(from, id, servedAt.UtcTicks, outputs, Weights.Outputs);
             foreach (ref Feature feature in open.X.AsSpan())
                 if (hasTexts && feature.Value == 1 && !numbers.Contains(feature.Slot))
                     feature = Feature.Text(feature.Slot);
@@ -266,7 +291,8 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
     private int[] TakeChanged()
     {
         int[] keys = Weights.TakeChanged();
-        _unsaved.UnionWith(keys);
+        foreach (int key in keys)
+            _unsaved.Add(key);
         return keys;
     }
 
@@ -281,12 +307,14 @@ internal sealed class LearnerService(SparseLearner learner, RowLoss loss, LineOp
             Learned(TakeChanged());
     }
 
-    /// <summary>The loss is that of the prediction that was served, or else of the one that the row would have got.</summary>
+    /// <summary>
+    /// The loss is that of the prediction that was served with all classes, or else of the one that the row would have got.
+    /// </summary>
     private (double[] Scores, double Loss) Learn(LabelledRow row)
     {
         long outliers = learner.Outliers;
         double[] before = learner.Learn(row.X, row.Y, row.Weight);
-        double[] scores = row.Served ?? before;
+        double[] scores = row.Served is [.., not double.NaN] served ? served : before;
         double paid = row.Weight == 0 ? 0 : row.Weight * loss.Value(scores, [1], row.Y);
         _meter.Add(paid, isRight: ModelScore.ClassOf(scores) == Math.Max(0, row.Y[0]));
         if (outliers == 0 && learner.Outliers > 0)

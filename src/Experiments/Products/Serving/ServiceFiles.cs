@@ -69,8 +69,6 @@ internal sealed class ServiceFiles(string folder, int node)
         return hash;
     }
 
-    private static byte[] Chain(byte[] last, ReadOnlySpan<byte> entry) => HMACSHA256.HashData(last, entry);
-
     private byte[] WriteWhole(LearnerService service)
     {
         Directory.CreateDirectory(folder);
@@ -80,17 +78,19 @@ internal sealed class ServiceFiles(string folder, int node)
         return HashOf(State);
     }
 
+    /// <summary>An entry may be as large as the model, so it goes straight to the file. Its length is filled in last.</summary>
     private byte[] Append(LearnerService service, byte[] last)
     {
-        using MemoryStream changes = new();
-        service.Save(new(changes), whole: false);
-        ReadOnlySpan<byte> entry = changes.GetBuffer().AsSpan(0, (int)changes.Length);
-        byte[] hash = Chain(last, entry);
-        using FileStream file = DiskFile.Open(Journal, FileMode.Append, FileAccess.Write);
+        using FileStream file = DiskFile.Open(Journal, FileMode.Open, FileAccess.ReadWrite);
         using BinaryWriter to = new(file);
-        to.Write(entry.Length);
-        to.Write(entry);
+        long entryAt = file.Position = _journalLength + sizeof(int);
+        service.Save(to, whole: false);
+        int length = checked((int)(file.Length - entryAt));
+        file.Position = entryAt;
+        byte[] hash = HMACSHA256.HashData(last, file);
         to.Write(hash);
+        file.Position = _journalLength;
+        to.Write(length);
         file.Flush(flushToDisk: true);
         _journalLength = file.Length;
         return hash;
@@ -103,7 +103,7 @@ internal sealed class ServiceFiles(string folder, int node)
         while (file.Length - file.Position > HashSize && from.ReadInt32() is > 0 and var length && length < file.Length - file.Position)
         {
             byte[] entry = from.ReadBytes(length);
-            hash = Chain(hash, entry);
+            hash = HMACSHA256.HashData(hash, entry);
             if (!hash.AsSpan().SequenceEqual(from.ReadBytes(HashSize)))
                 yield break;
             yield return new(new MemoryStream(entry));

@@ -119,7 +119,7 @@ internal sealed class ServiceHost : ProcessHost
     }
 
     private protected override void Try(RateOrder rates) =>
-        throw InputException.At("order", "rates", "none: a service sends weights whenever they change");
+        throw InputException.At("order", "rates", "none: a service takes edge-rates only at its start");
 
     private protected override ClusterListener Populate(ICluster cluster) => new ServiceListener(this, cluster);
 

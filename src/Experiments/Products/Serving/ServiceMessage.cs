@@ -51,8 +51,14 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
     /// <summary>The rows of the sender's own stream, and their summed loss.</summary>
     public (long Rows, double Loss) Totals { get; init; }
 
-    /// <summary>Of a batch: whether the receiver has now been sent every feature at least once.</summary>
-    public bool IsModelComplete { get; init; }
+    /// <summary>A hash of each of the sender's labels, where classes may be appended; else empty.</summary>
+    public IReadOnlyList<uint> Classes { get; init; } = [];
+
+    /// <inheritdoc cref="Objectives.Streams.LineReader.KeepsSpelling"/>
+    public bool KeepsSpelling { get; init; }
+
+    /// <summary>Of a batch: whether it is the last of a round. The first round on a link has the whole model.</summary>
+    public bool EndsRound { get; init; }
 
     public List<FeatureState> States { get; init; } = [];
 
@@ -72,9 +78,15 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
                 Sender = new(from.ReadInt64(), (ServiceStage)from.ReadByte(), from.ReadInt32()),
                 ToLife = from.ReadInt64(),
                 Totals = (from.ReadInt64(), from.ReadDouble()),
-                IsModelComplete = from.ReadBoolean(),
-                States = model.Read(from),
-                Records = IdRecord.ReadAll(from, model.Outputs),
+                KeepsSpelling = from.ReadBoolean(),
+                EndsRound = from.ReadBoolean(),
+                Classes = [.. Enumerable.Range(0, Math.Clamp(from.Read7BitEncodedInt(), 0, bytes.Length)).Select(_ => from.ReadUInt32())],
+            };
+            int outputs = message.Classes.Count > 0 ? message.Classes.Count : model.Outputs;
+            message = message with
+            {
+                States = model.Read(from, outputs),
+                Records = IdRecord.ReadAll(from, outputs, model.Outputs),
                 Ids = [.. Enumerable.Range(0, Math.Clamp(from.ReadInt32(), 0, bytes.Length)).Select(_ => from.ReadString())],
             };
             return message.Records.OfType<OpenId>().All(open => Array.TrueForAll(open.X, x => (uint)x.Slot < model.Slots)) ? message : null;
@@ -98,7 +110,11 @@ internal sealed record ServiceMessage(ServiceMessageKind Kind, long Number = 0)
         to.Write(ToLife);
         to.Write(Totals.Rows);
         to.Write(Totals.Loss);
-        to.Write(IsModelComplete);
+        to.Write(KeepsSpelling);
+        to.Write(EndsRound);
+        to.Write7BitEncodedInt(Classes.Count);
+        foreach (uint hash in Classes)
+            to.Write(hash);
         model.Write(to, States.Select(state => state.Key));
         IdRecord.WriteAll(to, Records);
         to.Write(Ids.Count);

@@ -19,20 +19,25 @@ internal sealed class ServiceModel
     private const int UsualOpenIds = 100_000;
     private const double UsualIdLifetime = 86_400;
 
-    /// <summary>The most weights. With all that a node keeps of each, they take about two gigabytes.</summary>
+    /// <summary>The most weights. An export brings them as one vector.</summary>
     private const long MostWeights = 1 << 23;
 
     private readonly Experiment _experiment;
     private readonly StreamSettings _stream;
     private readonly LiveModel _start;
 
+    /// <summary>The labels of the classes before any row, which may name them.</summary>
+    private readonly IReadOnlyList<string> _classes;
+
+    /// <summary>The model of an experiment, for a process with so many learners, and so many bytes of memory if not its own.</summary>
     /// <exception cref="InputException">The model is too large, or the start does not suit it.</exception>
-    public ServiceModel(Experiment experiment)
+    public ServiceModel(Experiment experiment, int learners = 1, long? memory = null)
     {
         (_experiment, _stream) = (experiment, experiment.Problem.Stream!);
         ModelStart? model = ModelStart.Of(experiment);
         Lines = LiveLines.OptionsOf(experiment, model);
         Loss = LiveLines.LossOf(experiment, Lines);
+        _classes = Lines.Classes?.Names ?? [];
         long weights = (long)Lines.Slots * Loss.DimensionFor(1);
         if (weights > MostWeights)
             throw InputException.At(
@@ -40,9 +45,10 @@ internal sealed class ServiceModel
                 $"{weights} weights",
                 $"at most {MostWeights}: fewer hash-bits, features or classes"
             );
+        RequireRoom(learners, room: (memory ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) / 4);
         StartWeights start = new(new(Lines.Slots - (Lines.Bias ? 1 : 0), Loss.DimensionFor(1)), Lines.Bias, _stream.IsHashed);
         if (model is not null)
-            model.Give(start, Features(Lines.HashBits is null ? Listed : []));
+            Give(model, start);
         else if (experiment.Start.From is not (StartSettings.Auto or StartSettings.Origin))
             start.AddVector(StartingPoints.Of(experiment, (int)weights));
         _start = start.Model;
@@ -53,26 +59,19 @@ internal sealed class ServiceModel
 
     public RowLoss Loss { get; }
 
-    /// <summary>What the processes of one service have in common. All other keys may differ, and so change in a rolling update.</summary>
-    public byte[] Digest => SHA256.HashData(Encoding.UTF8.GetBytes(FormattableString.Invariant($"service {_experiment.Seed}: {Kind}")));
+    /// <summary>
+    /// What the processes of one service have in common. All other keys may differ, and so change in a rolling update. That includes the
+    /// classes after the second, which nodes compare in their messages.
+    /// </summary>
+    public byte[] Digest =>
+        SHA256.HashData(Encoding.UTF8.GetBytes(FormattableString.Invariant($"service {_experiment.Seed}: {KindWith(classes: 2)}")));
 
     /// <summary>What the user should know, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; }
 
     private IReadOnlyList<string> Listed => Lines.Names ?? new NumberedNames(Lines.Features);
 
-    /// <summary>What gives the weights their meaning. Checkpoints hold these very words.</summary>
-    private string Kind
-    {
-        get
-        {
-            string features = Lines.HashBits is { } bits
-                ? $"features hashed with {bits} bits"
-                : $"the features {string.Join(", ", _stream.OfLines!)}";
-            string targets = Lines.Classes is { } classes ? $"the classes {string.Join(", ", classes.Names)}" : $"{Loss.Outputs} y";
-            return $"{_stream.Loss} with {features}, {targets} and {(Lines.Bias ? "a" : "no")} bias";
-        }
-    }
+    private bool TakesNewClasses => Lines.Classes?.Kind == Labels.Classes;
 
     /// <summary>The learner of a node before its first row. <paramref name="stop"/> closes it.</summary>
     public LearnerService Service(int node, TimeProvider wall, CancellationToken stop)
@@ -81,10 +80,53 @@ internal sealed class ServiceModel
         TimeSpan lifetime = TimeSpan.FromSeconds(Math.Min(_stream.IdLifetime ?? UsualIdLifetime, int.MaxValue));
         return new(learner, Loss, Lines, new(_stream.OpenIds ?? UsualOpenIds, lifetime, wall), stop)
         {
-            Kind = Kind,
+            Kind = KindWith(_classes.Count),
+            KindWith = TakesNewClasses ? KindWith : null,
+            ClassHashes = TakesNewClasses ? [.. _classes.Select(label => FeatureHash.Of(Encoding.UTF8.GetBytes(label)))] : [],
             Generation = _stream.Generation ?? 0,
             Export = Export,
         };
+    }
+
+    /// <summary>What gives the weights of the first so many classes their meaning. Checkpoints hold these very words.</summary>
+    private string KindWith(int classes)
+    {
+        string features = Lines.HashBits is { } bits
+            ? $"features hashed with {bits} bits"
+            : $"the features {string.Join(", ", _stream.OfLines!)}";
+        string targets = Lines.Classes is null ? $"{Loss.Outputs} y" : $"the classes {string.Join(", ", _classes.Take(classes))}";
+        return $"{_stream.Loss} with {features}, {targets} and {(Lines.Bias ? "a" : "no")} bias";
+    }
+
+    /// <summary>
+    /// Full tables may take a quarter of the memory. A checkpoint, a neighbour's model and an export each need room for a copy.
+    /// </summary>
+    private void RequireRoom(int learners, long room)
+    {
+        FeatureKind kind = Lines.HashBits is null ? FeatureKind.Number : FeatureKind.Text;
+        long bytes = learners * LiveModel.BytesWhenFull(Lines.Slots, Loss.DimensionFor(1), kind);
+        if (bytes <= room)
+            return;
+        int excess = (int)Math.Ceiling(Math.Log2((double)bytes / room));
+        string cure = Lines.HashBits - excess is >= 4 and var bits ? $"hash-bits: {bits} for a new model" : "fewer features or classes";
+        throw InputException.At(
+            _experiment.Place("problem", "stream"),
+            $"a table of weights that can grow to {bytes >> 20} MiB",
+            $"at most {room >> 20} MiB, a quarter of the memory: more memory, or {cure}"
+        );
+    }
+
+    /// <summary>The model to start from may lack the last classes.</summary>
+    private void Give(ModelStart model, StartWeights start)
+    {
+        FeatureMap features = Features(Lines.HashBits is null ? Listed : []);
+        if (TakesNewClasses && model.Classes is { } known && known.SequenceEqual(_classes.Take(known.Count)))
+        {
+            model.Give(start, features with { Classes = known });
+            start.AppendClasses(known.Count);
+        }
+        else
+            model.Give(start, features);
     }
 
     /// <summary>
@@ -133,7 +175,7 @@ internal sealed class ServiceModel
                 ranges[name] = (moments.Low, moments.High);
             bool hasLevel = Array.Exists(levels, level => level != 0);
             // A listed number that no row has lacked gets no second column, so the model refuses its gaps.
-            if (hasLevel && !isHashed && number!.Rows >= model.Rows)
+            if (hasLevel && !isHashed && number?.Rows >= model.Rows)
                 return;
             fills[name] = moments.Mean;
             if (hasLevel)

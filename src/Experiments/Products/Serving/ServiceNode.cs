@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Gossip.Core;
 using Gossip.Methods.Online;
 using Gossip.Nodes.Live;
 using Gossip.Topology;
@@ -17,8 +18,11 @@ internal sealed record ServiceTopology(int Nodes, Graph? Graph)
     /// <summary>Whether a prediction's features may go to another node. Sites of different organisations keep theirs.</summary>
     public bool SharesIds { get; init; } = true;
 
-    /// <summary>The least seconds between two batches of weights on a link.</summary>
+    /// <summary>The least seconds between two rounds of weights on a link.</summary>
     public double LeastPause { get; init; }
+
+    /// <summary>The Poisson clocks of the links; null where changes are sent at once.</summary>
+    public LinkClocks? Clocks { get; init; }
 
     /// <summary>The neighbours of a node among those that are present. The neighbours of an absent node take its place, and a node of a larger graph is one too.</summary>
     public HashSet<int> NeighboursOf(int node, int[] present)
@@ -43,9 +47,8 @@ internal sealed class ServiceNode
     /// <summary>A node is heard from at least once a second.</summary>
     private const double BetweenHeartbeats = 0.7;
 
-    /// <summary>What was heard is passed on after so many seconds. Replicas have it from its source, unless a link is broken.</summary>
+    /// <summary>On a graph, what was heard is passed on after so many seconds.</summary>
     private const double RelayDelay = 0.1;
-    private const double RelayDelayOfReplicas = 1;
 
     /// <summary>The bytes of weights that a node sends in a second at most, on all its links together.</summary>
     private const double BytesPerSecond = 8e6;
@@ -84,7 +87,7 @@ internal sealed class ServiceNode
     {
         (Service, _topology, _life, _send) = (service, topology, life, send);
         _standing = new(life, _stage, ServiceStanding.NoModel);
-        service.Learned = keys => Spread(keys, _now, except: null);
+        service.Learned = Spread;
         service.Search = topology.SharesIds ? Search : null;
         service.Labels.SearchesOpenIds = topology.IsOfReplicas;
         foreach (int node in Enumerable.Range(0, topology.Nodes).Except([service.Node]))
@@ -114,6 +117,9 @@ internal sealed class ServiceNode
     /// <summary>The seconds at which it has weights to send, unless something happens before.</summary>
     public double DueAt => Neighbours.Select(WeightsDueAt).Append(double.PositiveInfinity).Min();
 
+    /// <summary>The nodes that are owed changes, even while they are away.</summary>
+    private IEnumerable<ServiceLink> Listeners => _links.Values.Where(link => link.Standing is { Stage: < ServiceStage.Left });
+
     /// <summary>Takes the nodes that the cluster has. Any thread may call it.</summary>
     public void SetMembers(IReadOnlyCollection<int> members) =>
         Post(() =>
@@ -128,6 +134,11 @@ internal sealed class ServiceNode
     {
         if (ServiceMessage.Parse(bytes, Service.Weights) is not { } message)
             return;
+        if (message.Classes.Zip(Service.ClassHashes).Any(pair => pair.First != pair.Second))
+        {
+            Post(() => Reject(LinkTo(from)));
+            return;
+        }
         if (message.Kind != ServiceMessageKind.Search)
         {
             Post(() => Take(LinkTo(from), message));
@@ -170,7 +181,21 @@ internal sealed class ServiceNode
         Service.Wake();
     }
 
-    private ServiceLink LinkTo(int node) => _links.TryGetValue(node, out ServiceLink? link) ? link : _links[node] = new(node, _now);
+    private ServiceLink LinkTo(int node) =>
+        _links.TryGetValue(node, out ServiceLink? link) ? link : _links[node] = new(node, _now, _topology.Clocks?.Of(Service.Node, node));
+
+    /// <summary>
+    /// Of two nodes whose labels contradict each other, one that starts gives up. One that serves goes on without the other.
+    /// </summary>
+    private void Reject(ServiceLink link)
+    {
+        const string Cure = "the same labels in the same order; new classes go to the end of the list";
+        if (_stage == ServiceStage.Starting)
+            throw InputException.At("problem.stream.labels", $"other labels than node {link.Node} has", Cure);
+        if (!link.HasOtherClasses)
+            Service.Reader.Notice($"warning: node {Service.Node} takes nothing from node {link.Node}, which must have {Cure}");
+        link.HasOtherClasses = true;
+    }
 
     private void CountPresent()
     {
@@ -223,12 +248,12 @@ internal sealed class ServiceNode
         if (generation < Service.Generation)
             return;
         link.Arrived.AddRange(batch.States);
-        if (!batch.IsModelComplete)
+        if (!batch.EndsRound)
             return;
         if (!Service.HasModel || generation > Service.Generation)
-            Adopt(link, generation);
+            Adopt(link, generation, batch.KeepsSpelling);
         else if (PassesScreen(link))
-            Merge(link);
+            Merge(link, batch.KeepsSpelling);
         (link.Arrived, _hasHeardModel) = ([], true);
     }
 
@@ -242,31 +267,37 @@ internal sealed class ServiceNode
     }
 
     /// <summary>The sender hears of a change only where this node had rows that it lacks.</summary>
-    private void Merge(ServiceLink link)
+    private void Merge(ServiceLink link, bool keepsSpelling)
     {
-        int[] changed = Service.Merge(link.Arrived);
+        Service.Reader.KeepsSpelling |= keepsSpelling;
+        (int[] changed, int[] averaged) = Service.Merge(link.Arrived);
         // A node that went on relaying would never be done with leaving.
         if (_stage >= ServiceStage.Leaving)
             return;
-        Spread(changed, _now + (_topology.IsOfReplicas ? RelayDelayOfReplicas : RelayDelay), except: link);
-        IEnumerable<FeatureState> behind = link.Arrived.Where(state => Service.Weights.Find(state.Key)!.Rows > state.Rows);
-        link.Queue(behind.Select(state => state.Key).Intersect(changed), _now + RelayDelay);
+        foreach (ServiceLink each in Listeners)
+        {
+            int[] keys = each == link ? averaged : changed;
+            if (_topology.IsOfReplicas)
+                each.Relay(keys, _now);
+            else
+                each.Queue(keys, _now + RelayDelay);
+        }
     }
 
-    private void Adopt(ServiceLink source, int generation)
+    private void Adopt(ServiceLink source, int generation, bool keepsSpelling)
     {
         if (generation > Service.Generation)
             Service.Reader.Notice($"node {Service.Node} takes the model of generation {generation} from node {source.Node}");
         Service.Adopt(source.Arrived, generation);
+        Service.Reader.KeepsSpelling = keepsSpelling;
         foreach (ServiceLink link in _links.Values)
             link.QueueModel(Service.Weights);
     }
 
-    private void Spread(int[] keys, double dueAt, ServiceLink? except)
+    private void Spread(int[] keys)
     {
-        foreach (ServiceLink link in _links.Values)
-            if (link != except && link.Standing is { Stage: < ServiceStage.Left })
-                link.Queue(keys, dueAt);
+        foreach (ServiceLink link in Listeners)
+            link.Queue(keys, _now);
     }
 
     private void AdvanceStage(bool isClosed)
@@ -275,6 +306,8 @@ internal sealed class ServiceNode
         {
             (_stage, _leavesAt) = (ServiceStage.Leaving, _now + PatienceToLeave);
             _bequest.AddRange(_topology.IsOfReplicas ? Service.Labels.CopyIds() : []);
+            foreach (ServiceLink link in Listeners)
+                link.ReleaseRelayed(_now);
         }
         if (_stage == ServiceStage.Leaving)
             AdvanceLeaving();
@@ -370,12 +403,14 @@ internal sealed class ServiceNode
     /// <summary>A replica that leaves may never return, so no pause holds its weights back.</summary>
     private double WeightsDueAt(ServiceLink link) =>
         !Service.HasModel || link.UnderWay is not null || !_neighbours.Contains(link.Node) ? double.PositiveInfinity
-        : _topology.IsOfReplicas && _stage == ServiceStage.Leaving ? link.DueAt
+        : _topology.IsOfReplicas && _stage == ServiceStage.Leaving ? link.UrgentAt
         : IsPaused ? double.PositiveInfinity
-        : Math.Max(link.DueAt, link.RestsUntil);
+        : link.DueAt;
 
     private void SendBatch(ServiceLink link)
     {
+        if (link.RelayAt <= _now)
+            link.ReleaseRelayed(_now);
         if (link.IsOverdue(_now))
         {
             Resends++;
@@ -395,7 +430,15 @@ internal sealed class ServiceNode
     /// <summary>Returns the bytes of the message.</summary>
     private int Send(int node, long life, ServiceMessage message)
     {
-        byte[] bytes = (message with { Sender = _standing, ToLife = life, Totals = Service.Totals }).ToBytes(Service.Weights);
+        ServiceMessage signed = message with
+        {
+            Sender = _standing,
+            ToLife = life,
+            Totals = Service.Totals,
+            Classes = Service.ClassHashes,
+            KeepsSpelling = Service.Reader.KeepsSpelling,
+        };
+        byte[] bytes = signed.ToBytes(Service.Weights);
         _send(node, bytes);
         return bytes.Length;
     }

@@ -1,3 +1,5 @@
+using Gossip.Experiments.Inputs;
+using Gossip.Experiments.Online;
 using Gossip.Experiments.Running;
 using Gossip.Experiments.Settings;
 using Gossip.Nodes.Live;
@@ -8,25 +10,24 @@ namespace Gossip.Experiments.Products.Serving;
 /// <summary>The learners of one process of a service on a graph, before they have their checkpoints.</summary>
 internal sealed class ServiceParts
 {
-    /// <summary>The keys that concern averaging on Poisson clocks.</summary>
-    private static readonly string[] s_unused = ["edge-rates", "cluster.time-scale", "cluster.float32"];
+    /// <summary>The seconds of a unit of time, where only the rates are given.</summary>
+    private const double UsualUnit = 0.1;
 
     private readonly Experiment _experiment;
+    private readonly LinkClocks? _clocks;
 
     /// <summary>Makes the learners of the nodes that a function chooses, among so many.</summary>
-    public ServiceParts(Experiment experiment, Func<int, IReadOnlyList<int>> ownOf, TimeProvider wall, CancellationToken stop)
+    public ServiceParts(Experiment experiment, Func<int, IReadOnlyList<int>> ownOf, TimeProvider wall, SetupOptions options)
     {
         GraphFile file = Networks.Graphs(experiment)[0];
-        ServiceModel model = new(experiment);
+        IReadOnlyList<int> own = ownOf(file.Graph.Nodes);
+        ServiceModel model = new(experiment, own.Count);
         (_experiment, Graph, Digest) = (experiment, file.Graph, model.Digest);
-        Learners = [.. ownOf(Graph.Nodes).Select(node => model.Service(node, wall, stop))];
-        IEnumerable<string> unused = s_unused.Where(experiment.Source.IsGiven);
-        Notes =
-        [
-            .. model.Notes,
-            .. file.Notes,
-            .. unused.Select(key => $"{key} has no effect: a service sends exact weights whenever they change"),
-        ];
+        Learners = [.. own.Select(node => model.Service(node, wall, options.Stop))];
+        LearnerGraph? paced = RateUse.IsPaced(experiment) ? LearnerGraph.Of(experiment, options) : null;
+        _clocks = paced is null ? null : new(paced.Schedule.Graphs[0], UnitOf(experiment.Cluster), experiment.Seed);
+        string[] unused = experiment.Cluster.Float32 ? ["cluster.float32 has no effect: a service sends exact weights"] : [];
+        Notes = [.. model.Notes, .. paced?.Notes ?? file.Notes, .. unused];
     }
 
     public Graph Graph { get; }
@@ -44,6 +45,10 @@ internal sealed class ServiceParts
         new(replicas?.Replicas ?? Graph.Nodes, replicas is null ? Graph : null)
         {
             SharesIds = !isInvited,
+            Clocks = _clocks,
             LeastPause = _experiment.Cluster.MinTimeScale is var least and not ClusterSettings.UsualMinTimeScale ? least : 0,
         };
+
+    private static double UnitOf(ClusterSettings cluster) =>
+        Math.Max(cluster.HasTimeScale ? cluster.TimeScale : UsualUnit, cluster.MinTimeScale);
 }

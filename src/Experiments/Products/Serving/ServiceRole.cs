@@ -53,7 +53,7 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
 
     private NodeSetup BuildLearners(Experiment experiment, NodeSetup.OwnOf ownOf, SetupOptions options)
     {
-        ServiceParts parts = _parts = new(experiment, all => ownOf(all, null), plan.Options.TimeProvider, options.Stop);
+        ServiceParts parts = _parts = new(experiment, all => ownOf(all, null), plan.Options.TimeProvider, options);
         int[] own = [.. parts.Learners.Select(learner => learner.Node)];
         // All nodes hold the same model, so an export brings no numbers of its own.
         return new(new(experiment, parts.Graph.Nodes, own, 0, (folder, _) => folder.WriteModel(parts.Learners[0].Model())), parts.Notes);
