@@ -99,6 +99,23 @@ public sealed class Models_in_the_units_of_their_files : IDisposable
     }
 
     [Fact]
+    public void Are_streamed_to_the_same_text_with_less_memory_than_that_text_takes()
+    {
+        const int Width = 100_000;
+        string[] names = [.. Enumerable.Range(0, Width).Select(k => $"größe {k}")];
+        FeatureMap features = new(names, ["y"], new double[Width], [.. names.Select(_ => 1.0)], true, []);
+        TrainedModel model = new(new Huber(1.5), features, [new("y", 1, [.. names.Select((_, k) => Math.Sin(k))])]);
+        byte[] text = System.Text.Encoding.UTF8.GetBytes(ModelFile.ToJson(model));
+        using MemoryStream file = new(text.Length);
+
+        long before = GC.GetAllocatedBytesForCurrentThread();
+        ModelFile.Write(file, model);
+
+        (GC.GetAllocatedBytesForCurrentThread() - before).ShouldBeLessThan(text.Length);
+        file.ToArray().SequenceEqual(text).ShouldBeTrue();
+    }
+
+    [Fact]
     public void Keep_the_keys_of_their_loss() =>
         ModelFile.Read(_folder.Write("model.json", ModelFile.ToJson(Trained("huber", "numbers.csv")))).Loss.ShouldBe(new Huber(1.5));
 

@@ -228,7 +228,11 @@ public sealed partial class RunFolder(string path, CancellationToken stop = defa
     }
 
     /// <summary>Writes a linear model.</summary>
-    internal void WriteModel(TrainedModel model) => WriteModelFile(ModelFile.ToJson(model));
+    internal void WriteModel(TrainedModel model)
+    {
+        if (Completions.Count > 0) WriteModelFile(ModelFile.ToJson(model));
+        else Put(Model, file => AtomicFile.WriteBytes(file, to => ModelFile.Write(to, model), stop));
+    }
 
     /// <summary>The same folder, whose model.json passes through <paramref name="complete"/> before it is written. Null from there withholds the file.</summary>
     internal RunFolder Completing(Func<JsonNode, JsonNode?> complete) => new(Path, stop) { Completions = [.. Completions, complete] };

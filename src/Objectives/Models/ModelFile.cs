@@ -24,7 +24,16 @@ public static class ModelFile
     private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     /// <summary>The model as one JSON object.</summary>
-    public static string ToJson(TrainedModel model)
+    public static string ToJson(TrainedModel model) => TreeOf(model).ToJsonString(s_options) + "\n";
+
+    /// <summary>Writes the same text without holding it in memory.</summary>
+    internal static void Write(Stream to, TrainedModel model)
+    {
+        using (Utf8JsonWriter writer = new(to, new() { Indented = true, NewLine = s_options.NewLine, Encoder = s_options.Encoder })) TreeOf(model).WriteTo(writer);
+        to.WriteByte((byte)'\n');
+    }
+
+    private static JsonObject TreeOf(TrainedModel model)
     {
         FeatureMap features = model.Features;
         string[] names = Unique(features.Columns);
@@ -44,7 +53,7 @@ public static class ModelFile
         if (features.Matrix?.For(features.Columns) is { } matrix) (json["format"], json["formula"]) = (WithFormula, FormulaOf(matrix));
         json["preparation"] = PreparationOf(features, names);
         if (model.Loss is CoxLoss && features.Reading.Follows(Editions.NearTimes)) json["preparation"]![TiesNearTimes] = true;
-        return json.ToJsonString(s_options) + "\n";
+        return json;
 
         JsonArray Outputs(IEnumerable<LinearOutput> terms) => new([.. terms.Select(Output)]);
         JsonObject Output(LinearOutput term) => new() { ["name"] = term.Name, ["intercept"] = term.Intercept, ["coefficients"] = ByName(names, term.Coefficients) };
@@ -193,13 +202,12 @@ public static class ModelFile
 
     private static IReadOnlyList<string> TextsOf(JsonNode? list) => list is null ? [] : [.. list.AsArray().Select(text => (string)text!)];
 
-    private static JsonObject ByName(string[] names, IReadOnlyList<double> values, double? except = null) =>
-        new(names.Select((name, k) => new KeyValuePair<string, JsonNode?>(name, values[k])).Where((_, k) => values[k] != except));
+    private static JsonValue ByName(string[] names, IReadOnlyList<double> values, double? except = null) => JsonValue.Create(new NamedNumbers(names, values, except))!;
 
     /// <summary>The names, those that stand twice with the number of their column.</summary>
     private static string[] Unique(IReadOnlyList<string> columns)
     {
-        HashSet<string> seen = [];
+        HashSet<string> seen = new(columns.Count);
         return [.. columns.Select((name, k) => seen.Add(name) ? name : string.Create(CultureInfo.InvariantCulture, $"{name} (column {k + 1})"))];
     }
 }

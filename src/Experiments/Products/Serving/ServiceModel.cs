@@ -98,7 +98,7 @@ internal sealed class ServiceModel
         return $"{_stream.Loss} with {features}, {targets} and {(Lines.Bias ? "a" : "no")} bias";
     }
 
-    /// <summary>Full tables may take a quarter of the memory. A checkpoint and a neighbour's model each need room for a copy.</summary>
+    /// <summary>Full tables may take a quarter of the memory. Checkpoints, neighbours' models and exports need the rest.</summary>
     private void RequireRoom(int learners, long room)
     {
         FeatureKind kind = Lines.HashBits is null ? FeatureKind.Number : FeatureKind.Text;
