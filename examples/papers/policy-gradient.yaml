@@ -1,12 +1,15 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
-# Four agents learn one policy from 200 episodes each. Each optimizer has its best step size of a grid with factors of three, over three seeds.
+# Four agents learn one policy from 200 episodes each. They start at the left end of a slippery corridor, which pays a little.
+# The right end pays much. The loss is the negative expected return. Each optimizer has the step size with which most seeds arrive.
 experiment:
-  problem: { loss: process, command: [python3, policy-gradient.py] }
+  problem: { loss: corridor, data: corridors.csv }
   clients: { count: 4 }
   method: fedavg
-  stop: { time: 40 }
-  record: { every: 10 }
+  stop: { gradients: 800 }     # a gradient or a Hessian product takes one episode
+  record: { every: 1, optimum: never }
 variants:
   optimizer:
-    REINFORCE: { method.local: { steps: 5, step-size: 0.3 } }
-    N-PG-IGT: { method.local: { optimizer: igt, state: keep, steps: 5, step-size: 3 } }
+    REINFORCE: { method.local: { batch: 1, steps: 5, step-size: 0.3 } }
+    N-PG-IGT: { method.local: { optimizer: igt, state: keep, batch: 1, steps: 5, step-size: 3 } }
+    N-HARPG: { method.local: { optimizer: harpg, state: keep, batch: 1, steps: 5, step-size: 3 } }
+measure: loss

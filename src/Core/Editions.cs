@@ -287,6 +287,13 @@ internal static class Editions
         "starts from the mean target, so that errors do not depend on its zero"
     );
 
+    public static readonly EditionRule LatestShares = new(
+        6,
+        "`latest-models` with silent clients, or with few of many at work",
+        "keeps an entry and the whole share of every client",
+        "takes the share of a silent client, and keeps only the latest updates of a small sample"
+    );
+
     public static readonly EditionRule StaleAdvice = new(
         5,
         "why a stored run with stale updates has not arrived",

@@ -22,7 +22,7 @@ public sealed record Harpg : CarriedMomentum
 
     /// <inheritdoc/>
     public override string? Misses(IObjective objective) =>
-        objective is ISampledHessian { HasHessian: true } or ITwiceDifferentiable ? null : "igt: harpg needs products with the Hessian, which this loss does not have";
+        objective is Minibatch { Full: Episodes } or ISampledHessian { HasHessian: true } or ITwiceDifferentiable ? null : "igt: harpg needs products with the Hessian, which this loss does not have";
 
     /// <inheritdoc/>
     public override void Direction(in LocalStep at, ReadOnlySpan<double> x, Span<double> g, Span<double> rows)
@@ -33,7 +33,9 @@ public sealed record Harpg : CarriedMomentum
         double u = (0.5 + Golden * at.Draw) % 1;
         x.CopyTo(between);
         Vectors.Add(u - 1, moved, between);
-        if (at.Objective is ISampledHessian { HasHessian: true } sampled) sampled.AddHessianProduct(between, ~at.Draw, moved, d);
+        if (at.Objective is Minibatch { Full: Episodes episodes } batch)
+            for (int k = 0; k < batch.Batch; k++) episodes.AddHessianProduct(between, batch.Row(~at.Draw, k), moved, 1.0 / batch.Batch, d);
+        else if (at.Objective is ISampledHessian { HasHessian: true } sampled) sampled.AddHessianProduct(between, ~at.Draw, moved, d);
         else ((ITwiceDifferentiable)at.Objective).AddHessianProduct(between, moved, 1, d);
     }
 }

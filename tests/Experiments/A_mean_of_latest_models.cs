@@ -81,6 +81,36 @@ public sealed class A_mean_of_latest_models : IDisposable
         _bench.Run("clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]").Advice.ShouldStartWith("client 3 is silent");
 
     [Fact]
+    public void Settles_at_the_model_of_the_others_while_a_client_never_answers() =>
+        Model("clients={ round-times: [1, 1, 1, 900, 1, 1, 1, 1, 1, 1] }")
+            .ShouldBe(Model("clients={ weights: [1, 1, 1, 0, 1, 1, 1, 1, 1, 1] }", "method={ name: fedavg }"), 1e-9);
+
+    [Theory]
+    [InlineData("reading=6", "client 3 is 90 times slower than the mean, and has only")]
+    [InlineData("reading=5", "client 3 is 90 times slower than the mean, and holds the model back; the model is far from the optimum")]
+    public void Names_a_slow_client(string reading, string advice) =>
+        _bench.Run(reading, "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4").Advice.ShouldStartWith(advice);
+
+    /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
+    [Fact]
+    public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent()
+    {
+        Summary run = _bench.Run("method.concurrency=2", "method.local.step-size=0.001", "stop.time=20000", "record.every=5000");
+
+        run.AveragedModel!.ShouldBe(UnequalSites.Fit, 0.01);
+        (run.Advice ?? "").ShouldNotContain("silent");
+    }
+
+    [Theory]
+    [InlineData("method.local.correction=scaffold"), InlineData("reading=5")]
+    public void Reaches_the_pooled_fit_with_a_small_sample_and(string change) =>
+        Model("method.concurrency=2", "stop.time=3000", change).ShouldBe(UnequalSites.Fit, 1e-6);
+
+    [Fact]
+    public void Is_not_recommended_to_a_run_that_samples_its_clients() =>
+        StaleUpdates.Cure(_bench.Read("method={ name: fedbuff, buffer: 2, concurrency: 2 }")).ShouldBeNull();
+
+    [Fact]
     public void Measures_its_times_on_a_cluster_also_when_its_stored_file_is_read()
     {
         Experiment first = _bench.Read("runtime=cluster", "clients={ weights: samples }");

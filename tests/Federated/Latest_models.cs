@@ -105,8 +105,10 @@ public sealed class Latest_models
 
         run.Run(25);
         run.Server!.Silent.ShouldBe([3]);
-        run.Run(45);
+        Model(run).ShouldBe(Toy.Mean([1, 2, 3, 0, 5]), 1e-7);
+        run.Run(55);
 
+        Model(run).ShouldBe(Toy.Different.Optimum, 1e-7);
         run.Server.Silent.ShouldBeEmpty();
         run.Notices.Where(line => line.Contains("silent", StringComparison.Ordinal)).ShouldHaveSingleItem().ShouldContain("client 3");
     }
@@ -120,8 +122,9 @@ public sealed class Latest_models
         Should.Throw<InputException>(federation.RequireRoomForTable).Message.ShouldContain("table of 1000 clients");
     }
 
-    [Fact]
-    public void Spend_no_rounds_while_a_new_leader_waits_and_go_on_when_the_awaited_client_dies()
+    [Theory]
+    [InlineData(true), InlineData(false)]
+    public void Spend_no_rounds_while_a_new_leader_waits_and_go_on_without_a_client_that_hangs(bool dies)
     {
         using LiveSimulation run = new(s_method, s_times, processes: 5, seed: 1, trouble: 0, isMeasured: true);
         run.RoundSeconds = client => client == 3 && run.Now > 2 ? 1000 : 0.02;
@@ -129,13 +132,108 @@ public sealed class Latest_models
         long rounds = run.Server!.State.Rounds;
 
         run.KillHolder();
-        run.Run(20);
+        run.Run(12);
         run.Server!.State.Rounds.ShouldBeLessThanOrEqualTo(rounds + 4);
-        run.Server.Silent.ShouldBe([3]);
 
-        run.Kill(3);
+        if (dies)
+            run.Kill(3);
         run.Run(40);
+        run.Server.Silent.ShouldBe(dies ? [] : [3]);
         Model(run).ShouldBe(Toy.Mean([0, 2, 3, 0, 5]), 1e-7);
+    }
+
+    [Fact]
+    public void Let_a_new_leader_wait_for_a_client_that_is_as_slow_as_usual()
+    {
+        using LiveSimulation run = new(s_method, s_times, processes: 5, seed: 1, trouble: 0, isMeasured: true);
+        run.RoundSeconds = client => client == 3 ? 20 : 1;
+        run.Run(62);
+        run.Notices.ShouldContain(line => line.Contains("client 3 is", StringComparison.Ordinal) && line.Contains("slower"));
+
+        run.KillHolder();
+        run.Run(78);
+
+        run.Server!.State.Latest!.IsRefilling.ShouldBeTrue();
+        run.Server.Silent.ShouldBeEmpty();
+    }
+
+    [Fact]
+    public void Give_the_share_back_to_a_client_that_slows_down_for_good()
+    {
+        (double[] x, double[] δ) = (Padding.Copy([0]), Padding.Copy([0]));
+        using LatestModels table = new(s_method, [0.5, 0.3, 0.2], x);
+        Array.ForEach([0, 1, 2], table.HandOut);
+
+        Answer([0, 1, 2], times: 200);
+        x[0].ShouldBe(0.7, 1e-9);
+        Answer([0, 1], times: 200);
+        x[0].ShouldBe(0.3 / 0.8, 1e-9);
+        Answer([2, .. Enumerable.Range(0, 200).Select(k => k % 2)], times: 100);
+        x[0].ShouldBe(0.7, 1e-9);
+
+        // Client i goes half of the way to i.
+        void Answer(int[] clients, int times)
+        {
+            foreach (int client in Enumerable.Repeat(clients, times).SelectMany(each => each))
+            {
+                δ[0] = (client - table.HandedTo(client)[0]) / 2;
+                table.Replace(client, δ, stride: 0);
+                table.WriteModel(x);
+                table.HandOut(client);
+            }
+        }
+    }
+
+    /// <summary>Some clients go half of the way to 0, as with the default step size, and the others do not see that direction.</summary>
+    [Fact]
+    public void Never_diverge_with_a_small_sample_of_unequal_clients() => Effort.Seeds(200, seed =>
+        {
+            Random random = new((int)seed);
+            (int places, int clients) = (1 + random.Next(random.Next(24)), 100);
+            (double skew, double spread, double seeing) = (random.Next(3), 2 * random.NextDouble(), Math.Pow(random.NextDouble(), 2));
+            double[] p = Surrogate.Normalised([.. Enumerable.Range(1, clients).Select(rank => Math.Pow(rank, -skew))]);
+            double[] times = [.. p.Select(_ => Math.Pow(10, spread * random.NextDouble()))];
+            double[] shares = [.. p.Select((_, i) => i == 0 || random.NextDouble() < seeing ? 0.5 : 0)];
+            (double[] x, double[] δ) = (Padding.Copy([1]), Padding.Copy([0]));
+            using LatestModels table = new(s_method with { Trigger = new BufferTrigger(1) { Concurrency = places } }, p, x);
+            PriorityQueue<int, double> atWork = new();
+            List<int> idle = [.. Enumerable.Range(0, clients)];
+            double now = 0;
+            for (int update = 0; update < 20_000; update++)
+            {
+                while (atWork.Count < places)
+                {
+                    int drawn = idle[random.Next(idle.Count)];
+                    idle.Remove(drawn);
+                    table.HandOut(drawn);
+                    atWork.Enqueue(drawn, now + times[drawn]);
+                }
+                atWork.TryDequeue(out int client, out now);
+                δ[0] = -shares[client] * table.HandedTo(client)[0];
+                table.Replace(client, δ, stride: 0);
+                table.WriteModel(x);
+                idle.Add(client);
+            }
+            Math.Abs(x[0]).ShouldBeLessThan(0.01, $"{places} places, skew {skew}, spread {spread}, seeing {seeing}");
+        });
+
+    [Theory]
+    [InlineData(false), InlineData(true)]
+    public void Go_on_from_a_saved_table_under_the_rule_that_wrote_it(bool keepsAllShares)
+    {
+        FederatedMethod sampled = s_method with { Trigger = new BufferTrigger(1) { Concurrency = 1 } };
+        using SequentialFederation first = Toy.Run(Toy.Different.Federation(sampled with { KeepsAllShares = keepsAllShares }, s_times, 20));
+        using SequentialFederation second = Toy.Run(Toy.Different.Federation(sampled, s_times, 20));
+        using MemoryStream saved = new();
+        first.Advance(10);
+        first.Save(new(saved));
+        saved.Position = 0;
+
+        second.Load(new(saved));
+        first.Advance(20);
+        second.Advance(20);
+
+        second.State.Digest().ShouldBe(first.State.Digest());
     }
 
     [Fact]
@@ -171,10 +269,14 @@ public sealed class Latest_models
             };
 
     /// <summary>Clients answer in bursts, and each goes a share of the way to 0. The largest |x| of the last ten cycles, over that twenty cycles before.</summary>
-    private static double Growth(double[] p, double[] shares, (int Client, int Updates)[] cycle)
+    private static double Growth(double[] p, double[] shares, (int Client, int Updates)[] cycle) =>
+        Math.Max(Growth(s_method, p, shares, cycle), Growth(s_method with { KeepsAllShares = true }, p, shares, cycle));
+
+    private static double Growth(FederatedMethod method, double[] p, double[] shares, (int Client, int Updates)[] cycle)
     {
         (double[] x, double[] δ) = (Padding.Copy([1]), Padding.Copy([0]));
-        using LatestModels table = new(s_method, p, x);
+        using LatestModels table = new(method, p, x);
+        Array.ForEach([.. Enumerable.Range(0, p.Length)], table.HandOut);
         double[] largest = new double[4];
         int[] order = [.. cycle.SelectMany(burst => Enumerable.Repeat(burst.Client, burst.Updates))];
         for (int turn = 0; turn < 40; turn++)
@@ -183,7 +285,7 @@ public sealed class Latest_models
                 δ[0] = -shares[client] * table.HandedTo(client)[0];
                 table.Replace(client, δ, stride: 0);
                 table.WriteModel(x);
-                table.HandOut(client, x);
+                table.HandOut(client);
                 largest[turn / 10] = Math.Max(largest[turn / 10], Math.Abs(x[0]));
             }
         return largest[3] / Math.Max(largest[1], 1e-12);

@@ -17,7 +17,7 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
         ["fedspeed"] = Finals("FedSpeed", "FedAvg"),
         ["frugal"] = Finals("FRUGAL", "Adam"),
         ["pruning"] = ["test_accuracy", "pruned_by_fisher", "pruned_by_size"],
-        ["policy-gradient"] = ["N-PG-IGT: return", "REINFORCE: return"],
+        ["policy-gradient"] = Finals("N-PG-IGT", "N-HARPG", "REINFORCE"),
         ["sso"] = Finals("SSO", "SGD"),
         ["refined"] = Finals("3 & refined", "3 & linear", "1 & constant"),
         ["adadagrad"] = Finals("AdAdaGrad", "batches of 32"),
@@ -83,7 +83,7 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
         {
             double stated = Reference.Number(number.Groups["number"].Value);
             double lastDigit = Reference.Number($"1{number.Groups["exponent"]}") / Math.Pow(10, number.Groups["decimals"].Length);
-            runs.Figure(example, figure).ShouldBe(stated, lastDigit / 2 + stated / 100, figure);
+            runs.Figure(example, figure).ShouldBe(stated, lastDigit / 2 + Math.Abs(stated) / 100, figure);
         }
     }
 
@@ -139,6 +139,6 @@ public sealed partial class The_claims_of_the_papers(ExampleRuns runs) : IClassF
     )]
     private static partial Regex Row();
 
-    [GeneratedRegex(@"\*\*(?<number>\d+(\.(?<decimals>\d+))?(?<exponent>e-\d+)?)\*\*")]
+    [GeneratedRegex(@"\*\*(?<number>-?\d+(\.(?<decimals>\d+))?(?<exponent>e-\d+)?)\*\*")]
     private static partial Regex Bold();
 }

@@ -36,10 +36,10 @@ internal static class StaleUpdates
         : IsStoredEarlier(experiment) ? summary with { SlowdownCauses = [.. summary.SlowdownCauses ?? [], advice] }
         : summary with { Advice = advice };
 
-    /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, or cannot take it.</summary>
+    /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, cannot take it, or samples its clients.</summary>
     public static string? Cure(Experiment experiment)
     {
-        if (experiment.Profile is not { HasAsynchronousRounds: true, KeepsLatestModels: false, Aggregator: null })
+        if (experiment.Profile is not { HasAsynchronousRounds: true, KeepsLatestModels: false, Aggregator: null, Concurrency: null })
             return null;
         if (experiment is { Graph.Specs.Count: > 0 } or { Privacy.IsOfRows: false })
             return null;

@@ -46,6 +46,13 @@ public sealed record FederatedMethod
 
     internal bool KeepsLatestModels => Combine == CombineRule.LatestModels;
 
+    /// <summary>Whether every client has an entry among the latest models, and its whole share, however rarely it answers.</summary>
+    internal bool KeepsAllShares { get; init; }
+
+    /// <summary>The entries of a table of latest models: one for each client, or for each place at work where these are few.</summary>
+    internal int TablePlaces(int clients) =>
+        KeepsLatestModels && !KeepsAllShares && Trigger is BufferTrigger { Concurrency: { } places } && SampledClients.AreFew(places, clients) ? places : clients;
+
     /// <summary>What replaces the weighted mean of a round's updates; null for nothing. It needs one update of a client in a round at most.</summary>
     public Aggregator? Aggregator { get; init; }
 

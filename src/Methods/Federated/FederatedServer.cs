@@ -60,7 +60,7 @@ public sealed partial class FederatedServer(
     }
 
     /// <summary>Notes that a client begins a local round at the present model, which <see cref="CombineRule.LatestModels"/> has to know.</summary>
-    public void HandOut(int client) => _latest?.HandOut(client, state.Model);
+    public void HandOut(int client) => _latest?.HandOut(client);
 
     /// <summary>Takes client i's difference δ = x_K − x_base (padded) into the open round and returns ω, what it counts.</summary>
     public double Receive(int client, ReadOnlySpan<double> difference) => Receive(client, difference, method.Local.Rate * method.Local.StepsOf(client));

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using System.Runtime.Intrinsics;
@@ -7,13 +8,14 @@ namespace Gossip.Methods.Federated;
 
 /// <summary>
 /// The table of <see cref="CombineRule.LatestModels"/>: the server's model is the mean of every client's latest model, plus momentum.
-/// Capitals are means with the weights pᵢ, and a prime marks the value at the moment when client i got the model. Its difference δ gives
+/// Capitals are weighted means, and a prime marks the value at the moment when client i got the model. Its difference δ gives
 /// <code>
 /// yᵢ = x′ + η_g δ      vᵢ = yᵢ − Y′      dᵢ = yᵢ − z′
 /// z = Y + βV           x = prox(z)
 /// </code>
 /// Without a penalty, x = z. β shrinks while some entries are much older than the others, and is 0 while V points against D.
-/// docs/methods/federated.md has the sources, and says what is proven.
+/// A silent client loses its share, see <see cref="ClientShares"/>. Where few of many clients train at once, the entries are those of the
+/// latest updates, see <see cref="SampledClients"/>. docs/methods/federated.md has the sources, and says what is proven.
 /// </summary>
 internal sealed class LatestModels : IDisposable
 {
@@ -23,10 +25,16 @@ internal sealed class LatestModels : IDisposable
     /// <summary>An update looks at so many ages at most, on average. More clients therefore do not make it dearer.</summary>
     private const int AgesPerUpdate = 128;
 
-    /// <summary>The sums are added up anew after so many updates per client, so that their rounding errors do not pile up.</summary>
+    /// <summary>The sums are added up anew after so many updates per entry, so that their rounding errors do not pile up.</summary>
     private const int UpdatesPerRecount = 64;
 
-    /// <summary>The rows of a client: its entry, then what it was handed. The server's own rows are the sums of the entries, then z.</summary>
+    /// <summary>The update of a sampled client starts from the present model if it is staler than so many times the places at work.</summary>
+    private const double MostStaleness = 1.5;
+
+    /// <summary>
+    /// The rows of a place: an entry, then what the client at work there was handed. The server has one more place, with the sums of
+    /// the entries, then what a client would be handed now.
+    /// </summary>
     private const int Y = 0,
         V = 1,
         D = 2,
@@ -37,20 +45,22 @@ internal sealed class LatestModels : IDisposable
     private readonly double[] _p;
     private readonly int _length;
     private readonly int _rowsEach;
-    private readonly AlignedBuffer _rows;
-    private readonly Client[] _clients;
+    private SampledClients? _sample;
+    private bool _keepsAllShares;
+    private AlignedBuffer _rows;
+    private Place[] _places;
     private Totals _totals;
 
-    /// <summary>The table at the start of a run, where each client's entry is the padded first model.</summary>
+    /// <summary>The table at the start of a run, where each entry is the padded first model.</summary>
     public LatestModels(FederatedMethod method, IReadOnlyList<double> importance, ReadOnlySpan<double> x)
     {
-        (_method, _p) = (method, [.. importance]);
+        (_method, _p, _keepsAllShares) = (method, [.. importance], method.KeepsAllShares);
         (_length, _rowsEach) = (x.Length, VectorsEach(method.Term is not null));
-        _rows = new((_p.Length + 1L) * _rowsEach * _length);
-        _clients = [.. _p.Select(p => new Client { Weight = p })];
-        for (int i = 0; i < _p.Length; i++)
-            x.CopyTo(Row(i, Y));
-        BeginAt(x);
+        Shares = new(_p.Length, (method.Trigger as BufferTrigger)?.Concurrency ?? _p.Length);
+        int places = method.TablePlaces(_p.Length);
+        _sample = places < _p.Length ? new(_p, places) : null;
+        Allocate(places);
+        FillWith(x);
     }
 
     /// <summary>How many numbers the table holds.</summary>
@@ -59,51 +69,73 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Whether the model stands still, see <see cref="Refill"/>.</summary>
     public bool IsRefilling => _totals.IsRefilling;
 
+    /// <summary>Whether the entries are those of the latest updates, and not one for each client.</summary>
+    public bool IsSampled => _sample is not null;
+
+    /// <summary>Whether a client that has answered before falls silent only by <see cref="Silence"/>, since a machine may pause.</summary>
+    public bool BearsPauses { get; set; }
+
+    /// <summary>How much of its weight each client has, and how slow it is.</summary>
+    public ClientShares Shares { get; }
+
+    /// <summary>The slowest of the slow clients that have an entry of their own; null for none.</summary>
+    public int? Slowest => IsSampled ? null : Shares.Slowest(Enumerable.Range(0, _p.Length).Where(i => _places[i].Weight > 0));
+
     /// <summary>The row of z′. Without a penalty, it is the row of x′.</summary>
     private int HandedZ => _rowsEach - 1;
 
-    private Span<double> Z => Row(_p.Length, HandedZ);
+    private int Server => _places.Length;
 
-    /// <summary>The vectors that the table holds for each client, and once more for the server.</summary>
+    private Span<double> Z => Row(Server, HandedZ);
+
+    /// <summary>The vectors that the table holds for each place, and once more for the server.</summary>
     public static int VectorsEach(bool hasTerm) => hasTerm ? 6 : 5;
 
     /// <summary>The model that a client was handed last, padded.</summary>
-    public ReadOnlySpan<double> HandedTo(int client) => Row(client, HandedX);
+    public ReadOnlySpan<double> HandedTo(int client) => Row(_sample is null ? client : _sample.PlaceOf(client) ?? Server, HandedX);
 
-    /// <summary>Whether a client is present, but does not count until its next update.</summary>
-    public bool LacksEntry(int client) => !_clients[client].IsAbsent && _clients[client].Weight < _p[client];
+    /// <summary>Whether a client's update is long overdue.</summary>
+    public bool IsOverdue(int client) => Shares.IsOverdue(client, _totals.Updates);
+
+    /// <summary>Whether a client is present, but its next update raises its weight.</summary>
+    public bool LacksWeight(int client) => !IsSampled && !_places[client].IsAbsent && _places[client].Weight < _p[client];
 
     /// <summary>Whether a client has done its part of a refill, so that another local round would only repeat it.</summary>
-    public bool IsWaiting(int client) => IsRefilling && _clients[client].Weight > 0;
+    public bool IsWaiting(int client) => IsRefilling && _places[client].Weight > 0;
 
     /// <summary>Remembers that a client begins a local round at the server's present model.</summary>
-    public void HandOut(int client, ReadOnlySpan<double> x)
+    public void HandOut(int client)
     {
-        Z.CopyTo(Row(client, HandedZ));
-        if (HandedZ != HandedX)
-            x.CopyTo(Row(client, HandedX));
-        if (_totals.Weight > 0)
-            WriteMean(β: 0, Row(client, HandedY));
-        else
-            Z.CopyTo(Row(client, HandedY));
-        _clients[client].HandedAt = _totals.Updates;
+        Shares.Begin(client, _totals.Updates);
+        if ((_sample is null ? client : _sample.Take(client)) is { } place)
+            HandTo(place);
     }
 
-    /// <summary>Replaces a client's entry by the end of its local round, whose step sizes add up to <paramref name="stride"/>.</summary>
+    /// <summary>Notes that a client's local round is over, with or without an update.</summary>
+    public void Release(int client)
+    {
+        Shares.End(client);
+        _sample?.Free(client);
+    }
+
+    /// <summary>Makes an entry of the end of a client's local round, whose step sizes add up to <paramref name="stride"/>.</summary>
     public void Replace(int client, ReadOnlySpan<double> δ, double stride)
     {
-        ref Client entry = ref _clients[client];
-        if (entry.IsAbsent)
+        Release(client);
+        if (_sample is null && _places[client].IsAbsent)
             return;
-        ReplaceRows(client, δ);
-        _totals.Stride += _p[client] * stride - entry.Weight * entry.Stride;
-        _totals.Weight += _p[client] - entry.Weight;
-        (entry.Weight, entry.Stride, entry.BornAt) = (_p[client], stride, entry.HandedAt);
+        Shares.Answer(client, _totals.Updates);
+        if (_sample is null)
+            ReplaceOwn(client, δ, stride);
+        else
+            ReplaceOldest(_sample, client, δ, stride);
         _totals.Updates++;
-        if (_totals.Updates % ((long)UpdatesPerRecount * _p.Length) == 0)
+        if (_totals.Updates % ((long)UpdatesPerRecount * _places.Length) == 0)
             Recount();
-        if (_totals.Updates % ((_p.Length + AgesPerUpdate - 1) / AgesPerUpdate) == 0)
-            _totals.Freshness = Freshness();
+        if (IsSampled || _totals.Updates % ((_places.Length + AgesPerUpdate - 1) / AgesPerUpdate) != 0)
+            return;
+        SilenceOverdue();
+        _totals.Freshness = Freshness();
     }
 
     /// <summary>Writes the model that follows from the entries. The model stays as it is while the table is refilled.</summary>
@@ -112,79 +144,210 @@ internal sealed class LatestModels : IDisposable
         if (_totals.Weight == 0 || (_totals.IsRefilling && !TryEndRefill()))
             return;
         bool goesUphill = Vectors.Dot(Sum(V), Sum(D)) < 0;
-        WriteMean(goesUphill ? 0 : _method.Momentum * _totals.Freshness, Z);
+        double momentum = _sample is null ? _method.Momentum * _totals.Freshness : Math.Min(_method.Momentum, _sample.MostMomentum);
+        WriteMean(goesUphill ? 0 : momentum, Z);
         Z.CopyTo(x);
-        _method.Term?.Prox(x, _method.ServerRate * Math.Max(0, _totals.Stride) / _totals.Weight);
+        if (_method.Term is not { } term)
+            return;
+        term.Prox(x, _method.ServerRate * Math.Max(0, _totals.Stride) / _totals.Weight);
+        x.CopyTo(Row(Server, HandedX));
+    }
+
+    /// <summary>Takes a client's share until it answers. A refill no longer waits for it.</summary>
+    public void Silence(int client)
+    {
+        if (IsSampled || (_keepsAllShares && !IsRefilling))
+            return;
+        Shares.Silence(client);
+        Remove(client);
+        CountAfterRemovals();
     }
 
     /// <summary>Removes the entries of absent clients. A client that returns counts again from its next update on.</summary>
     public void KeepOnly(ReadOnlySpan<bool> isPresent)
     {
+        if (IsSampled)
+            return;
         for (int i = 0; i < _p.Length; i++)
         {
-            _clients[i].IsAbsent = !isPresent[i];
+            _places[i].IsAbsent = !isPresent[i];
             if (!isPresent[i])
                 Remove(i);
         }
-        Recount();
-        if (IsRefilling && _totals.Weight > 0)
-            TryEndRefill();
+        CountAfterRemovals();
     }
 
     /// <summary>
-    /// Empties the table, for a server that has taken over only the model. The model then stands still until every present client
-    /// has answered once: the mean of some clients would pull it away from where it had settled.
+    /// Begins anew, for a server that has taken over only the model. Sampled clients go on at once. Otherwise, the model stands still until
+    /// every present client has answered or is silent: the mean of some clients would pull it away from where it had settled.
     /// </summary>
     public void Refill(ReadOnlySpan<double> x)
     {
+        FillWith(x);
+        if (IsSampled)
+            return;
         for (int i = 0; i < _p.Length; i++)
             Remove(i);
+        Recount();
         _totals.IsRefilling = true;
-        BeginAt(x);
     }
 
+    /// <summary>Writes the table. Release 0.4.0 began with the totals, so a NaN before them marks a table whose shares may change.</summary>
     public void Save(BinaryWriter to)
     {
+        if (!_keepsAllShares)
+        {
+            to.Write(double.NaN);
+            to.Write(Shares.Bytes);
+            _sample?.Save(to);
+        }
         to.Write(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals)));
-        to.Write(MemoryMarshal.AsBytes(_clients.AsSpan()));
+        to.Write(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             to.Write(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
     }
 
+    /// <summary>Reads a table, which goes on under the rule that it was written with.</summary>
     public void Load(BinaryReader from)
     {
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(new Span<Totals>(ref _totals)));
-        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_clients.AsSpan()));
+        Span<byte> totals = MemoryMarshal.AsBytes(new Span<Totals>(ref _totals));
+        _totals.Weight = from.ReadDouble();
+        _keepsAllShares = !double.IsNaN(_totals.Weight);
+        if (_keepsAllShares)
+        {
+            _sample = null;
+            _rows.Dispose();
+            Allocate(_p.Length);
+        }
+        else
+        {
+            from.BaseStream.ReadExactly(Shares.Bytes);
+            _sample?.Load(from);
+            _totals.Weight = from.ReadDouble();
+        }
+        from.BaseStream.ReadExactly(totals[sizeof(double)..]);
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
     }
 
     public void Dispose() => _rows.Dispose();
 
-    private Span<double> Row(int client, int row) => _rows.Slice(((long)client * _rowsEach + row) * _length, _length);
+    private Span<double> Row(int place, int row) => _rows.Slice(((long)place * _rowsEach + row) * _length, _length);
 
-    private Span<double> Sum(int row) => Row(_p.Length, row);
+    private Span<double> Sum(int row) => Row(Server, row);
 
-    private void BeginAt(ReadOnlySpan<double> x)
+    [MemberNotNull(nameof(_rows), nameof(_places))]
+    private void Allocate(int places) => (_rows, _places) = (new((places + 1L) * _rowsEach * _length), new Place[places]);
+
+    /// <summary>Makes x the model, and every entry.</summary>
+    private void FillWith(ReadOnlySpan<double> x)
     {
         x.CopyTo(Z);
+        x.CopyTo(Row(Server, HandedX));
+        for (int place = 0; place < _places.Length; place++)
+        {
+            Remove(place);
+            x.CopyTo(Row(place, Y));
+            _places[place].Weight = IsSampled ? 1 : _p[place];
+        }
         Recount();
-        for (int i = 0; i < _p.Length; i++)
-            HandOut(i, x);
+        for (int place = 0; place < _places.Length; place++)
+            HandTo(place);
     }
 
-    private void Remove(int client)
+    /// <summary>Writes x, z and Y into a place.</summary>
+    private void HandTo(int place)
     {
-        _clients[client].Weight = 0;
-        for (int row = Y; row <= D; row++)
-            Row(client, row).Clear();
+        for (int row = HandedX; row < _rowsEach; row++)
+            Row(Server, row).CopyTo(Row(place, row));
+        if (_totals.Weight > 0)
+            WriteMean(β: 0, Row(place, HandedY));
+        else
+            Z.CopyTo(Row(place, HandedY));
+        if (place != Server)
+            _places[place].HandedAt = _totals.Updates;
     }
 
-    /// <summary>Once all present clients have an entry, the training goes on from their mean, with V = D = 0.</summary>
+    private void ReplaceOwn(int client, ReadOnlySpan<double> δ, double stride)
+    {
+        if (Shares[client] < 1)
+        {
+            double distance = Math.Sqrt(Vectors.SquaredDistance(Z, Row(client, HandedZ)));
+            Shares.Restore(client, _method.ServerRate * Vectors.Norm(δ), _keepsAllShares ? 0 : distance);
+        }
+        Reweigh(client, Shares[client] * _p[client]);
+        Write(client, from: client, _method.ServerRate, δ, stride);
+    }
+
+    private void ReplaceOldest(SampledClients sample, int client, ReadOnlySpan<double> δ, double stride)
+    {
+        long τ = Shares.Staleness(client, _totals.Updates);
+        int from = τ <= MostStaleness * _places.Length ? sample.PlaceOf(client) ?? Server : Server;
+        if (from == Server)
+            HandTo(Server);
+        double ω = sample.Weight(client, τ);
+        Write((int)(_totals.Updates % _places.Length), from, ω * _method.ServerRate, δ, ω * stride);
+    }
+
+    /// <summary>Sets an entry to the model that was handed to a place, plus a·δ.</summary>
+    private void Write(int entry, int from, double a, ReadOnlySpan<double> δ, double stride)
+    {
+        Exchange(entry, Y, Row(from, HandedX), a, δ);
+        Exchange(entry, V, Row(entry, Y), -1, Row(from, HandedY));
+        Exchange(entry, D, Row(entry, Y), -1, Row(from, HandedZ));
+        ref Place own = ref _places[entry];
+        _totals.Stride += own.Weight * stride - own.Weight * own.Stride;
+        (own.Stride, own.BornAt) = (stride, from == Server ? _totals.Updates : _places[from].HandedAt);
+    }
+
+    /// <summary>Changes the weight of an entry, and the sums with it.</summary>
+    private void Reweigh(int entry, double weight)
+    {
+        double change = weight - _places[entry].Weight;
+        if (change == 0)
+            return;
+        for (int row = Y; row <= D; row++)
+            Vectors.Add(change, Row(entry, row), Sum(row));
+        _totals.Weight += change;
+        _totals.Stride += change * _places[entry].Stride;
+        _places[entry].Weight = weight;
+    }
+
+    private void SilenceOverdue()
+    {
+        if (IsRefilling || _keepsAllShares)
+            return;
+        for (int i = 0; i < _p.Length; i++)
+        {
+            // Clients without a weight may be all that answer, and the mean needs an entry.
+            bool isNeeded = _places[i].Weight > (1 - 1e-6) * _totals.Weight;
+            if (!IsOverdue(i) || isNeeded || (BearsPauses && Shares.HasAnswered(i)))
+                continue;
+            Shares.Silence(i);
+            Reweigh(i, 0);
+        }
+    }
+
+    private void Remove(int entry)
+    {
+        _places[entry].Weight = 0;
+        for (int row = Y; row <= D; row++)
+            Row(entry, row).Clear();
+    }
+
+    private void CountAfterRemovals()
+    {
+        Recount();
+        if (IsRefilling && _totals.Weight > 0)
+            TryEndRefill();
+    }
+
+    /// <summary>Once all present clients have an entry or are silent, the training goes on from their mean, with V = D = 0.</summary>
     private bool TryEndRefill()
     {
         for (int i = 0; i < _p.Length; i++)
-            if (LacksEntry(i))
+            if (_places[i] is { IsAbsent: false, Weight: 0 } && _p[i] * Shares[i] > 0)
                 return false;
         WriteMean(β: 0, Z);
         for (int i = 0; i < _p.Length; i++)
@@ -192,7 +355,7 @@ internal sealed class LatestModels : IDisposable
             Z.CopyTo(Row(i, HandedY));
             if (HandedZ != HandedX)
                 Z.CopyTo(Row(i, HandedZ));
-            if (_clients[i].Weight == 0)
+            if (_places[i].Weight == 0)
                 continue;
             Vectors.Combine(Row(i, Y), -1, Z, Row(i, V));
             Row(i, V).CopyTo(Row(i, D));
@@ -205,29 +368,33 @@ internal sealed class LatestModels : IDisposable
     private void Recount()
     {
         (_totals.Weight, _totals.Stride) = (0, 0);
-        foreach (Client client in _clients)
+        foreach (Place place in _places)
         {
-            _totals.Weight += client.Weight;
-            _totals.Stride += client.Weight * client.Stride;
+            _totals.Weight += place.Weight;
+            _totals.Stride += place.Weight * place.Stride;
         }
         for (int row = Y; row <= D; row++)
         {
             Sum(row).Clear();
-            for (int i = 0; i < _p.Length; i++)
-                Vectors.Add(_clients[i].Weight, Row(i, row), Sum(row));
+            for (int i = 0; i < _places.Length; i++)
+                Vectors.Add(_places[i].Weight, Row(i, row), Sum(row));
         }
     }
 
-    /// <summary>Σ pᵢ min(aᵢ, 1.5A)/A, where the age aᵢ counts the updates since the model behind yᵢ was handed out.</summary>
+    /// <summary>
+    /// The mean of min(aᵢ, 1.5A/sᵢ)/A, where the age aᵢ counts the updates since the model behind yᵢ was handed out.
+    /// An entry with a small share sᵢ pulls weakly, and may be older.
+    /// </summary>
     private double Freshness()
     {
         double ages = 0;
-        foreach (ref Client client in _clients.AsSpan())
-            ages += client.Weight * (_totals.Updates - client.BornAt);
+        foreach (ref Place place in _places.AsSpan())
+            ages += place.Weight * (_totals.Updates - place.BornAt);
         double cap = AgeCap * ages / _totals.Weight;
         double capped = 0;
-        foreach (ref Client client in _clients.AsSpan())
-            capped += client.Weight * Math.Min(_totals.Updates - client.BornAt, cap);
+        for (int i = 0; i < _places.Length; i++)
+            if (_places[i].Weight > 0)
+                capped += _places[i].Weight * Math.Min(_totals.Updates - _places[i].BornAt, cap / Shares[i]);
         return ages > 0 ? capped / ages : 0;
     }
 
@@ -238,23 +405,16 @@ internal sealed class LatestModels : IDisposable
         Vectors.Scale(1 / _totals.Weight, to);
     }
 
-    private void ReplaceRows(int client, ReadOnlySpan<double> δ)
-    {
-        Exchange(client, Y, Row(client, HandedX), _method.ServerRate, δ);
-        Exchange(client, V, Row(client, Y), -1, Row(client, HandedY));
-        Exchange(client, D, Row(client, Y), -1, Row(client, HandedZ));
-    }
-
     /// <summary>Sets a row of an entry to u + a·w, and moves the sum of such rows by its change.</summary>
     [MethodImpl(MethodImplOptions.AggressiveOptimization)]
-    private void Exchange(int client, int row, ReadOnlySpan<double> u, double a, ReadOnlySpan<double> w)
+    private void Exchange(int place, int row, ReadOnlySpan<double> u, double a, ReadOnlySpan<double> w)
     {
         ReadOnlySpan<Vector512<double>> first = Vectors.Of(u);
         ReadOnlySpan<Vector512<double>> second = Vectors.Of(w);
-        Span<Vector512<double>> entry = Vectors.Of(Row(client, row));
+        Span<Vector512<double>> entry = Vectors.Of(Row(place, row));
         Span<Vector512<double>> sum = Vectors.Of(Sum(row));
         Vector512<double> factor = Vector512.Create(a);
-        Vector512<double> p = Vector512.Create(_p[client]);
+        Vector512<double> p = Vector512.Create(_places[place].Weight);
         for (int k = 0; k < entry.Length; k++)
         {
             Vector512<double> next = Vector512.FusedMultiplyAdd(factor, second[k], first[k]);
@@ -263,20 +423,20 @@ internal sealed class LatestModels : IDisposable
         }
     }
 
-    /// <summary>The numbers of a client beside its rows. Checkpoints hold these bytes.</summary>
+    /// <summary>The numbers of a place beside its rows. Checkpoints hold these bytes.</summary>
     [StructLayout(LayoutKind.Sequential, Pack = 1)]
-    private struct Client
+    private struct Place
     {
-        /// <summary>pᵢ; 0 while the client has no entry, whose rows are then zero.</summary>
+        /// <summary>pᵢ times its client's share, or 1 for a sampled client; 0 without an entry.</summary>
         public double Weight;
 
         /// <summary>The sum of the step sizes behind its entry.</summary>
         public double Stride;
 
-        /// <summary>The count of updates when it got the model behind its entry.</summary>
+        /// <summary>The count of updates when the model behind its entry was handed out.</summary>
         public long BornAt;
 
-        /// <summary>The count of updates when it got its last model.</summary>
+        /// <summary>The count of updates when the place was handed its last model.</summary>
         public long HandedAt;
         public bool IsAbsent;
     }

@@ -13,7 +13,9 @@ rows = np.loadtxt(sys.argv[1], delimiter=",", skiprows=1)
 sites, features, targets = rows[:, 0].astype(int), rows[:, 1:-1], rows[:, -1]
 p = np.bincount(sites) / len(sites)
 y, v, d, controls, handed_x, handed_mean, handed_control = np.zeros((7, len(p), features.shape[1]))
-born, handed_at = np.zeros((2, len(p)))
+born, handed_at, longest = np.zeros((3, len(p)))
+shares = np.ones(len(p))
+x = handed_x[0].copy()
 with open(sys.argv[2]) as events:
     order = [int(event["client"]) for event in csv.DictReader(events)]
 
@@ -26,11 +28,19 @@ for n, i in enumerate(order, 1):
     if sys.argv[3] == "scaffold":
         controls[i] = np.mean(gradients, 0)
     d[i] = SERVER_STEP_SIZE * (local - handed_x[i])
+    longest[i] = max(longest[i], n - handed_at[i])
+    moved = np.linalg.norm(x - handed_x[i])
+    gain = max(0.01, np.linalg.norm(d[i]) / (30 * moved)) if moved else 1
+    shares[i] = min(1, max(shares[i] + gain, len(p) / (n - handed_at[i])))
     y[i] = handed_x[i] + d[i]
     v[i] = y[i] - handed_mean[i]
     born[i] = handed_at[i]
+    handed_at[i] = n
+    shares[n - handed_at > np.where(longest > 0, 10 * np.maximum(longest, len(p)), 3 * len(p))] = 0
+    w = p * shares / (p @ shares)
     ages = n - born
-    beta = 0.9 * p @ np.minimum(ages, 1.5 * p @ ages) / (p @ ages) if (p @ v) @ (p @ d) >= 0 else 0
-    x = p @ y + beta * p @ v
-    handed_x[i], handed_mean[i], handed_control[i], handed_at[i] = x, p @ y, p @ controls, n
+    caps = 1.5 * (w @ ages) / np.maximum(shares, 1e-9)
+    beta = 0.9 * w @ np.minimum(ages, caps) / (w @ ages) if (w @ v) @ (w @ d) >= 0 else 0
+    x = w @ y + beta * w @ v
+    handed_x[i], handed_mean[i], handed_control[i] = x, w @ y, p @ controls
     print(*x, sep=",")

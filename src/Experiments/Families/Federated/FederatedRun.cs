@@ -1,7 +1,7 @@
+using Gossip.Experiments.Families.Federated;
 using Gossip.Experiments.Measures;
 using Gossip.Experiments.Running;
 using Gossip.Nodes.Federated;
-using Gossip.Nodes.Live;
 
 namespace Gossip.Experiments.Federated;
 
@@ -38,11 +38,6 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
 
     public override double[] Result => setup.Reported(setup.Problem, Model);
 
-    /// <summary>The clients that hold a mean of latest models back. With random times, only a silence of a quarter of the run counts.</summary>
-    private int[] Silent => State.Server is { Latest: not null } server
-        ? [.. Enumerable.Range(0, State.Clients).Where(i => server.IsOverdue(i) && server.LastRound[i] < 0.75 * server.Rounds && setup.Federation.Importance[i] > 0)]
-        : [];
-
     public override double Releases(int node) => Trust.Protection.OfClient(runtime.Federation.Method, State, node);
 
     public override void Advance(double until) => runtime.Advance(until);
@@ -60,7 +55,7 @@ internal sealed class FederatedRun(FederatedSetup setup, FederatedRuntime runtim
     public override void Leave(RunFolder folder) => setup.Leave(State, folder);
 
     public override Summary Add(Summary summary, Outcome run, CancellationToken stop) =>
-        setup.Add(summary with { Advice = run.Reason == StopReason.Error ? null : ServerReport.OfSilence(Silent) }, run, State, _recorder.Score(stop));
+        setup.Add(summary with { Advice = LatestModelsAdvice.After(setup, run, summary, State.Server, stop) }, run, State, _recorder.Score(stop));
 
     public override void Dispose()
     {

@@ -231,7 +231,7 @@ public sealed class FederatedSetup : Setup
         return summary with
         {
             BytesSent = run.BytesSent ?? BytesSent(state, rounds, updates),
-            Advice = summary.Advice ?? OfRareClient(run, state.Server),
+            Advice = summary.Advice ?? LatestModelsAdvice.OfRareClient(this, run, state.Server),
             EffectiveClientWeights = surrogate,
             Staleness = Federation.Graph is null ? Results.StalenessFacts.Of(state.Server) : null,
             // the weights of a detour that is over leave no bias
@@ -241,17 +241,6 @@ public sealed class FederatedSetup : Setup
             SlowdownCauses = Federation.Method.Aggregator is { } rule && state.Server.SkippedRounds is > 0 and var skipped
                 ? [$"{skipped} of {rounds} rounds changed nothing: they had fewer than the {rule.Quorum} updates that the aggregator needs"] : summary.SlowdownCauses,
         };
-    }
-
-    /// <summary>A sentence if fast clients have used up a count of <c>stop</c> before a slow one could move its share of the latest models; else null.</summary>
-    private string? OfRareClient(Outcome run, ServerState server)
-    {
-        const int Few = 10;
-        if (!Federation.Method.KeepsLatestModels || run.Reason != StopReason.Goal || Experiment.Stop.Reached(run.Last) is not { IsCount: true } count) return null;
-        int rarest = Enumerable.Range(0, Nodes).Where(client => Federation.Importance[client] > 0).MinBy(client => server.Updates[client]);
-        return server.Updates[rarest] < Few
-            ? $"client {rarest} sent only {server.Updates[rarest]} of the {server.AllUpdates} updates, too few for the model to settle; raise stop.{count.Key}"
-            : null;
     }
 
     /// <summary>Updates go to one server or to every neighbour; models go back, or to the neighbours every round.</summary>
@@ -335,6 +324,7 @@ public sealed class FederatedSetup : Setup
         if (Theories.LongMessages(Experiment, Dimension) is { } longer) yield return longer;
         if (Liars.NoteOnWeights(Federation.Method.Aggregator, Federation.Importance, Federation.Method.MostUpdates(Nodes)) is { } cut) yield return cut;
         if (LocalUpdates.NoteOnEdition(Experiment, Problem, Federation) is { } changed) yield return changed;
+        if (LatestModelsAdvice.OfSample(Experiment, Federation) is { } sampled) yield return sampled;
         if (MomentumCheck.Note(Experiment, Federation, Problem.L) is { } unstable) yield return unstable;
         if (OvershootCheck.Note(Experiment, Federation, Problem.L) is { } tooLong) yield return tooLong;
         if (_isWhole && Experiment.Exchange.SecureAggregation is { } secure && Federation.Method.MostUpdates(Nodes) is var n)

@@ -24,6 +24,9 @@ internal sealed record MethodProfile
     /// <summary>Whether the server's model is the mean of a table with every client's latest model.</summary>
     public bool KeepsLatestModels { get; private init; }
 
+    /// <summary>The most clients that train at once; null for all.</summary>
+    public int? Concurrency { get; private init; }
+
     /// <summary>Whether the server adds each update to its model as it arrives.</summary>
     public bool AddsEachUpdate { get; private init; }
 
@@ -105,6 +108,7 @@ internal sealed record MethodProfile
             {
                 HasServer = true,
                 HasAsynchronousRounds = server.Trigger is not CohortTrigger,
+                Concurrency = (server as AsyncFedAvg)?.Concurrency ?? (server as FedBuff)?.Concurrency,
                 KeepsLatestModels = server is AsyncFedAvg { Combine: CombineRule.LatestModels },
                 AddsEachUpdate = server is AsyncFedAvg { Combine: not CombineRule.LatestModels },
                 HasGivenWeights = server.Weights is GivenWeights,

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Gossip.Core;
+using Gossip.Methods.Federated;
 using Gossip.Nodes.Federated.Live;
 
 namespace Gossip.Nodes.Live;
@@ -24,7 +25,7 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     /// <summary>Present clients whose updates are overdue, where the model is a mean of latest models.</summary>
     public ImmutableArray<int> Silent { get => field.IsDefault ? [] : field; init; }
 
-    /// <summary>Why the model stands still although rounds go on; null where it does not.</summary>
+    /// <summary>Why the model stands still or lacks some data, although rounds go on; null where it does neither.</summary>
     [JsonIgnore]
     public string? Standstill => Skipped < 10 ? OfSilence(Silent) : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";
 
@@ -32,11 +33,18 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     [JsonIgnore]
     public ulong TermNumber => Terms.Number(Term);
 
+    /// <summary>A sentence that says what a slow client does to a mean of latest models.</summary>
+    internal static string OfSlowness(int client, ClientShares shares)
+    {
+        string effect = shares[client] < 1 ? $"has only {Math.Floor(100 * shares[client])} % of its weight so far" : "holds the model back";
+        return $"client {client} is {Math.Round(shares.Slowness(client))} times slower than the mean, and {effect}";
+    }
+
     /// <summary>A sentence that names silent clients; null for none.</summary>
     internal static string? OfSilence(IReadOnlyList<int> clients) => clients switch
     {
         [] => null,
-        [var one] => $"client {one} is silent, and holds the model back until it answers or leaves",
-        _ => $"clients {WordList.Of([.. clients.Select(client => $"{client}")])} are silent, and hold the model back until they answer or leave",
+        [var one] => $"client {one} is silent, so the model cannot learn from its data until it answers",
+        _ => $"clients {WordList.Of([.. clients.Select(client => $"{client}")])} are silent, so the model cannot learn from their data until they answer",
     };
 }

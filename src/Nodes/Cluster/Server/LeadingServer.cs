@@ -72,6 +72,7 @@ internal sealed class LeadingServer : IDisposable
         {
             if (Lines[i].Phase != ClientPhase.Out) continue;
             _out++;
+            Server.HandOut(i);
             _due[i] = DueOf(i);
         }
         _tick = mail.Time + _interval;
@@ -96,7 +97,7 @@ internal sealed class LeadingServer : IDisposable
     /// <summary>The latest rounds in a row that had too few clients for a secure sum or an aggregator.</summary>
     public long Skipped { get; private set; }
 
-    /// <summary>The clients that hold a mean of latest models back.</summary>
+    /// <summary>The clients whose updates are overdue, where the model is a mean of latest models.</summary>
     public int[] Silent => _silent?.Found ?? [];
 
     /// <summary>Whether a client takes part.</summary>
@@ -161,7 +162,7 @@ internal sealed class LeadingServer : IDisposable
         if (now >= _announcedAt + AnnounceSeconds)
         {
             _announcedAt = now;
-            _silent?.ReportNewlySilent(Lines, now);
+            _silent?.Look(Lines, now, _mail.Time);
             foreach (MemberEntry member in roll.Members) _mail.Send(EdgeMessageKind.Announce, member.Seat, _term);
         }
         _replication.Beat(_sent, now);
@@ -215,7 +216,7 @@ internal sealed class LeadingServer : IDisposable
         vector = vector[..^control.Length];
         vector.CopyTo(_difference);
         // the optimum moves only now, when a client that has returned counts again
-        if (State.Latest?.LacksEntry(i) == true) _calls.Screen?.Forget();
+        if (State.Latest?.LacksWeight(i) == true) _calls.Screen?.Forget();
         if (_calls.Screen is { } screen && LengthOf(i, control) is var length && screen.Suspects(i, length) && screen.Drops(i, length)) Array.Clear(_difference);
         else _book.Control?.Receive(i, header.Sequence, control);
         if (Server.Receive(i, _difference, StrideOf(i), baseRound: (long)header.Era) is not { } weight)
@@ -286,6 +287,7 @@ internal sealed class LeadingServer : IDisposable
     private void Put(int i, ClientEntry line)
     {
         if (Lines[i].Phase == ClientPhase.Out) _out--;
+        if (line.Phase != ClientPhase.Out) State.Latest?.Release(i);
         if (line.Phase == ClientPhase.Out) _out++;
         Lines[i] = line;
         _changed.Add(i);

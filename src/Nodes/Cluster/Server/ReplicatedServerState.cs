@@ -26,6 +26,7 @@ internal sealed class ReplicatedServerState : IDisposable
         Func<long, bool> isAveraged = all.IsMeasured && f.Averaged is { } share ? _ => time() >= share.From : f.IsAveraged;
         bool hasCredits = all.IsMeasured && f.Method is { Weights: EstimatedWeights, Trigger: not CohortTrigger };
         Server = new(f.Method, f.Importance, f.Weights[0], f.Seed, isAveraged, State) { Credits = hasCredits ? new(f.Method.Trigger, State.Gap) : null };
+        State.Latest?.BearsPauses = true;
         Lines = new ClientEntry[f.Clients];
         Array.Fill(Lines, new(-1, ClientPhase.Idle, double.NaN));
         _linesAt = Size(f) - NumbersEach * f.Clients - ServerControl.Size(f) - Tally.Length;

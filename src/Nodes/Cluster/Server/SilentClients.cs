@@ -4,30 +4,61 @@ using Gossip.Nodes.Live;
 
 namespace Gossip.Nodes.Cluster.Server;
 
-/// <summary>Finds clients whose process lives, but whose update does not come. Their old entries hold a mean of latest models back.</summary>
+/// <summary>Finds clients whose process lives, but whose update does not come, and takes their shares in a mean of latest models.</summary>
 internal sealed class SilentClients(ServerState state, Action<string> notice)
 {
     /// <summary>A shorter silence may be a pause of the machine.</summary>
     private const double LeastSeconds = 10;
 
+    /// <summary>A new leader waits for so many of a client's usual local rounds.</summary>
+    private const double Patience = 10;
+
     /// <summary>The local round that each client was last seen at, and since when.</summary>
     private readonly (long? Round, double Since)[] _seen = new (long?, double)[state.Clients];
+
+    private double? _firstLook;
+    private bool _hasNamedSlowest;
 
     /// <summary>The clients that were silent at the last look.</summary>
     public int[] Found { get; private set; } = [];
 
-    /// <summary>Looks at the clients at a time in seconds, and names those that have newly fallen silent.</summary>
-    public void ReportNewlySilent(ClientEntry[] clients, double now)
+    private LatestModels Table => state.Latest!;
+
+    /// <summary>Names the clients that have newly fallen silent, and once the slowest.</summary>
+    /// <param name="clients">Where each client stands.</param>
+    /// <param name="now">The time in seconds.</param>
+    /// <param name="time">The time of the run.</param>
+    public void Look(ClientEntry[] clients, double now, double time)
     {
         for (int i = 0; i < clients.Length; i++)
             if (clients[i].Phase != ClientPhase.Out || clients[i].Assigned != _seen[i].Round)
                 _seen[i] = (clients[i].Assigned, now);
-        int[] silent = [.. Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds && IsOverdue(i))];
-        if (ServerReport.OfSilence([.. silent.Except(Found)]) is { } line)
-            notice(line);
+        IEnumerable<int> awaited = Enumerable.Range(0, clients.Length).Where(i => now > _seen[i].Since + LeastSeconds);
+        int[] silent = [.. awaited.Where(i => Found.Contains(i) || IsOverdue(i, clients[i].Handed, time))];
+        int[] newly = [.. silent.Except(Found)];
         Found = silent;
+        Array.ForEach(newly, Table.Silence);
+        if (ServerReport.OfSilence(newly) is { } line)
+            notice(line);
+        NameSlowest(now);
     }
 
-    /// <summary>During a refill, the other clients wait, so no rounds pass by which to judge.</summary>
-    private bool IsOverdue(int client) => state.Latest!.IsRefilling || state.IsOverdue(client);
+    /// <summary>During a refill, the other clients wait, so no rounds pass by which to judge. The run's time does pass.</summary>
+    private bool IsOverdue(int client, double handed, double time)
+    {
+        if (!Table.IsRefilling)
+            return Table.IsOverdue(client) && state.IsOverdue(client);
+        return state.Updates[client] == 0 || time - handed > Patience * handed / state.Updates[client];
+    }
+
+    private void NameSlowest(double now)
+    {
+        _firstLook ??= now;
+        if (_hasNamedSlowest || now < _firstLook + LeastSeconds || Table.Slowest is not { } client)
+            return;
+        // One long round is no reason: the client must be rare in the whole run.
+        _hasNamedSlowest = Table.Shares.Slowness(client) * state.Updates[client] * state.Clients < 2 * state.AllUpdates;
+        if (_hasNamedSlowest)
+            notice(ServerReport.OfSlowness(client, Table.Shares));
+    }
 }

@@ -70,14 +70,17 @@ public sealed record Federation
     public IReadOnlyList<double> ImportanceAt(int server) => Graph is null ? Importance : MixingWeights.Row(Graph, server).Weights;
 
     /// <summary>q̃ᵢ as expected: what the rounds minimise is Σ q̃ᵢ fᵢ.</summary>
-    public double[] ExpectedSurrogate() => SurrogateOf(UpdatesPerRound.Select((φ, s) => (IReadOnlyList<double>)[.. ExpectedWeights(s).Select((d, i) => d * φ[i] * (Discounts?[i] ?? 1))]));
+    public double[] ExpectedSurrogate() => SamplesLatestModels ? SurrogateOf([Importance]) : SurrogateOf(UpdatesPerRound.Select((φ, s) => (IReadOnlyList<double>)[.. ExpectedWeights(s).Select((d, i) => d * φ[i] * (Discounts?[i] ?? 1))]));
 
     /// <summary>G, the largest <see cref="Overlap"/> at any server. It is 1 where the model is a mean of the clients' models.</summary>
     public double ExpectedOverlap() =>
         Method.KeepsLatestModels || Method.Weights is NormalisedWeights ? 1 : UpdatesPerRound.Select((φ, s) => Overlap.Of(Method.Trigger, ExpectedWeights(s), φ)).Max();
 
     /// <summary>q̃ᵢ of what the clients have counted at the servers in the rounds that have ended.</summary>
-    public double[] RealisedSurrogate(FederationState state) => SurrogateOf(state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]));
+    public double[] RealisedSurrogate(FederationState state) => SurrogateOf(state.Servers.Select(s => (IReadOnlyList<double>)[.. s.Weight.Select(w => s.Rounds > 0 ? w / s.Rounds : 0)]), state.Server.Latest?.Shares);
+
+    /// <summary>Whether the model is the mean of the latest updates of a small sample of the clients.</summary>
+    internal bool SamplesLatestModels => Method.TablePlaces(Clients) < Clients;
 
     /// <summary>
     /// A federation with the weights that its method asks for. What has no closed form is counted on the schedule up to
@@ -127,11 +130,11 @@ public sealed record Federation
     /// <summary>Refuses a table of latest models that, with one update of each client, would take more than three quarters of the memory.</summary>
     internal void RequireRoomForTable()
     {
-        long vectors = (Clients + 1L) * (LatestModels.VectorsEach(Method.Term is not null) + 1);
+        long vectors = Clients + 1L + (Method.TablePlaces(Clients) + 1L) * LatestModels.VectorsEach(Method.Term is not null);
         long needed = vectors * Padding.Of(Dimension) * sizeof(double), most = 3 * Capacity.Bytes;
         if (Method.KeepsLatestModels && needed > most)
             throw InputException.At("method.combine", $"latest-models, whose table of {Clients} clients with {Dimension} parameters takes {needed >> 20} MiB",
-                $"at most {most >> 20} MiB, the limit of this machine's memory; use fewer clients, or fedavg with sampling");
+                $"at most {most >> 20} MiB, the limit of this machine's memory; use fewer clients, or a small method.concurrency");
     }
 
     /// <summary>The φᵢ that weights divide by. It is raised for clients that are <see cref="ShutOut"/>, which caps their weights.</summary>
@@ -143,7 +146,7 @@ public sealed record Federation
         Method.Weights is EstimatedWeights ? [.. ImportanceAt(server).Zip(Floored(UpdatesPerRound[server], AppliedShares), (p, φ) => φ > 0 ? p / φ : 0)] : Weights[server];
 
     /// <summary>Mixing keeps the mean of the models, so what a client counts for it is what it counts at all servers together.</summary>
-    private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts)
+    private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts, ClientShares? shares = null)
     {
         // with controls, every client goes along the gradient of all
         if (Method.Local.Correction.HasControls) return [.. Importance];
@@ -152,7 +155,7 @@ public sealed record Federation
         foreach ((int s, IReadOnlyList<double> at) in counts.Index())
             for (int k = 0; k < at.Count; k++) q[around.Clients[s][k]] += at[k];
         // an entry of the table counts the same, however often it is replaced
-        if (Method.KeepsLatestModels) q = [.. q.Select((counted, i) => counted > 0 ? Importance[i] : 0)];
+        if (Method.KeepsLatestModels) q = [.. q.Select((counted, i) => counted > 0 ? Importance[i] * (shares?[i] ?? 1) : 0)];
         // who takes more steps in a round moves the model further
         return Surrogate.Normalised(Method.Local.StepsEach is { } steps ? [.. q.Select((weight, i) => weight * steps[i])] : q);
     }

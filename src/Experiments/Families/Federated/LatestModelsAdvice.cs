@@ -1,0 +1,57 @@
+using Gossip.Core;
+using Gossip.Experiments.Federated;
+using Gossip.Experiments.Running;
+using Gossip.Methods.Federated;
+using Gossip.Nodes.Federated;
+using Gossip.Nodes.Live;
+
+namespace Gossip.Experiments.Families.Federated;
+
+/// <summary>Says what keeps a mean of latest models from FedAvg's model, and names the clients that are the cause.</summary>
+internal static class LatestModelsAdvice
+{
+    /// <summary>A model cannot settle with fewer updates of a client.</summary>
+    private const int FewUpdates = 10;
+
+    /// <summary>A note before a run whose clients are a small sample, so that its model does not settle; else null.</summary>
+    public static string? OfSample(Experiment experiment, Federation federation) =>
+        federation.SamplesLatestModels && !federation.Method.Local.Correction.HasControls
+            ? $"with {experiment.Profile.Concurrency} of {federation.Clients} clients at work, the model moves about FedAvg's; "
+                + $"method.local.decay lets it settle{experiment.Contrast(Editions.LatestShares)}"
+            : null;
+
+    /// <summary>Names the silent clients of a simulation or its slowest one, and says whether the model is far from the optimum.</summary>
+    public static string? After(FederatedSetup setup, Outcome run, Summary summary, ServerState server, CancellationToken stop)
+    {
+        if (server.Latest is not { } table || run.Reason == StopReason.Error)
+            return null;
+        int[] silent = [.. Weighted(setup).Where(client => IsSilent(client, server, table))];
+        int? slowest = table.Shares.Slowest(Weighted(setup).Where(client => table.Shares[client] < 1));
+        string? lack = ServerReport.OfSilence(silent) ?? OfRareClient(setup, run, server) ?? OfSlowness(slowest, table);
+        if ((lack ?? OfSlowness(table.Slowest, table)) is not { } cause)
+            return null;
+        return FarFromOptimum.After(setup, run, summary, stop) is { } far ? $"{cause}; {far}" : lack;
+    }
+
+    /// <summary>A sentence if fast clients have used up a count of <c>stop</c> before a slow one could move its entry; else null.</summary>
+    public static string? OfRareClient(FederatedSetup setup, Outcome run, ServerState server)
+    {
+        if (setup.Federation is not { Method.KeepsLatestModels: true, SamplesLatestModels: false } || run.Reason != StopReason.Goal)
+            return null;
+        if (setup.Experiment.Stop.Reached(run.Last) is not { IsCount: true } count)
+            return null;
+        int rarest = Weighted(setup).MinBy(client => server.Updates[client]);
+        string sent = $"client {rarest} sent only {server.Updates[rarest]} of the {server.AllUpdates} updates";
+        return server.Updates[rarest] < FewUpdates ? $"{sent}, too few for the model to settle; raise stop.{count.Key}" : null;
+    }
+
+    /// <summary>A client that keeps its share may just have a long round, so only a silence of a quarter of the run counts.</summary>
+    private static bool IsSilent(int client, ServerState server, LatestModels table) =>
+        table.Shares[client] == 0 || (table.IsOverdue(client) && table.Shares.Staleness(client, server.Rounds) > server.Rounds / 4);
+
+    private static string? OfSlowness(int? client, LatestModels table) =>
+        client is { } slow ? ServerReport.OfSlowness(slow, table.Shares) : null;
+
+    private static IEnumerable<int> Weighted(FederatedSetup setup) =>
+        Enumerable.Range(0, setup.Nodes).Where(client => setup.Federation.Importance[client] > 0);
+}

@@ -1,0 +1,89 @@
+using System.Runtime.InteropServices;
+
+namespace Gossip.Methods.Federated;
+
+/// <summary>
+/// Says how much of its weight each client has in a mean of <see cref="LatestModels"/>. An old entry ties the model to where it once was,
+/// so a client whose update is overdue falls silent, and loses its share. Each later update gives a part of the share back.
+/// All times are counts of the server's updates.
+/// </summary>
+/// <param name="clients">M.</param>
+/// <param name="atWork">C, the clients that train at once. A local round of mean length lasts so many updates.</param>
+internal sealed class ClientShares(int clients, int atWork)
+{
+    /// <summary>A client is slow if its local round lasts longer than so many mean ones. A first update is then overdue.</summary>
+    private const double Slow = 3;
+
+    /// <summary>A later update is overdue after so many of its client's longest rounds.</summary>
+    private const int Patience = 10;
+
+    /// <summary>The share is whole again after so many updates at most.</summary>
+    private const double MostUpdatesToReturn = 100;
+
+    /// <summary>An update returns the whole share if it is so many times as long as the way that the model went meanwhile.</summary>
+    private const double Settled = 30;
+
+    private readonly Client[] _clients = [.. Enumerable.Repeat(new Client { Share = 1 }, clients)];
+
+    /// <summary>From 0 for a silent client to 1.</summary>
+    public double this[int client] => _clients[client].Share;
+
+    public bool HasAnswered(int client) => _clients[client].Longest > 0;
+
+    /// <summary>How many mean local rounds the client's last one took.</summary>
+    public double Slowness(int client) => (double)_clients[client].Last / atWork;
+
+    /// <summary>The slowest of some clients, if its last local round was slow; else null.</summary>
+    public int? Slowest(IEnumerable<int> among) => among.Where(client => Slowness(client) > Slow).OrderBy(Slowness).Cast<int?>().LastOrDefault();
+
+    /// <summary>The updates of the other clients since this one got its model.</summary>
+    public long Staleness(int client, long now) => now - _clients[client].BeganAt;
+
+    /// <summary>Whether a client is at work, and for much longer than usual.</summary>
+    public bool IsOverdue(int client, long now)
+    {
+        double limit = HasAnswered(client) ? Patience * Math.Max(_clients[client].Longest, atWork) : Slow * atWork;
+        return _clients[client].IsAtWork && Staleness(client, now) > limit;
+    }
+
+    public void Begin(int client, long now) => (_clients[client].BeganAt, _clients[client].IsAtWork) = (now, true);
+
+    /// <summary>The client's local round is over, with or without an update.</summary>
+    public void End(int client) => _clients[client].IsAtWork = false;
+
+    /// <summary>Notes how long a local round took, whose update has come.</summary>
+    public void Answer(int client, long now)
+    {
+        ref Client own = ref _clients[client];
+        own.Last = Staleness(client, now) + 1;
+        own.Longest = Math.Max(own.Longest, own.Last);
+    }
+
+    public void Silence(int client) => _clients[client].Share = 0;
+
+    /// <summary>
+    /// Raises a share after an update, at least to the client's relative speed, with which its entry holds the model back no more than
+    /// any other. The share rises faster once the model has settled, because an old entry then costs nothing.
+    /// </summary>
+    public void Restore(int client, double updateLength, double modelDistance)
+    {
+        double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
+        double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
+        _clients[client].Share = Math.Min(1, Math.Max(raised, 1 / Slowness(client)));
+    }
+
+    /// <summary>The bytes that checkpoints hold.</summary>
+    public Span<byte> Bytes => MemoryMarshal.AsBytes(_clients.AsSpan());
+
+    [StructLayout(LayoutKind.Sequential, Pack = 1)]
+    private struct Client
+    {
+        public double Share;
+        public long BeganAt;
+
+        /// <summary>The lengths of its last and of its longest local round; 0 before its first update.</summary>
+        public long Last,
+            Longest;
+        public bool IsAtWork;
+    }
+}

@@ -1,0 +1,79 @@
+using System.Runtime.InteropServices;
+
+namespace Gossip.Methods.Federated;
+
+/// <summary>
+/// What <see cref="LatestModels"/> needs where only C of many clients train at once, and the table holds the latest C updates.
+/// It knows which client works at which place, and what an update counts so that the sample is unbiased.
+/// </summary>
+internal sealed class SampledClients
+{
+    /// <summary>With up to so many clients for each place, every client keeps an entry of its own, and the model settles exactly.</summary>
+    private const int MostClientsPerPlace = 4;
+
+    private const int Nobody = -1;
+
+    private readonly double[] _p;
+
+    /// <summary>The client that each place was given to last.</summary>
+    private readonly int[] _owners;
+
+    private readonly bool[] _isTaken;
+
+    /// <summary>The part of a round of FedAvg that one update of the heaviest client would make.</summary>
+    private readonly double _heaviest;
+
+    public SampledClients(double[] importance, int places)
+    {
+        (_p, _owners, _isTaken) = (importance, new int[places], new bool[places]);
+        _heaviest = importance.Max() * importance.Length / places;
+        Array.Fill(_owners, Nobody);
+    }
+
+    /// <summary>Momentum amplifies the noise of sampling, so a small sample or a heavy client bears less of it.</summary>
+    public double MostMomentum => 1 - Math.Min(1, _heaviest) / 4;
+
+    /// <summary>Whether a number of places at work is a small sample of the clients.</summary>
+    public static bool AreFew(int? places, long clients) => (long?)places * MostClientsPerPlace < clients;
+
+    /// <summary>The place that holds the client's last model; null once that place has gone to another client.</summary>
+    public int? PlaceOf(int client) => _owners.IndexOf(client) is >= 0 and var place ? place : null;
+
+    /// <summary>Gives the client a place; null if none is free.</summary>
+    public int? Take(int client)
+    {
+        int place = PlaceOf(client) ?? _isTaken.IndexOf(false);
+        if (place < 0)
+            return null;
+        (_owners[place], _isTaken[place]) = (client, true);
+        return place;
+    }
+
+    public void Free(int client)
+    {
+        if (PlaceOf(client) is { } place)
+            _isTaken[place] = false;
+    }
+
+    /// <summary>
+    /// The factor of an update: pᵢ times the updates that pass between two of this client's. These are the τ during its local round,
+    /// its own, and on average M − C until it is drawn again. All factors shrink where the heaviest client's update would overshoot.
+    /// </summary>
+    public double Weight(int client, long τ)
+    {
+        double gap = Math.Min(τ + 1 + _p.Length - _owners.Length, (double)Weighting.MostCompensation * _p.Length);
+        return _p[client] * gap / Math.Max(1, _heaviest);
+    }
+
+    public void Save(BinaryWriter to)
+    {
+        to.Write(MemoryMarshal.AsBytes(_owners.AsSpan()));
+        to.Write(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
+    }
+
+    public void Load(BinaryReader from)
+    {
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_owners.AsSpan()));
+        from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_isTaken.AsSpan()));
+    }
+}
