@@ -225,9 +225,10 @@ problem:                    # the objective and its data
                             #   ARFF, LIBSVM, NumPy or IDX, also compressed (.gz, .zst, .bz2, .xz, .zip). For `quadratic`: rows a,c1..cd, one per
                             #   node. mu, L and x0 come from a problem.json in the folder, unless set below
   loss: null                # optional with a problem.json; torch is a neural network (docs/how-to/neural-networks.md), process a program of yours
-                            #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/constraints.md): cox |
+                            #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/constraints.md): corridor | cox |
                             #   functional-tucker | huber | least-squares | logistic | multi-output-least-squares | poisson | rastrigin | relu-network
                             #   | softmax | squared-hinge | quadratic | dispatch | torch | process
+  horizon: null             # corridor: the steps of an episode; default 15
   rank: null                # functional-tucker: R: the functions of each coordinate; default 3
   points: null              # functional-tucker: the grid points of each coordinate; default 32
   low: null                 # functional-tucker: the least value of each coordinate; default 0
@@ -264,8 +265,9 @@ problem:                    # the objective and its data
     file: null              # a data file, read in order; target, scale, standardise and bias above apply
     input: null             # live: stdin | tcp:PORT of this machine | http (a service at --http): lines of JSON, {"x": [1, 2], "y": 0.5}
     loss: null              # the loss of synthetic streams: quadratic | linear | regression | experts; default quadratic | (file | input) (required)
-                            #   the loss of rows: functional-tucker | huber | least-squares | logistic | multi-output-least-squares | poisson |
-                            #   rastrigin | relu-network | softmax | squared-hinge
+                            #   the loss of rows: corridor | functional-tucker | huber | least-squares | logistic | multi-output-least-squares |
+                            #   poisson | rastrigin | relu-network | softmax | squared-hinge
+    horizon: null           # corridor: (file | input) the steps of an episode; default 15
     rank: null              # functional-tucker: (file | input) R: the functions of each coordinate; default 3
     points: null            # functional-tucker: (file | input) the grid points of each coordinate; default 32
     low: null               # functional-tucker: (file | input) the least value of each coordinate; default 0

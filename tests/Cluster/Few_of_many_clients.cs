@@ -1,13 +1,15 @@
 using System.Globalization;
 using Gossip.Cluster.Tests.Simulated;
 using Gossip.Experiments;
+using Gossip.Experiments.Running;
 
 namespace Gossip.Cluster.Tests;
 
 /// <summary>Three processes in a <see cref="World"/> have 300 clients that differ in size, level and speed. Twelve of them work at once.</summary>
 public sealed class Few_of_many_clients : IDisposable
 {
-    private const double SecondsOfFedAvg = 60;
+    private const double UnitSeconds = 0.5;
+    private const double UnitsOfFedAvg = 120;
 
     private static readonly (int Client, double A, double B, double Y)[] s_rows =
     [
@@ -24,33 +26,38 @@ public sealed class Few_of_many_clients : IDisposable
             "fed.yaml",
             """
             problem: { loss: least-squares, data: rows.csv, client-column: client }
-            clients: { count: 300, weights: samples, round-times: measured }
-            stop: { time: 1.0e+9 }
+            clients: { count: 300, weights: samples, round-times: F80 }
+            stop: { time: 1000 }
             record: { every: 2 }
+            cluster: { time-scale: 0.5, min-time-scale: 0.5 }
             """
         );
     }
 
     public void Dispose() => _lab.Dispose();
 
+    /// <summary>FedAvg runs in virtual time, where it loses nothing to messages or to a death.</summary>
     [Fact]
     public async Task Reach_the_loss_of_sampled_fedavg_in_half_its_time_although_the_leader_is_killed()
     {
-        double goal = await LossOfFedAvg();
+        Experiment sampled = Read("name: fedavg, sampling: uniform, sample: 12", $"stop.time={UnitsOfFedAvg}");
+        double goal = Runner.Run(sampled, new() { Folder = _lab["fedavg"], Predicts = false }).Summary.Loss!.Value;
+        Experiment latest = Read("name: async-fedavg, combine: latest-models, concurrency: 12");
         using World world = new();
-        Process[] all = await Begin(world, "name: async-fedavg, combine: latest-models, concurrency: 12");
-        double end = world.Now + SecondsOfFedAvg / 2;
-        await world.Run(2);
-        Process leader = all.Single(process => process.Said.Contains("hosts the server", StringComparison.Ordinal));
-        Process other = all.First(process => process != leader);
-        Loss(other.Model).ShouldBeGreaterThan(goal);
+        Process[] all = [.. Enumerable.Range(0, 3).Select(p => world.Start(latest, OptionsOf(p)))];
+        await all[0].Tells("hosts the server");
+        double end = world.Now + UnitsOfFedAvg * UnitSeconds / 2;
+        await world.Until(() => all[1].Time > 3);
+        Loss(all[1].Model).ShouldBeGreaterThan(goal);
 
-        leader.Kill();
-        leader.StartAgain(options => options with { Seeds = $"{world.AddressOf(other.Name)}" });
-        await world.Run(end - world.Now);
+        all[0].Kill();
+        all[0].StartAgain(options => options with { Seeds = $"{world.AddressOf("p1")}" });
+        while (Loss(all[1].Model) > goal && world.Now < end)
+            await all[1].Measures();
 
-        Loss(other.Model).ShouldBeLessThan(goal, world.Story);
-        world.Story.ShouldNotContain("silent,");
+        world.Now.ShouldBeLessThan(end, world.Story);
+        world.Story.ShouldMatch("hosts the server in term [2-9]");
+        world.Story.ShouldNotContain("silent, so");
     }
 
     /// <summary>The second feature is small, so its coefficient takes hundreds of rounds.</summary>
@@ -63,32 +70,14 @@ public sealed class Few_of_many_clients : IDisposable
 
     private static double Loss(double[] x) => s_rows.Average(row => Math.Pow(x[0] * row.A + x[1] * row.B - row.Y, 2));
 
-    private async Task<double> LossOfFedAvg()
-    {
-        using World world = new();
-        Process[] all = await Begin(world, "name: fedavg, sampling: uniform, sample: 12");
-        await world.Run(SecondsOfFedAvg);
-        return Loss(all[0].Model);
-    }
+    private static GossipNodeOptions OptionsOf(int process) =>
+        new()
+        {
+            Name = $"p{process}",
+            Nodes = [.. Enumerable.Range(100 * process, 100)],
+            Folder = "out",
+        };
 
-    /// <summary>Starts the processes, and waits for their first measurement. A local round takes from 0.2 to 1 second.</summary>
-    private async Task<Process[]> Begin(World world, string method)
-    {
-        world.WorkSeconds = client => 0.2 + 0.08 * (client % 11);
-        Experiment experiment = Experiment.Read(_lab["fed.yaml"], [$"method={{ {method}, local: {{ steps: 2, step-size: 0.1 }} }}"]);
-        Process[] all = [.. Enumerable.Range(0, 3).Select(Start)];
-        await all[0].Measures();
-        return all;
-
-        Process Start(int p) =>
-            world.Start(
-                experiment,
-                new()
-                {
-                    Name = $"p{p}",
-                    Nodes = [.. Enumerable.Range(100 * p, 100)],
-                    Folder = "out",
-                }
-            );
-    }
+    private Experiment Read(string method, params string[] changes) =>
+        Experiment.Read(_lab["fed.yaml"], [$"method={{ {method}, local: {{ steps: 2, step-size: 0.1 }} }}", .. changes]);
 }

@@ -82,8 +82,8 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Settles_at_the_model_of_the_others_while_a_client_never_answers() =>
-        Model("clients={ round-times: [1, 1, 1, 900, 1, 1, 1, 1, 1, 1] }")
-            .ShouldBe(Model("clients={ weights: [1, 1, 1, 0, 1, 1, 1, 1, 1, 1] }", "method={ name: fedavg }"), 1e-9);
+        Model("clients.weights=[0.2, 0.2, 0.1, 0.5, 0, 0, 0, 0, 0, 0]", "clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]")
+            .ShouldBe(Model("clients.weights=[0.4, 0.4, 0.2, 0, 0, 0, 0, 0, 0, 0]", "method={ name: fedavg }"), 1e-9);
 
     [Theory]
     [InlineData("reading=6", "client 3 is 90 times slower than the mean, and has only")]
@@ -95,7 +95,8 @@ public sealed class A_mean_of_latest_models : IDisposable
     [Fact]
     public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent()
     {
-        Summary run = _bench.Run("method.concurrency=2", "method.local.step-size=0.001", "stop.time=20000", "record.every=5000");
+        const string Late = "record={ every: 5000, average-from: 0.25 }";
+        Summary run = _bench.Run("method.concurrency=2", "method.local.step-size=0.001", "stop.time=20000", Late);
 
         run.AveragedModel!.ShouldBe(UnequalSites.Fit, 0.01);
         (run.Advice ?? "").ShouldNotContain("silent");

@@ -143,9 +143,7 @@ internal sealed class LatestModels : IDisposable
     {
         if (_totals.Weight == 0 || (_totals.IsRefilling && !TryEndRefill()))
             return;
-        bool goesUphill = Vectors.Dot(Sum(V), Sum(D)) < 0;
-        double momentum = _sample is null ? _method.Momentum * _totals.Freshness : Math.Min(_method.Momentum, _sample.MostMomentum);
-        WriteMean(goesUphill ? 0 : momentum, Z);
+        WriteMean(Momentum(), Z);
         Z.CopyTo(x);
         if (_method.Term is not { } term)
             return;
@@ -334,6 +332,15 @@ internal sealed class LatestModels : IDisposable
         _places[entry].Weight = 0;
         for (int row = Y; row <= D; row++)
             Row(entry, row).Clear();
+    }
+
+    /// <summary>β. That of a sample is constant, since the noise of sampling would decide a test for uphill, and so bias the model.</summary>
+    private double Momentum()
+    {
+        if (_sample is not null)
+            return Math.Min(_method.Momentum, _sample.MostMomentum);
+        bool goesUphill = Vectors.Dot(Sum(V), Sum(D)) < 0;
+        return goesUphill ? 0 : _method.Momentum * _totals.Freshness;
     }
 
     private void CountAfterRemovals()
