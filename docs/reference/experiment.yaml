@@ -228,7 +228,6 @@ problem:                    # the objective and its data
                             #   (docs/how-to/use-python.md), dispatch a demand that generators share (docs/how-to/constraints.md): corridor | cox |
                             #   functional-tucker | huber | least-squares | logistic | multi-output-least-squares | poisson | rastrigin | relu-network
                             #   | softmax | squared-hinge | quadratic | dispatch | torch | process
-  horizon: null             # corridor: the steps of an episode; default 15
   rank: null                # functional-tucker: R: the functions of each coordinate; default 3
   points: null              # functional-tucker: the grid points of each coordinate; default 32
   low: null                 # functional-tucker: the least value of each coordinate; default 0
@@ -267,7 +266,6 @@ problem:                    # the objective and its data
     loss: null              # the loss of synthetic streams: quadratic | linear | regression | experts; default quadratic | (file | input) (required)
                             #   the loss of rows: corridor | functional-tucker | huber | least-squares | logistic | multi-output-least-squares |
                             #   poisson | rastrigin | relu-network | softmax | squared-hinge
-    horizon: null           # corridor: (file | input) the steps of an episode; default 15
     rank: null              # functional-tucker: (file | input) R: the functions of each coordinate; default 3
     points: null            # functional-tucker: (file | input) the grid points of each coordinate; default 32
     low: null               # functional-tucker: (file | input) the least value of each coordinate; default 0

@@ -7,17 +7,13 @@ namespace Gossip.Papers;
 /// A policy to learn. An agent starts in the first cell of a corridor, and in each cell chooses the right with the chance σ(x_cell).
 /// A row holds the cells' rewards, and as its target the chance that a step goes the other way. The loss is the negative expected return.
 /// </summary>
-[Choice("corridor", "the negative return of a policy in a corridor; a row has the cells' rewards, then the chance to slip")]
+[Choice("corridor", "the negative return of a policy over 15 steps in a corridor; a row has the cells' rewards, then the chance to slip")]
 internal sealed record Corridor : NonlinearLoss
 {
-    /// <summary>H.</summary>
-    [Key("the steps of an episode", Least = 1, Most = 1000)]
-    public int Horizon { get; init; } = 15;
-
     /// <inheritdoc/>
     public override IFiniteSum Of(Table data, double l2, int classes) =>
         data.Targets.All(slip => slip is >= 0 and <= 1)
-            ? new Episodes(data.Features, data.Targets, Horizon, l2)
+            ? new Episodes(data.Features, data.Targets, l2)
             : throw InputException.At("problem.target", "a number outside [0, 1]", "the chance to slip, for loss: corridor");
 }
 
@@ -25,8 +21,11 @@ internal sealed record Corridor : NonlinearLoss
 /// The episodes in some corridors, as the rows of a sum: a row's number fixes its corridor and its random numbers. So a batch
 /// gives REINFORCE's gradient, −∇Φ with Φ = Σₜ Gₜ log π(aₜ|sₜ) and the rewards to go Gₜ. The value and the whole gradient are exact.
 /// </summary>
-internal sealed class Episodes(double[] rewards, double[] slips, int horizon, double l2) : IFiniteSum, INamedParameters
+internal sealed class Episodes(double[] rewards, double[] slips, double l2) : IFiniteSum, INamedParameters
 {
+    /// <summary>The steps of an episode.</summary>
+    private const int Horizon = 15;
+
     public int Dimension { get; } = rewards.Length / slips.Length;
 
     /// <summary>So many that episodes hardly ever repeat.</summary>
@@ -48,7 +47,7 @@ internal sealed class Episodes(double[] rewards, double[] slips, int horizon, do
 
     public void AddRowGradients(ReadOnlySpan<double> x, ReadOnlySpan<int> rows, double scale, Span<double> gradient)
     {
-        Span<Move> moves = stackalloc Move[horizon];
+        Span<Move> moves = stackalloc Move[Horizon];
         foreach (int row in rows)
         {
             Play(x, row, moves);
@@ -62,7 +61,7 @@ internal sealed class Episodes(double[] rewards, double[] slips, int horizon, do
     /// </summary>
     public void AddHessianProduct(ReadOnlySpan<double> x, int row, ReadOnlySpan<double> v, double scale, Span<double> result)
     {
-        Span<Move> moves = stackalloc Move[horizon];
+        Span<Move> moves = stackalloc Move[Horizon];
         Play(x, row, moves);
         double scoreAlong = 0;
         foreach (Move move in moves)
@@ -84,7 +83,7 @@ internal sealed class Episodes(double[] rewards, double[] slips, int horizon, do
     {
         int corridor = row % slips.Length;
         Draws draws = new CounterStream(CounterStream.Mix((ulong)row)).From();
-        for (int t = 0, cell = 0; t < horizon; t++)
+        for (int t = 0, cell = 0; t < Horizon; t++)
         {
             double chance = Chance(x[cell]);
             bool choosesRight = draws.Uniform() < chance;
@@ -92,7 +91,7 @@ internal sealed class Episodes(double[] rewards, double[] slips, int horizon, do
             moves[t] = new(cell, (choosesRight ? 1 : 0) - chance, rewards[corridor * Dimension + next]);
             cell = next;
         }
-        for (int t = horizon - 2; t >= 0; t--)
+        for (int t = Horizon - 2; t >= 0; t--)
             moves[t].RewardsToGo += moves[t + 1].RewardsToGo;
     }
 
@@ -121,7 +120,7 @@ internal sealed class Episodes(double[] rewards, double[] slips, int horizon, do
     {
         double grip = 1 - 2 * slips[corridor];
         double[][] ahead = [.. Enumerable.Range(0, Dimension).Select(_ => new double[Dimension + 1])];
-        for (int t = 0; t < horizon; t++)
+        for (int t = 0; t < Horizon; t++)
         {
             for (int cell = 0; cell < Dimension; cell++)
                 ahead[cell][^1] += rewards[corridor * Dimension + cell];

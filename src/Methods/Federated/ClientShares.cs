@@ -30,10 +30,10 @@ internal sealed class ClientShares(int clients, int atWork)
 
     public bool HasAnswered(int client) => _clients[client].Longest > 0;
 
-    /// <summary>How many mean local rounds the client's last one took.</summary>
-    public double Slowness(int client) => (double)_clients[client].Last / atWork;
+    /// <summary>How many mean local rounds the shorter of a client's last two took. One long round may be chance.</summary>
+    public double Slowness(int client) => (double)Math.Min(_clients[client].Last, _clients[client].BeforeLast) / atWork;
 
-    /// <summary>The slowest of some clients, if its last local round was slow; else null.</summary>
+    /// <summary>The slowest of some clients, if it is slow; else null.</summary>
     public int? Slowest(IEnumerable<int> among) => among.Where(client => Slowness(client) > Slow).OrderBy(Slowness).Cast<int?>().LastOrDefault();
 
     /// <summary>The updates of the other clients since this one got its model.</summary>
@@ -55,7 +55,8 @@ internal sealed class ClientShares(int clients, int atWork)
     public void Answer(int client, long now)
     {
         ref Client own = ref _clients[client];
-        own.Last = Staleness(client, now) + 1;
+        long length = Staleness(client, now) + 1;
+        (own.BeforeLast, own.Last) = (HasAnswered(client) ? own.Last : length, length);
         own.Longest = Math.Max(own.Longest, own.Last);
     }
 
@@ -69,7 +70,7 @@ internal sealed class ClientShares(int clients, int atWork)
     {
         double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
         double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
-        _clients[client].Share = Math.Min(1, Math.Max(raised, 1 / Slowness(client)));
+        _clients[client].Share = Math.Min(1, Math.Max(raised, (double)atWork / _clients[client].Last));
     }
 
     /// <summary>The bytes that checkpoints hold.</summary>
@@ -81,8 +82,9 @@ internal sealed class ClientShares(int clients, int atWork)
         public double Share;
         public long BeganAt;
 
-        /// <summary>The lengths of its last and of its longest local round; 0 before its first update.</summary>
+        /// <summary>The lengths of its last two local rounds, and of its longest; 0 before its first update.</summary>
         public long Last,
+            BeforeLast,
             Longest;
         public bool IsAtWork;
     }

@@ -56,9 +56,10 @@ internal sealed class SilentClients(ServerState state, Action<string> notice)
         _firstLook ??= now;
         if (_hasNamedSlowest || now < _firstLook + LeastSeconds || Table.Slowest is not { } client)
             return;
-        // One long round is no reason: the client must be rare in the whole run.
-        _hasNamedSlowest = Table.Shares.Slowness(client) * state.Updates[client] * state.Clients < 2 * state.AllUpdates;
-        if (_hasNamedSlowest)
-            notice(ServerReport.OfSlowness(client, Table.Shares));
+        // The rounds of fast clients vary with the machine's load, so the client must also have fallen behind.
+        if (2 * state.Updates[client] * state.Clients > state.AllUpdates)
+            return;
+        _hasNamedSlowest = true;
+        notice(ServerReport.OfSlowness(client, Table.Shares));
     }
 }
