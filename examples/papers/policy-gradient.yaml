@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../docs/reference/schema.json
 # Four agents learn one policy from 200 episodes each. They start at the left end of a slippery corridor, which pays a little.
-# The right end pays much. The loss is the negative expected return. Each optimizer has the step size with which most seeds arrive.
+# The right end pays much. The loss is the negative expected return. The keys are those that do best in benchmarks/policies.yaml.
 experiment:
   problem: { loss: corridor, data: corridors.csv }
   clients: { count: 4 }
@@ -10,6 +10,6 @@ experiment:
 variants:
   optimizer:
     REINFORCE: { method.local: { batch: 1, steps: 5, step-size: 0.3 } }
-    N-PG-IGT: { method.local: { optimizer: igt, state: keep, batch: 1, steps: 5, step-size: 3 } }
-    N-HARPG: { method.local: { optimizer: harpg, state: keep, batch: 1, steps: 5, step-size: 3 } }
+    N-PG-IGT: { method.local: { optimizer: igt, eta: 0.2, state: keep, batch: 1, steps: 5, step-size: 0.3 } }
+    N-HARPG: { method.local: { optimizer: harpg, eta: 0.2, state: keep, batch: 1, steps: 5, step-size: 0.3 } }
 measure: loss
