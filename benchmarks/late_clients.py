@@ -45,10 +45,10 @@ def many(adult: Path, count: int, at_work: int) -> Setting:
 def settings(adult: Path | None) -> dict[str, Setting]:
     chosen = {
         "speeds-1:100": late(np.geomspace(1, 0.01, 20).round(5).tolist(), UNLIKE, 20),
-        "one-100-times-slower": late([100] + [1] * 19, UNLIKE, 300),
-        "one-never-answers": late([1e5] + [1] * 19, "iid", 200),
+        "one-100-times-slower": late([100.0] + [1.0] * 19, UNLIKE, 300),
+        "one-never-answers": late([1e5] + [1.0] * 19, "iid", 200),
     }
-    for count, at_work in ((100, 10), (1000, 20), (10000, 100)) if adult else ():
+    for count, at_work in ((100, 10), (100, 25), (1000, 20), (1000, 250), (10000, 100)) if adult else ():
         chosen[f"{at_work}-of-{count}"] = many(Path(str(adult)), count, at_work)
     return chosen
 

@@ -324,7 +324,14 @@ public sealed class A_program_hosts_a_node : IDisposable
     {
         using ManualResetEventSlim answers = new(true);
         Experiment experiment = Parse($"problem: {{ loss: process, command: given, timeout: 2 }}\n{keys}\n{Endless}");
-        GossipNode node = new(experiment, Options(0) with { Nodes = [0, 1], Objectives = [new Bowl(0), new Bowl(1) { Answers = answers }] });
+        GossipNode node = new(
+            experiment,
+            Options(0) with
+            {
+                Nodes = [0, 1],
+                Objectives = [new Bowl(0), new Bowl(1) { Answers = answers }],
+            }
+        );
         using CancellationTokenSource stop = new();
         Task running = node.RunAsync(stop.Token);
         Until(() => node.Health.Ready().IsOk);
@@ -369,7 +376,7 @@ public sealed class A_program_hosts_a_node : IDisposable
 
         (await Ends(With(0, 0), With(1, 1))).ShouldAllBe(result => result.Warnings[0].EndsWith("with the same settings, data and code"));
         (await Ends(With(0, 0), With(1, 2)))[0].Parameters.ShouldBe([1.5, 3], 1e-3);
-        _notices.ShouldContain(line => line.EndsWith("the inputs of another member have changed"));
+        _notices.ShouldContain(line => line.EndsWith("another member has other inputs, or has not finished"));
         (await Ends(With(0, 1), With(1, 2)))[1].Parameters.ShouldBe([1.6, 3.2], 1e-3);
 
         experiment = Parse(Pair + "stop: { error: 1e-11 }");

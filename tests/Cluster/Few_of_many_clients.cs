@@ -20,7 +20,9 @@ public sealed class Few_of_many_clients : IDisposable
 
     public Few_of_many_clients()
     {
-        IEnumerable<string> lines = s_rows.Select(row => string.Create(CultureInfo.InvariantCulture, $"{row.Client},{row.A},{row.B},{row.Y}"));
+        IEnumerable<string> lines = s_rows.Select(row =>
+            string.Create(CultureInfo.InvariantCulture, $"{row.Client},{row.A},{row.B},{row.Y}")
+        );
         _lab.Write("rows.csv", $"client,a,b,y\n{string.Join('\n', lines)}");
         _lab.Write(
             "fed.yaml",
@@ -58,6 +60,21 @@ public sealed class Few_of_many_clients : IDisposable
         world.Now.ShouldBeLessThan(end, world.Story);
         world.Story.ShouldMatch("hosts the server in term [2-9]");
         world.Story.ShouldNotContain("silent, so");
+    }
+
+    [Fact]
+    public async Task Or_all_of_a_few_name_a_client_whose_first_update_is_still_missing_at_the_end()
+    {
+        using World world = new();
+        world.WorkSeconds = client => client == 3 ? 1000 : 0.05;
+        string[] changes = ["problem.client-column=null", "problem.target=y", "clients=4", "stop.time=10"];
+        Experiment latest = Read("name: async-fedavg, combine: latest-models", [.. changes, "method.local.step-size=1e-6"]);
+        Process job = world.Start(latest, OptionsOf(0) with { Nodes = [0, 1, 2, 3] });
+
+        await world.Until(() => File.Exists(job["out/summary.json"]));
+
+        File.ReadAllText(job["out/summary.json"])
+            .ShouldContain("weigh less in the model: updates came late or never", Case.Sensitive, world.Story);
     }
 
     /// <summary>The second feature is small, so its coefficient takes hundreds of rounds.</summary>

@@ -47,7 +47,9 @@ public sealed class Changes_of_a_release(TestCluster cluster)
         const string Example = "deploy/helm/gossip/files/experiment.yaml";
         const string Files = "kubectl get configmap -l app.kubernetes.io/instance=live -o name";
         using Operator user = new(cluster.Idle, "example");
-        user.Run($"sed -i.new '/^clients:/d' {Example}; helm install live deploy/helm/gossip --set image.repository=registry.example/gossip");
+        user.Run(
+            $"sed -i.new '/^clients:/d' {Example}; helm install live deploy/helm/gossip --set image.repository=registry.example/gossip"
+        );
         string before = user.Run(Files);
 
         user.Run($"mv {Example}.new {Example}; {Upgrade}");

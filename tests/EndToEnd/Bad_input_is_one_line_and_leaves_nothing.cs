@@ -40,7 +40,7 @@ public sealed class Bad_input_is_one_line_and_leaves_nothing : IDisposable
     [InlineData("problem: { data: data.csv, loss: least-squares, l2: 0.1, standardise: maybe }\ngraph: ring:4", "problem.standardise: found 'maybe', expected true or false")]
     [InlineData("problem: { data: data.csv, loss: least-squares, target: [] }\ngraph: ring:4", "bad.yaml:1: problem.target: found")]
     [InlineData("problem: { data: data.csv, loss: least-squares }\ngraph: ring:4\nmessages: []", "bad.yaml:3: messages: found")]
-    [InlineData("graph: ring:4\nproblem: { data: data.csv }", "bad.yaml:2: problem.loss: found nothing, expected one of cox, functional-tucker, huber, least-squares")]
+    [InlineData("graph: ring:4\nproblem: { data: data.csv }", "bad.yaml:2: problem.loss: found nothing, expected one of corridor, cox, functional-tucker, huber, least-squares")]
     // data
     [InlineData("problem: { data: missing.csv, loss: least-squares }\ngraph: ring:4", "missing.csv: found no such file or folder")]
     [InlineData("problem: { data: ragged.csv, loss: least-squares }\ngraph: ring:4", "ragged.csv, line 3: found 3 fields, expected 2")]

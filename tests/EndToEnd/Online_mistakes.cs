@@ -78,7 +78,7 @@ public sealed class Online_mistakes : IDisposable
     [InlineData("method: { name: sea-omd, curvature: strongly-convex }\nproblem: { stream: { loss: linear } }", "method.strong-convexity: found nothing, expected a number > 0")]
     [InlineData("method: dadao\ngraph: ring:2\nproblem: { data: rows.csv, loss: least-squares, stream: { kind: iid } }", "problem.stream: found a section with keys, expected method: one of adagrad, ader, oftl")]
     [InlineData("method: { name: dadao, curvature: convex }\ngraph: ring:2\nproblem: { data: rows.csv, loss: least-squares }", "method.curvature does not apply: it belongs to adagrad, ader")]
-    [InlineData(Rows + "{ stream: { file: rows.csv } }", "problem.stream.loss: found nothing, expected one of functional-tucker, huber, least-squares")]
+    [InlineData(Rows + "{ stream: { file: rows.csv } }", "problem.stream.loss: found nothing, expected one of corridor, functional-tucker, huber, least-squares")]
     [InlineData(Rows + "{ stream: { file: none.csv, loss: least-squares } }", "problem.stream.file: found 'none.csv', which is not a file in")]
     [InlineData(Rows + "{ stream: { file: rows.csv, loss: least-squares, sigma: 1 } }", "problem.stream.sigma does not apply with file")]
     [InlineData("method: adagrad\nproblem: { stream: { input: stdin, loss: least-squares } }", "problem.stream.features: found nothing, expected the number of features in x")]

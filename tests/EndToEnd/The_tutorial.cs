@@ -70,7 +70,10 @@ public sealed partial class The_tutorial : IDisposable
         string l2 = Regex.Match(File.ReadAllText(Repository.PathOf(file)), @"l2: (\S+)").Groups[1].Value;
 
         using Process numpy = Process.Start(
-            new ProcessStartInfo(Python.With("numpy"), ["-c", Distance, table, _shell["out/state.csv"], l2]) { RedirectStandardOutput = true }
+            new ProcessStartInfo(Python.With("numpy"), ["-c", Distance, table, _shell["out/state.csv"], l2])
+            {
+                RedirectStandardOutput = true,
+            }
         )!;
 
         double.Parse(numpy.StandardOutput.ReadToEnd(), CultureInfo.InvariantCulture).ShouldBeLessThan(1.01e-8);

@@ -23,8 +23,16 @@ public sealed class A_default_that_is_written_out : IDisposable
     [InlineData(OnGraph, "record.pictures=[svg]", "record.pictures=[png]")]
     [InlineData(WithServer, "clients.distribution=fixed", "clients.distribution=exponential")]
     [InlineData(WithServer, "clients.lost-updates=0", "clients.lost-updates=0.1")]
-    [InlineData($"{WithServer} method.local.steps=2 method.local.correction=fedprox", "method.local.proximal=0.1", "method.local.proximal=1")]
-    [InlineData($"{OnGraph} method=ad-psgd problem.loss=torch problem.model=mlp method.step-size=0.1", "problem.hidden=[128]", "problem.hidden=[8]")]
+    [InlineData(
+        $"{WithServer} method.local.steps=2 method.local.correction=fedprox",
+        "method.local.proximal=0.1",
+        "method.local.proximal=1"
+    )]
+    [InlineData(
+        $"{OnGraph} method=ad-psgd problem.loss=torch problem.model=mlp method.step-size=0.1",
+        "problem.hidden=[128]",
+        "problem.hidden=[8]"
+    )]
     [InlineData("method=ogd problem=null problem.stream.kind=iid stop={rounds:\t20}", "problem.stream.batch=1", "problem.stream.batch=2")]
     public void Is_no_change_and_another_value_is_one(string keys, string usual, string other)
     {

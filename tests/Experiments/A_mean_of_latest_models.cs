@@ -89,7 +89,9 @@ public sealed class A_mean_of_latest_models : IDisposable
     [InlineData("reading=6", "client 3 is 90 times slower than the mean, and has only")]
     [InlineData("reading=5", "client 3 is 90 times slower than the mean, and holds the model back; the model is far from the optimum")]
     public void Names_a_slow_client(string reading, string advice) =>
-        _bench.Run(reading, "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4").Advice.ShouldStartWith(advice);
+        _bench
+            .Run(reading, "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4")
+            .Advice.ShouldStartWith(advice);
 
     /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
     [Fact]

@@ -66,6 +66,8 @@ public sealed class A_stored_experiment : IDisposable
         Summary first = _bench.Run("graph=null", "stop=null", "method=sea-omd", Problem);
 
         File.ReadAllText(_bench["out/experiment.yaml"]).ShouldEndWith("  box.first-radii: [0.5, 1]\n  stop.rounds: 12\n");
-        Runner.Run(Experiment.Read(_bench["out/experiment.yaml"]), new() { Folder = _bench["again"] }).Summary.Digest.ShouldBe(first.Digest);
+        Runner
+            .Run(Experiment.Read(_bench["out/experiment.yaml"]), new() { Folder = _bench["again"] })
+            .Summary.Digest.ShouldBe(first.Digest);
     }
 }

@@ -148,7 +148,9 @@ public sealed class Latest_models
         using LiveSimulation run = new(s_method, s_times, processes: 5, seed: 1, trouble: 0, isMeasured: true);
         run.RoundSeconds = client => client == 3 ? 20 : 1;
         run.Run(62);
-        run.Notices.ShouldContain(line => line.Contains("client 3 is", StringComparison.Ordinal) && line.Contains("slower", StringComparison.Ordinal));
+        run.Notices.ShouldContain(line =>
+            line.Contains("client 3 is", StringComparison.Ordinal) && line.Contains("slower", StringComparison.Ordinal)
+        );
 
         run.KillHolder();
         run.Run(78);

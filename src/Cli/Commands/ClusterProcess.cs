@@ -154,7 +154,9 @@ internal sealed class ClusterProcess(ParseResult parsed, GossipNode node) : Proc
         );
         _pageMetrics = hosted.IsOpen ? telemetry : null;
         _meter = MeasuresError ? Show(told => OutsideMeter.Of(Experiment, new() { Told = told, Stop = signals.Token })) : null;
-        ProcessEnd end = node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token).GetAwaiter().GetResult();
+        ProcessEnd end = node.Run(this, DrainTime() is { } time ? AfterDrain(signals, hosted, time) : signals.Token)
+            .GetAwaiter()
+            .GetResult();
         if (end.Work?.Summary is { } summary)
             _board.End(summary);
         else if (end.Failure is { Code: not (ExitCode.Done or ExitCode.Interrupted) } failure)

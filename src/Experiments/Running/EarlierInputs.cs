@@ -73,8 +73,7 @@ internal sealed record EarlierInputs(IReadOnlyDictionary<string, string>? Hashes
         if (now.DifferingKey(Fingerprint) is not { } suspect)
             return null;
         // Recorded events and a program's own hash involve no arithmetic, and a live stream cannot be read twice.
-        bool isCertain =
-            now.Clocks != Fingerprint.Clocks || experiment.Problem is { Program: not null } or { Stream.IsLive: true };
+        bool isCertain = now.Clocks != Fingerprint.Clocks || experiment.Problem is { Program: not null } or { Stream.IsLive: true };
         if (isCertain)
             return suspect;
         if (Hashes is not null && Hashes.Any(stored => HashOf(experiment, stored.Key) != stored.Value))

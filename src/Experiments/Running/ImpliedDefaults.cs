@@ -22,7 +22,8 @@ internal static class ImpliedDefaults
             "problem.hidden" => "128",
             "problem.stream.batch" => "1",
             // Either key ends the measured round times of an asynchronous cluster.
-            "clients.distribution" or "clients.lost-updates" when experiment is { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true } => null,
+            "clients.distribution"
+            or "clients.lost-updates" when experiment is { Runtime.IsReal: true, Profile.HasAsynchronousRounds: true } => null,
             "clients.distribution" => "fixed",
             "clients.lost-updates" => "0",
             "method.local.proximal" when experiment.Profile.Local?.Correction is FedProx => "0.1",
@@ -33,5 +34,4 @@ internal static class ImpliedDefaults
 
     private static bool GraphHasRates(Experiment experiment) =>
         experiment.Graph.Specs.Count > 0 && Networks.Graphs(experiment).All(graph => graph.Rates is not null);
-
 }

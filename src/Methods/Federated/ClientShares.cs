@@ -26,7 +26,15 @@ internal sealed class ClientShares(int clients, int atWork)
     private readonly Client[] _clients = [.. Enumerable.Repeat(new Client { Share = 1 }, clients)];
 
     /// <summary>From 0 for a silent client to 1.</summary>
-    public double this[int client] => _clients[client].Share;
+    public double this[int client]
+    {
+        get => _clients[client].Share;
+        set => _clients[client].Share = value;
+    }
+
+    /// <summary>The shares that are not whole, by client.</summary>
+    public Dictionary<int, double> Partial =>
+        Enumerable.Range(0, clients).Where(client => this[client] < 1).ToDictionary(client => client, client => this[client]);
 
     public bool HasAnswered(int client) => _clients[client].Longest > 0;
 
@@ -34,7 +42,8 @@ internal sealed class ClientShares(int clients, int atWork)
     public double Slowness(int client) => (double)Math.Min(_clients[client].Last, _clients[client].BeforeLast) / atWork;
 
     /// <summary>The slowest of some clients, if it is slow; else null.</summary>
-    public int? Slowest(IEnumerable<int> among) => among.Where(client => Slowness(client) > Slow).OrderBy(Slowness).Cast<int?>().LastOrDefault();
+    public int? Slowest(IEnumerable<int> among) =>
+        among.Where(client => Slowness(client) > Slow).OrderBy(Slowness).Cast<int?>().LastOrDefault();
 
     /// <summary>The updates of the other clients since this one got its model.</summary>
     public long Staleness(int client, long now) => now - _clients[client].BeganAt;

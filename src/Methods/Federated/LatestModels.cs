@@ -86,6 +86,8 @@ internal sealed class LatestModels : IDisposable
 
     private int Server => _places.Length;
 
+    private double ProximalStep => _totals.Weight > 0 ? _method.ServerRate * Math.Max(0, _totals.Stride) / _totals.Weight : 0;
+
     private Span<double> Z => Row(Server, HandedZ);
 
     /// <summary>The vectors that the table holds for each place, and once more for the server.</summary>
@@ -97,8 +99,8 @@ internal sealed class LatestModels : IDisposable
     /// <summary>Whether a client's update is long overdue.</summary>
     public bool IsOverdue(int client) => Shares.IsOverdue(client, _totals.Updates);
 
-    /// <summary>Whether a client is present, but its next update raises its weight.</summary>
-    public bool LacksWeight(int client) => !IsSampled && !_places[client].IsAbsent && _places[client].Weight < _p[client];
+    /// <summary>Whether a client is present, but counts only from its next update on.</summary>
+    public bool LacksWeight(int client) => !IsSampled && !_places[client].IsAbsent && _places[client].Weight == 0 && _p[client] > 0;
 
     /// <summary>Whether a client has done its part of a refill, so that another local round would only repeat it.</summary>
     public bool IsWaiting(int client) => IsRefilling && _places[client].Weight > 0;
@@ -147,7 +149,7 @@ internal sealed class LatestModels : IDisposable
         Z.CopyTo(x);
         if (_method.Term is not { } term)
             return;
-        term.Prox(x, _method.ServerRate * Math.Max(0, _totals.Stride) / _totals.Weight);
+        term.Prox(x, ProximalStep);
         x.CopyTo(Row(Server, HandedX));
     }
 
@@ -227,6 +229,8 @@ internal sealed class LatestModels : IDisposable
         from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_places.AsSpan()));
         for (long at = 0; at < Numbers; at += _length)
             from.BaseStream.ReadExactly(MemoryMarshal.AsBytes(_rows.Slice(at, _length)));
+        if (_keepsAllShares)
+            CompleteEarlierTable();
     }
 
     public void Dispose() => _rows.Dispose();
@@ -237,6 +241,22 @@ internal sealed class LatestModels : IDisposable
 
     [MemberNotNull(nameof(_rows), nameof(_places))]
     private void Allocate(int places) => (_rows, _places) = (new((places + 1L) * _rowsEach * _length), new Place[places]);
+
+    /// <summary>A table of release 0.4.0 does not say who is at work, and with a penalty it lacks the server's x.</summary>
+    private void CompleteEarlierTable()
+    {
+        for (int i = 0; i < _p.Length; i++)
+        {
+            Shares.Begin(i, _places[i].HandedAt);
+            if (_method.Trigger is BufferTrigger buffer && buffer.Concurrency < _p.Length)
+                Shares.End(i);
+        }
+        Span<double> x = Row(Server, HandedX);
+        if (_method.Term is not { } term || x.ContainsAnyExcept(0.0))
+            return;
+        Z.CopyTo(x);
+        term.Prox(x, ProximalStep);
+    }
 
     /// <summary>Makes x the model, and every entry.</summary>
     private void FillWith(ReadOnlySpan<double> x)

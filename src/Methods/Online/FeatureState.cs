@@ -213,8 +213,8 @@ internal readonly struct FeatureState(FeaturePage page, int index)
         foreach (ref RunningMoments moments in AnyMoments)
             moments.Pool(other.Moments, share);
         for (int first = 0; first < page.Width; first += page.Outputs)
-            for (int k = first; k < first + other.Page.KnownOutputs; k++)
-                Weights[k].MoveToward(other.Weights[k], share);
+        for (int k = first; k < first + other.Page.KnownOutputs; k++)
+            Weights[k].MoveToward(other.Weights[k], share);
     }
 
     /// <summary>

@@ -378,8 +378,7 @@ internal sealed class SparseLearner
         }
     }
 
-    private bool HasHadBadTarget() =>
-        Enumerable.Range(0, _outputs).Any(output => Model[LiveModel.TargetKey(output)].Moments.IsRecovering);
+    private bool HasHadBadTarget() => Enumerable.Range(0, _outputs).Any(output => Model[LiveModel.TargetKey(output)].Moments.IsRecovering);
 
     /// <summary>Forgets all that it has learned. That counts as a row of each feature, so that other nodes follow.</summary>
     private void ReturnToStart()

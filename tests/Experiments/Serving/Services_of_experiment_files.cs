@@ -167,9 +167,9 @@ public sealed class Services_of_experiment_files
     public void Refuse_a_table_that_cannot_fit_and_name_one_that_can()
     {
         const long Memory = 384 << 20;
-        InputException refusal = Should.Throw<InputException>(() => new ServiceModel(FileOf("loss: logistic, hash-bits: 22"), 1, Memory));
+        InputException refusal = new ServiceModel(FileOf("loss: logistic, hash-bits: 22")).LackOfRoom(1, Memory).ShouldNotBeNull();
         refusal.Message.ShouldContain("288 MiB, expected at most 96 MiB, a quarter of the memory: more memory, or hash-bits: 20");
-        _ = new ServiceModel(FileOf("loss: logistic, hash-bits: 20"), 1, Memory);
+        new ServiceModel(FileOf("loss: logistic, hash-bits: 20")).LackOfRoom(1, Memory).ShouldBeNull();
     }
 
     private static Experiment FileOf(string stream, string more = "") =>

@@ -87,7 +87,9 @@ public class Kept_rows
         int units = UnitsToGoal(Period);
         // A result needs all nodes.
         double ratio = (double)Math.Max(units, units / Period * Period + Away) / quiet;
-        TestContext.Current.TestOutputHelper!.WriteLine($"{ratio:0.00} times the quiet {quiet} units; {units} for the nodes that are present");
+        TestContext.Current.TestOutputHelper!.WriteLine(
+            $"{ratio:0.00} times the quiet {quiet} units; {units} for the nodes that are present"
+        );
         ratio.ShouldBeLessThan(1.3);
 
         int UnitsToGoal(int period)

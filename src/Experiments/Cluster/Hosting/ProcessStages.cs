@@ -253,7 +253,7 @@ internal sealed class ProcessStages(
             Task patience = Task.WhenAny(_stopped, Task.Delay(TimeSpan.FromSeconds(Math.Min(seconds, 86_400)), _platform, stop));
             isSame = await FinishedMembers.Confirm(options, member, Listen, patience);
             if (isSame == false)
-                return (history.Abandon("the inputs of another member have changed"), "");
+                return (history.Abandon("another member has other inputs, or has not finished"), "");
             if (isSame is null && _asked.NeedsAll && !_stopped.IsCompleted)
                 throw new RunFailedException("not all processes have come to confirm the stored result; start all of them again");
         }

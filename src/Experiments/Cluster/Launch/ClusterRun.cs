@@ -90,8 +90,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
             if (end.Point.Time > _points[^1].Time) Add(end.Point);
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
-        string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"node {node}")];
-        string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. RealTimeNotes.OfWeights(slow)];
+        string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
+        string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. RealTimeNotes.OfWeights(_experiment, slow)];
         if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports, living) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
         if (HasFailed()) reason = StopReason.LostQuorum;
         foreach (string note in notes) options.Notice?.Invoke(note);

@@ -67,7 +67,7 @@ internal sealed class MemberSetup(MemberModel model, IReadOnlyList<string> warni
         {
             Missing = agreed.Lacking.Count == 0 ? "" : $"the model lacks the data of {string.Join(", ", agreed.Lacking)}",
             Model = () => agreed.Model,
-            Warnings = [.. RealTimeNotes.OfWeights(agreed.Underweighted)],
+            Warnings = [.. RealTimeNotes.OfWeights(Experiment, agreed.Underweighted)],
             Privacy = ledger?.Account is { } account ? MemberPrivacy.Facts(account, agreed) : null,
         };
     }

@@ -6,13 +6,14 @@ internal static class RealTimeNotes
     private const int MostNamed = 8;
 
     /// <summary>The warning of a result in which learners have come too late; none without such nodes.</summary>
-    public static IEnumerable<string> OfWeights(IReadOnlyCollection<string> slow) =>
-        slow.Count == 0
-            ? []
-            :
-            [
-                $"the data of {string.Join(", ", slow.Take(MostNamed))}{(slow.Count > MostNamed ? " and others" : "")} weigh less in the model: the others had played nearly all their rounds before; run again with all nodes present",
-            ];
+    public static IEnumerable<string> OfWeights(Experiment experiment, IReadOnlyCollection<string> slow)
+    {
+        string names = string.Join(", ", slow.Take(MostNamed)) + (slow.Count > MostNamed ? " and others" : "");
+        string cause = experiment.Profile.HasServer
+            ? "updates came late or never; in a longer run, each update restores a part of the weight"
+            : "the others had played nearly all their rounds before; run again with all nodes present";
+        return slow.Count == 0 ? [] : [$"the data of {names} weigh less in the model: {cause}"];
+    }
 
     public static IEnumerable<string> Of(Experiment experiment)
     {

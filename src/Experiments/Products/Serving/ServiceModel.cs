@@ -29,9 +29,9 @@ internal sealed class ServiceModel
     /// <summary>The labels of the classes before any row, which may name them.</summary>
     private readonly IReadOnlyList<string> _classes;
 
-    /// <summary>The model of an experiment, for a process with so many learners, and so many bytes of memory if not its own.</summary>
+    /// <summary>The model of an experiment.</summary>
     /// <exception cref="InputException">The model is too large, or the start does not suit it.</exception>
-    public ServiceModel(Experiment experiment, int learners = 1, long? memory = null)
+    public ServiceModel(Experiment experiment)
     {
         (_experiment, _stream) = (experiment, experiment.Problem.Stream!);
         ModelStart? model = ModelStart.Of(experiment);
@@ -45,7 +45,6 @@ internal sealed class ServiceModel
                 $"{weights} weights",
                 $"at most {MostWeights}: fewer hash-bits, features or classes"
             );
-        RequireRoom(learners, room: (memory ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) / 4);
         StartWeights start = new(new(Lines.Slots - (Lines.Bias ? 1 : 0), Loss.DimensionFor(1)), Lines.Bias, _stream.IsHashed);
         if (model is not null)
             Give(model, start);
@@ -68,6 +67,24 @@ internal sealed class ServiceModel
 
     /// <summary>What the user should know, a sentence each.</summary>
     public IReadOnlyList<string> Notes { get; }
+
+    /// <summary>Full tables may take a quarter of the memory. Checkpoints, neighbours' models and exports need the rest.</summary>
+    /// <returns>The refusal of so many learners, in this process or in so many bytes; null if they fit.</returns>
+    public InputException? LackOfRoom(int learners, long? memory = null)
+    {
+        long room = (memory ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) / 4;
+        FeatureKind kind = Lines.HashBits is null ? FeatureKind.Number : FeatureKind.Text;
+        long bytes = learners * LiveModel.BytesWhenFull(Lines.Slots, Loss.DimensionFor(1), kind);
+        if (bytes <= room)
+            return null;
+        int excess = (int)Math.Ceiling(Math.Log2((double)bytes / room));
+        string cure = Lines.HashBits - excess is >= 4 and var bits ? $"hash-bits: {bits} for a new model" : "fewer features or classes";
+        return InputException.At(
+            _experiment.Place("problem", "stream"),
+            $"a table of weights that can grow to {bytes >> 20} MiB",
+            $"at most {room >> 20} MiB, a quarter of the memory: more memory, or {cure}"
+        );
+    }
 
     private IReadOnlyList<string> Listed => Lines.Names ?? new NumberedNames(Lines.Features);
 
@@ -96,22 +113,6 @@ internal sealed class ServiceModel
             : $"the features {string.Join(", ", _stream.OfLines!)}";
         string targets = Lines.Classes is null ? $"{Loss.Outputs} y" : $"the classes {string.Join(", ", _classes.Take(classes))}";
         return $"{_stream.Loss} with {features}, {targets} and {(Lines.Bias ? "a" : "no")} bias";
-    }
-
-    /// <summary>Full tables may take a quarter of the memory. Checkpoints, neighbours' models and exports need the rest.</summary>
-    private void RequireRoom(int learners, long room)
-    {
-        FeatureKind kind = Lines.HashBits is null ? FeatureKind.Number : FeatureKind.Text;
-        long bytes = learners * LiveModel.BytesWhenFull(Lines.Slots, Loss.DimensionFor(1), kind);
-        if (bytes <= room)
-            return;
-        int excess = (int)Math.Ceiling(Math.Log2((double)bytes / room));
-        string cure = Lines.HashBits - excess is >= 4 and var bits ? $"hash-bits: {bits} for a new model" : "fewer features or classes";
-        throw InputException.At(
-            _experiment.Place("problem", "stream"),
-            $"a table of weights that can grow to {bytes >> 20} MiB",
-            $"at most {room >> 20} MiB, a quarter of the memory: more memory, or {cure}"
-        );
     }
 
     /// <summary>The model to start from may lack the last classes.</summary>

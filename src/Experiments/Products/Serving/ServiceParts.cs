@@ -21,7 +21,8 @@ internal sealed class ServiceParts
     {
         GraphFile file = Networks.Graphs(experiment)[0];
         IReadOnlyList<int> own = ownOf(file.Graph.Nodes);
-        ServiceModel model = new(experiment, own.Count);
+        ServiceModel model = new(experiment);
+        LackOfRoom = model.LackOfRoom(own.Count);
         (_experiment, Graph, Digest) = (experiment, file.Graph, model.Digest);
         Learners = [.. own.Select(node => model.Service(node, wall, options.Stop))];
         LearnerGraph? paced = RateUse.IsPaced(experiment) ? LearnerGraph.Of(experiment, options) : null;
@@ -31,6 +32,9 @@ internal sealed class ServiceParts
     }
 
     public Graph Graph { get; }
+
+    /// <summary>Why full tables would not fit; null if they would.</summary>
+    public Core.InputException? LackOfRoom { get; }
 
     /// <inheritdoc cref="ServiceModel.Digest"/>
     public byte[] Digest { get; }

@@ -29,6 +29,9 @@ internal sealed class ServiceRole(ProcessPlan plan, ProcessFiles files, ProcessO
         if (files.Checkpoints is { } checkpoints)
             services.Keep(checkpoints.Folder, plan.Experiment.Cluster.CheckpointEvery);
         bool[] areResumed = [.. parts.Learners.Select(learner => services.Resume(learner, options.Layout?.Share(parts.Graph.Nodes) ?? []))];
+        // A stored service may use few of its slots, and must open.
+        if (parts.LackOfRoom is { } lack)
+            options.Notice(areResumed.Contains(true) ? $"warning: {lack.Message}" : throw lack);
         MemberSetup shown = new(setup.Model!, [], ledger: null)
         {
             Study = member?.Id ?? MemberDigest.Short(Convert.ToHexString(parts.Digest)),

@@ -19,6 +19,10 @@ internal sealed class ServiceSetup : Setup
         : base(experiment, "round,loss,recent_loss,recent_accuracy")
     {
         (Model, _options) = (new(experiment), options);
+        // A stored service may use few of its slots, and must open.
+        Warnings = Model.LackOfRoom(learners: 1) is { } lack
+            ? [.. Model.Notes, options.Folder is null ? throw lack : lack.Message]
+            : Model.Notes;
         Service = Model.Service(node: 0, TimeProvider.System, options.Stop);
         Service.Reader.Notice = line => Notice?.Invoke(line);
     }
@@ -27,7 +31,7 @@ internal sealed class ServiceSetup : Setup
 
     public LearnerService Service { get; }
 
-    public override IReadOnlyList<string> Warnings => Model.Notes;
+    public override IReadOnlyList<string> Warnings { get; }
 
     public override Fingerprint Fingerprint { get; } = new("", "", "", "");
 

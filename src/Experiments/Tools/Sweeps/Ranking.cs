@@ -57,9 +57,7 @@ internal sealed class Ranking
         bool hasRivals = groups.DistinctBy(group => group.NameBy(sweep.Axes, AxesOfData(sweep))).Count() < groups.Count;
         if (!hasRivals || groups.Select(group => group.Measure).OfType<Column>().Distinct().ToArray() is not [var measure])
             return null;
-        return groups.Any(group => group.Reached > 0 || double.IsFinite(group.Final.Center))
-            ? new(sweep, groups, measure, effort)
-            : null;
+        return groups.Any(group => group.Reached > 0 || double.IsFinite(group.Final.Center)) ? new(sweep, groups, measure, effort) : null;
     }
 
     /// <summary>The number that ranks a combination, with its band.</summary>

@@ -25,6 +25,10 @@ public sealed record ServerReport(ulong Term, long Version, long Rounds, long Up
     /// <summary>Present clients whose updates are overdue, where the model is a mean of latest models.</summary>
     public ImmutableArray<int> Silent { get => field.IsDefault ? [] : field; init; }
 
+    /// <summary>The clients that count only in part, where the model is a mean of latest models.</summary>
+    [JsonInclude]
+    internal IReadOnlyDictionary<int, double>? Shares { get; set; }
+
     /// <summary>Why the model stands still or lacks some data, although rounds go on; null where it does neither.</summary>
     [JsonIgnore]
     public string? Standstill => Skipped < 10 ? OfSilence(Silent) : $"the last {Skipped} rounds changed nothing: too few clients take part for a secure sum or the aggregator";

@@ -85,7 +85,7 @@ public sealed class FederatedHost : ProcessHost
     internal override async Task<ProcessReport> Report(Detail detail)
     {
         NodesReport look = await AskOnlyActor(detail, All.Federation.Dimension).ConfigureAwait(false);
-        return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Epsilon = Options.Epsilon(look.Server?.Releases ?? 0), Dimension = All.Federation.Dimension };
+        return Reported(look.Term, AllNodes - (look.Server?.Absent.Length ?? 0), look.Nodes) with { Server = look.Server, Underweighted = [.. look.Server?.Shares?.Keys ?? []], Epsilon = Options.Epsilon(look.Server?.Releases ?? 0), Dimension = All.Federation.Dimension };
     }
 
     /// <summary>The members have changed.</summary>

@@ -109,6 +109,7 @@ public sealed record Federation
         bool isPlain = method is { Trigger: BufferTrigger { Size: 1, MaxStaleness: null, StalenessExponent: 0 }, Weights: UnbiasedWeights, Server: PlainServer, Aggregator: null, Privacy: null, Detour: null, Momentum: >= 0 and <= FederatedMethod.UsualMomentum };
         if (method.KeepsLatestModels && !isPlain) throw new ArgumentException("latest models need asynchronous FedAvg with its usual weights, a plain server and a momentum from 0 to 0.9");
         ClientRouting around = ClientRouting.Of(graph, clients);
+        horizon = Math.Min(horizon, FederationSchedule.TimeToCount(method, times));
         double[]? closed = Participation.Expected(method.Trigger, times, Weighting.Expected(method.Weights, importance));
         FederationSchedule? counted = closed is null ? FederationSchedule.Of(method, times, importance, seed, horizon, graph, played) : null;
         double[][] updates = counted?.UpdatesPerRound() ?? [.. around.Clients.Select(heard => heard.Select(i => closed![i]).ToArray())];

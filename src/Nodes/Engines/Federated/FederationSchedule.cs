@@ -32,6 +32,15 @@ public sealed record FederationSchedule(IReadOnlyList<long> Rounds, IReadOnlyLis
         return new(play.Rounds, updates) { AppliedShares = [.. tallies.Select(own => own.Dropped == 0 ? 1 : (double)own.Applied / (own.Applied + own.Dropped))] };
     }
 
+    /// <summary>About the time of twenty million updates. A longer schedule would take long to play, and hardly change the counts' shares.</summary>
+    internal static double TimeToCount(FederatedMethod method, ClientDurations times)
+    {
+        int atWork = Math.Min(times.Clients, (method.Trigger as BufferTrigger)?.Concurrency ?? times.Clients);
+        double[] means = [.. Enumerable.Range(0, times.Clients).Select(times.Mean)];
+        double updatesPerUnit = atWork < times.Clients ? atWork / means.Average() : means.Sum(mean => 1 / mean);
+        return Math.Max(2e7 / updatesPerUnit, 10 * means.Max());
+    }
+
     /// <summary>The mean of (1 + τ)^−a over each client's updates at one server, up to a time; null where staleness changes no weight.</summary>
     internal static double[]? Discounts(FederatedMethod method, ClientDurations times, IReadOnlyList<double> importance, ulong seed, double until)
     {
