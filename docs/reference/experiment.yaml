@@ -78,9 +78,10 @@ method:                     # the method: on a graph (docs/methods), with a serv
   as-published: null        # adom-plus: start like the published code (docs/methods/baselines.md); default false | continuized: use the published
                             #   code's time scale (docs/methods/baselines.md); default false
   combine: null             # async-fedavg: latest-models: an update replaces its client's share of the model, which settles at fedavg's model with
-                            #   fedavg's step size | differences (default): updates are added, as in the paper
+                            #   fedavg's step size, or moves about it if few of many clients train at once | differences (default): updates are added,
+                            #   as in the paper
   momentum: null            # async-fedavg: (combine: latest-models) the largest momentum of the server; default 0.9, and 0 with privacy. With 0, the
-                            #   rule is slower, but proven for any delays
+                            #   rule is slower, but proven while every client has its share
   max-staleness: null       # async-fedavg, fedbuff: drop an update whose model is more rounds old; default: no limit
   staleness-exponent: null  # async-fedavg, fedbuff: a: an update whose model is t rounds old counts (1 + t)^-a times its weight; default 0
   concurrency: null         # async-fedavg, fedbuff: the most clients that train at once, drawn from the idle ones; default: all
@@ -327,7 +328,8 @@ problem:                    # the objective and its data
                             #   in the folder of this file, with your permissions (required)
   devices: null             # (loss: process) cpu | cuda:0 | ... | a list of them | round-robin (all CUDA devices) | auto (these, or else the CPU):
                             #   the program runs once for each; default: once per thread, on the CPU
-  timeout: null             # (loss: process) seconds that an answer may take; default 300
+  timeout: null             # (loss: process) seconds that an answer may take; default 300 | for nodes and clients in real time: seconds that a
+                            #   gradient may take, before the process fails its liveness probe; default 300
   regulariser:              # a penalty on the coefficients, such as { l1: 0.01 }; the intercept stays free (docs/how-to/constraints.md)
     kind: null              # elastic-net | group | l1 | nuclear
     elastic-net: null       # elastic-net: c in c(ρ|x|₁ + (1 − ρ)|x|²/2); for least squares, twice scikit-learn's alpha (required)

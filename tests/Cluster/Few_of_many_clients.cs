@@ -71,10 +71,7 @@ public sealed class Few_of_many_clients : IDisposable
         Experiment latest = Read("name: async-fedavg, combine: latest-models", [.. changes, "method.local.step-size=1e-6"]);
         Process job = world.Start(latest, OptionsOf(0) with { Nodes = [0, 1, 2, 3] });
 
-        await world.Until(() => File.Exists(job["out/summary.json"]));
-
-        File.ReadAllText(job["out/summary.json"])
-            .ShouldContain("weigh less in the model: updates came late or never", Case.Sensitive, world.Story);
+        await job.Tells("weigh less in the model: updates came late or never");
     }
 
     /// <summary>The second feature is small, so its coefficient takes hundreds of rounds.</summary>

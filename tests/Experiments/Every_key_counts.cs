@@ -169,8 +169,10 @@ public sealed class Every_key_counts : IDisposable
 
     /// <summary>A picture takes longer than all other keys: one kind of each family draws it. The μ of the quadratics is too near L to fall in stages.
     /// In rounds, gradients always take time: the key is accepted there so that one file can compare all methods.
-    /// For the same reason, all methods on a graph accept the correction for speeds, which has nothing to do among equal nodes.</summary>
+    /// For the same reason, all methods on a graph accept the correction for speeds, which has nothing to do among equal nodes.
+    /// A timeout only concerns the probes of a process, as the keys of <c>cluster</c> do.</summary>
     private static bool IsTried(string kind, string key) => (kind, key) != ("quadratic", "method.falling-mu")
+        && key != "problem.timeout"
         && (key != "nodes.timed-gradients" || kind is not ("choco" or "adom-plus" or "gradient-tracking" or "cbo" or "fzoos" or "groups" or "dispatch" or "lies"))
         && (key != "nodes.speed-correction" || !s_kinds[kind].Contains("graph:") || s_kinds[kind].Contains("stream:"))
         && (Effort.IsLong || key != "record.pictures" || kind is "dadao" or "fedavg" or "sea-omd");

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
 using Gossip.Core;
 using Gossip.Objectives.Formulas;
 
@@ -21,7 +22,7 @@ public static class ModelFile
     /// <summary>Formats. Whoever knows only the first would predict wrongly without the units of the second, the formula of the third, the hash of the fourth, or the ranges of the fifth.</summary>
     private const int Plain = 1, Gated = 2, WithFormula = 3, Hashed = 4, WithRanges = 5;
 
-    private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+    private static readonly JsonSerializerOptions s_options = new() { WriteIndented = true, NewLine = "\n", Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
     /// <summary>The model as one JSON object.</summary>
     public static string ToJson(TrainedModel model) => TreeOf(model).ToJsonString(s_options) + "\n";

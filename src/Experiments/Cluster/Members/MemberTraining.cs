@@ -310,7 +310,9 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
             IEnumerable<int> own = _model.Own.Intersect(account.Opened);
             spent = await round.Union(own.Select(node => MemberPrivacy.Of(_ledger, node, quorum.NameOf(node), last)).ToArray());
         }
-        int[] slow = await round.Union([.. report.Underweighted]);
+        string[] slow = [.. (await round.Union([.. report.Underweighted])).Order().Select(quorum.NameOf).Distinct()];
+        foreach (string warning in RealTimeNotes.OfWeights(_model.Experiment, slow))
+            _site.Notice($"warning: {warning}");
         // Nodes may have gone on since the last pulse.
         Dictionary<string, double> cells = last.Cells();
         foreach (MemberPrivacy node in spent)
@@ -318,7 +320,7 @@ internal sealed class MemberTraining : IMemberRun, IFollowedRun<MemberReading>
         return new(reason, cells, [.. quorum.Names], [.. quorum.Missing.Union(report.Excluded.Select(quorum.NameOf))])
         {
             Privacy = [.. spent.OrderBy(node => node.Node)],
-            Underweighted = [.. slow.Order().Select(quorum.NameOf).Distinct()],
+            Underweighted = slow,
             Model = reading.Measured.Model,
             Confusion = reading.Measured.Confusion,
             MeasuringBytes = (long)_counts.SumBytes,

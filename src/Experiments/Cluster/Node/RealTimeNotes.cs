@@ -9,7 +9,7 @@ internal static class RealTimeNotes
     public static IEnumerable<string> OfWeights(Experiment experiment, IReadOnlyCollection<string> slow)
     {
         string names = string.Join(", ", slow.Take(MostNamed)) + (slow.Count > MostNamed ? " and others" : "");
-        string cause = experiment.Profile.HasServer
+        string cause = experiment.Profile.KeepsLatestModels
             ? "updates came late or never; in a longer run, each update restores a part of the weight"
             : "the others had played nearly all their rounds before; run again with all nodes present";
         return slow.Count == 0 ? [] : [$"the data of {names} weigh less in the model: {cause}"];
