@@ -34,16 +34,31 @@ internal sealed class ClientShares(int clients, int atWork)
 
     /// <summary>The shares that are not whole, by client.</summary>
     public Dictionary<int, double> Partial =>
-        Enumerable.Range(0, clients).Where(client => this[client] < 1).ToDictionary(client => client, client => this[client]);
+        Enumerable
+            .Range(0, clients)
+            .Where(client => this[client] < 1)
+            .ToDictionary(client => client, client => this[client]);
 
     public bool HasAnswered(int client) => _clients[client].Longest > 0;
 
-    /// <summary>How many mean local rounds the shorter of a client's last two took. One long round may be chance.</summary>
-    public double Slowness(int client) => (double)Math.Min(_clients[client].Last, _clients[client].BeforeLast) / atWork;
+    /// <summary>How many mean local rounds a client's rounds take on average, or its last two if it has become far slower.</summary>
+    public double Slowness(int client)
+    {
+        Client own = _clients[client];
+        double mean = (double)own.Total / Math.Max(1, own.Answers);
+        double recent = Math.Min(own.Last, own.BeforeLast);
+        return (recent > Patience * mean ? recent : mean) / atWork;
+    }
 
-    /// <summary>The slowest of some clients, if it is slow; else null.</summary>
+    /// <summary>The slowest of some clients, if it is slow by two standard errors of exponential round times; else null.</summary>
     public int? Slowest(IEnumerable<int> among) =>
-        among.Where(client => Slowness(client) > Slow).OrderBy(Slowness).Cast<int?>().LastOrDefault();
+        among
+            .Where(client =>
+                Slowness(client) > Slow * (1 + 2 / Math.Sqrt(_clients[client].Answers))
+            )
+            .OrderBy(Slowness)
+            .Cast<int?>()
+            .LastOrDefault();
 
     /// <summary>The updates of the other clients since this one got its model.</summary>
     public long Staleness(int client, long now) => now - _clients[client].BeganAt;
@@ -51,11 +66,14 @@ internal sealed class ClientShares(int clients, int atWork)
     /// <summary>Whether a client is at work, and for much longer than usual.</summary>
     public bool IsOverdue(int client, long now)
     {
-        double limit = HasAnswered(client) ? Patience * Math.Max(_clients[client].Longest, atWork) : Slow * atWork;
+        double limit = HasAnswered(client)
+            ? Patience * Math.Max(_clients[client].Longest, atWork)
+            : Slow * atWork;
         return _clients[client].IsAtWork && Staleness(client, now) > limit;
     }
 
-    public void Begin(int client, long now) => (_clients[client].BeganAt, _clients[client].IsAtWork) = (now, true);
+    public void Begin(int client, long now) =>
+        (_clients[client].BeganAt, _clients[client].IsAtWork) = (now, true);
 
     /// <summary>The client's local round is over, with or without an update.</summary>
     public void End(int client) => _clients[client].IsAtWork = false;
@@ -67,6 +85,7 @@ internal sealed class ClientShares(int clients, int atWork)
         long length = Staleness(client, now) + 1;
         (own.BeforeLast, own.Last) = (HasAnswered(client) ? own.Last : length, length);
         own.Longest = Math.Max(own.Longest, own.Last);
+        (own.Answers, own.Total) = (own.Answers + 1, own.Total + length);
     }
 
     public void Silence(int client) => _clients[client].Share = 0;
@@ -79,7 +98,10 @@ internal sealed class ClientShares(int clients, int atWork)
     {
         double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
         double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
-        _clients[client].Share = Math.Min(1, Math.Max(raised, (double)atWork / _clients[client].Last));
+        _clients[client].Share = Math.Min(
+            1,
+            Math.Max(raised, (double)atWork / _clients[client].Last)
+        );
     }
 
     /// <summary>The bytes that checkpoints hold.</summary>
@@ -95,6 +117,10 @@ internal sealed class ClientShares(int clients, int atWork)
         public long Last,
             BeforeLast,
             Longest;
+
+        /// <summary>The number of its updates, and the length of all their rounds.</summary>
+        public long Answers,
+            Total;
         public bool IsAtWork;
     }
 }

@@ -150,7 +150,7 @@ public sealed record Federation
     private double[] SurrogateOf(IEnumerable<IReadOnlyList<double>> counts, ClientShares? shares = null)
     {
         // with controls, every client goes along the gradient of all
-        if (Method.Local.Correction.HasControls) return [.. Importance];
+        if (Method.Local.Correction.HasControls) return shares?.Partial.Count > 0 ? Surrogate.Normalised([.. Importance.Select((p, i) => shares[i] > 0 ? p : 0)]) : [.. Importance];
         ClientRouting around = ClientRouting.Of(Graph, Clients);
         double[] q = new double[Clients];
         foreach ((int s, IReadOnlyList<double> at) in counts.Index())
