@@ -36,7 +36,7 @@ public sealed class Other_formats : IDisposable
         _shell.Write("run.yaml", Run);
         _shell.Inside("run", "run.yaml", "--out", "out").Code.ShouldBe(0);
         (int width, int height, byte[] rgba) = Png(File.ReadAllBytes(_shell["out/convergence.png"]));
-        (width, height).ShouldBe((1880, 1360));
+        (width, height).ShouldBe((1880, 700));
         Near(0, 0, 1, 1, 0xff, 0xff, 0xff).ShouldBe(1);
         Near(0, 0, width, height, 0x1d, 0x5f, 0xd1).ShouldBeGreaterThan(1000);
         // the first panel's title

@@ -135,9 +135,11 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
             around.Log?.Invoke(
                 FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units")
             );
-        // The time is unknown while an era starts. The last pace holds meanwhile, so a node that returns hears it before its first step.
+        // The time is unknown while an era starts. A learner that has ended keeps its pace, which one that returns must hear at once.
         if (node.IsTicking)
             _pace = _correction?.Own(node.Time, span, Slowest);
+        else if (node.Memory?.RoundsLeft != 0)
+            _pace = null;
         return new(_spans.Usual) { Pace = _pace, IsUnderweighted = _correction?.IsUnderweighted == true };
     }
 
