@@ -87,8 +87,12 @@ public sealed class Losses_of_a_program : IDisposable
     public void Do_not_go_on_with_other_data()
     {
         Experiment experiment = Experiment.Parse(_experiment, _temp["run.yaml"]);
-        using CancellationTokenSource stop = new();
-        Runner.Run(experiment, new() { Folder = _temp["cut"], Stop = stop.Token, Progress = _ => stop.Cancel() });
+        using (Setup setup = Setup.Of(experiment))
+        using (Session session = new(setup, end: 20))
+        {
+            session.Run(CancellationToken.None);
+            session.SaveTo(new(Directory.CreateDirectory(_temp["cut"]).FullName));
+        }
         File.WriteAllLines(_temp["rows.csv"], [.. File.ReadLines(_temp["rows.csv"]).Where((_, line) => line != 1)]);
         Should.Throw<InputException>(() => Runner.Run(experiment, new() { Folder = _temp["cut"], Resume = true })).Message.ShouldContain("the code gives other answers");
     }
