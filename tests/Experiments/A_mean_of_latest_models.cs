@@ -28,31 +28,15 @@ public sealed class A_mean_of_latest_models : IDisposable
         string[] changes =
         [
             $"method.local={{ steps: 3, step-size: 0.05, correction: {correction} }}",
-            .. "method.server-step-size=0.8 clients.distribution=exponential record.events=true stop.time=35".Split(
-                ' '
-            ),
+            .. "method.server-step-size=0.8 clients.distribution=exponential record.events=true stop.time=35".Split(' '),
         ];
         _bench.Run(changes);
-        string[] words =
-        [
-            Repository.Data("federated", "latest_models.py"),
-            _bench["rows.csv"],
-            _bench["out/events.csv"],
-            correction,
-        ];
-        using Process numpy = Process.Start(
-            new ProcessStartInfo(Python.With("numpy"), words) { RedirectStandardOutput = true }
-        )!;
+        string[] words = [Repository.Data("federated", "latest_models.py"), _bench["rows.csv"], _bench["out/events.csv"], correction];
+        using Process numpy = Process.Start(new ProcessStartInfo(Python.With("numpy"), words) { RedirectStandardOutput = true })!;
         using FederatedSetup setup = FederatedSetup.Of(_bench.Read(changes));
-        using SequentialFederation run = new(
-            setup.Federation,
-            FederationState.Start(setup.Federation)
-        );
+        using SequentialFederation run = new(setup.Federation, FederationState.Start(setup.Federation));
 
-        run.Closed = (_, _) =>
-            run
-                .State.MeanModel()
-                .ShouldBe(Reference.Numbers(numpy.StandardOutput.ReadLine()!), 1e-11);
+        run.Closed = (_, _) => run.State.MeanModel().ShouldBe(Reference.Numbers(numpy.StandardOutput.ReadLine()!), 1e-11);
         run.Advance(35);
 
         run.Rounds.ShouldBeGreaterThan(640, "the sums are added up anew by then");
@@ -72,8 +56,7 @@ public sealed class A_mean_of_latest_models : IDisposable
     [InlineData("method.local={ batch: 4, decay: 1 }", 0.03)]
     [InlineData("method.local={ steps: 3, optimizer: adam, decay: 1 }", 0.4)]
     [InlineData("privacy={ noise: 0.01, clip: 20 }", 0.03)]
-    public void Reaches_the_pooled_fit_with(string change, double tolerance) =>
-        Model(change).ShouldBe(UnequalSites.Fit, tolerance);
+    public void Reaches_the_pooled_fit_with(string change, double tolerance) => Model(change).ShouldBe(UnequalSites.Fit, tolerance);
 
     [Theory]
     [InlineData("method.local={ steps: 10 }")]
@@ -91,57 +74,32 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Takes_a_kept_optimizer_without_its_own_momentum() =>
-        Model("method.momentum=0", "method.local={ optimizer: momentum, state: keep }")
-            .ShouldBe(UnequalSites.Fit, 1e-3);
+        Model("method.momentum=0", "method.local={ optimizer: momentum, state: keep }").ShouldBe(UnequalSites.Fit, 1e-3);
 
     [Fact]
     public void Names_a_client_that_never_answers() =>
         _bench
             .Run("clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]")
-            .Advice.ShouldBe(
-                "client 3 is silent, so the model cannot learn from its data until it answers"
-            );
+            .Advice.ShouldBe("client 3 is silent, so the model cannot learn from its data until it answers");
 
     [Theory, InlineData(1), InlineData(2), InlineData(3)]
     public void Calls_nobody_slow_by_chance(int seed)
     {
-        string[] keys =
-        [
-            "clients.round-times=F80",
-            "clients.distribution=exponential",
-            "method.local.step-size=1e-4",
-            $"seed={seed}",
-        ];
+        string[] keys = ["clients.round-times=F80", "clients.distribution=exponential", "method.local.step-size=1e-4", $"seed={seed}"];
         (_bench.Run(keys).Advice ?? "").ShouldNotContain("times slower");
     }
 
     [Fact]
     public void Settles_at_the_model_of_the_others_while_a_client_never_answers() =>
-        Model(
-                "clients.weights=[0.2, 0.2, 0.1, 0.5, 0, 0, 0, 0, 0, 0]",
-                "clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]"
-            )
-            .ShouldBe(
-                Model(
-                    "clients.weights=[0.4, 0.4, 0.2, 0, 0, 0, 0, 0, 0, 0]",
-                    "method={ name: fedavg }"
-                ),
-                1e-9
-            );
+        Model("clients.weights=[0.2, 0.2, 0.1, 0.5, 0, 0, 0, 0, 0, 0]", "clients.round-times=[1, 1, 1, 900, 1, 1, 1, 1, 1, 1]")
+            .ShouldBe(Model("clients.weights=[0.4, 0.4, 0.2, 0, 0, 0, 0, 0, 0, 0]", "method={ name: fedavg }"), 1e-9);
 
     [Theory]
     [InlineData("reading=6", "client 3 is 90 times slower than the mean, and has only")]
-    [InlineData(
-        "reading=5",
-        "client 3 is 90 times slower than the mean, and holds the model back; the model is far from the optimum"
-    )]
+    [InlineData("reading=5", "client 3 is 90 times slower than the mean, and holds the model back; the model is far from the optimum")]
     public void Names_a_slow_client(string reading, string advice) =>
         _bench
-            .Run(
-                reading,
-                "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]",
-                "method.local.step-size=1e-4"
-            )
+            .Run(reading, "clients.round-times=[1, 1, 1, 100, 1, 1, 1, 1, 1, 1]", "method.local.step-size=1e-4")
             .Advice.ShouldStartWith(advice);
 
     /// <summary>The site with half of the rows is also the slowest, so both its weight and its speed must be made up for.</summary>
@@ -149,12 +107,7 @@ public sealed class A_mean_of_latest_models : IDisposable
     public void Moves_about_the_pooled_fit_with_a_small_sample_and_calls_nobody_silent()
     {
         const string Late = "record={ every: 5000, average-from: 0.25 }";
-        Summary run = _bench.Run(
-            "method.concurrency=2",
-            "method.local.step-size=0.001",
-            "stop.time=20000",
-            Late
-        );
+        Summary run = _bench.Run("method.concurrency=2", "method.local.step-size=0.001", "stop.time=20000", Late);
 
         run.AveragedModel!.ShouldBe(UnequalSites.Fit, 0.01);
         (run.Advice ?? "").ShouldNotContain("silent");
@@ -167,26 +120,19 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Is_not_recommended_to_a_run_that_samples_its_clients() =>
-        StaleUpdates
-            .Cure(_bench.Read("method={ name: fedbuff, buffer: 2, concurrency: 2 }"))
-            .ShouldBeNull();
+        StaleUpdates.Cure(_bench.Read("method={ name: fedbuff, buffer: 2, concurrency: 2 }")).ShouldBeNull();
 
     [Fact]
     public void Measures_its_times_on_a_cluster_also_when_its_stored_file_is_read()
     {
         Experiment first = _bench.Read("runtime=cluster", "clients={ weights: samples }");
 
-        Experiment
-            .Parse(first.ResolvedFor(_bench["out"]), _bench["out/again.yaml"])
-            .Clients.IsMeasured.ShouldBeTrue();
+        Experiment.Parse(first.ResolvedFor(_bench["out"]), _bench["out/again.yaml"]).Clients.IsMeasured.ShouldBeTrue();
     }
 
     [Fact]
     public void Is_what_a_first_experiment_takes() =>
-        new Inspection.FirstExperiment("rows.csv", "y", $"{FirstMethod.Server}4", 10)
-        {
-            Method = "async-fedavg",
-        }
+        new Inspection.FirstExperiment("rows.csv", "y", $"{FirstMethod.Server}4", 10) { Method = "async-fedavg" }
             .Text(_bench["new.yaml"], new())
             .ShouldMatch("(?s)weights: samples.*combine: latest-models");
 
@@ -202,9 +148,7 @@ public sealed class A_mean_of_latest_models : IDisposable
 
     [Fact]
     public void Advises_a_shorter_step_once_its_loss_no_longer_falls() =>
-        _bench
-            .Run("method.local={ batch: 1, step-size: 0.1 }")
-            .Advice!.ShouldContain("halve method.local.step-size");
+        _bench.Run("method.local={ batch: 1, step-size: 0.1 }").Advice!.ShouldContain("halve method.local.step-size");
 
     private double[] Model(params string[] changes)
     {

@@ -22,15 +22,10 @@ internal static class StaleUpdates
         if (!experiment.Profile.HasAsynchronousRounds)
             return usual;
         double[] losses = [.. run.Shown.Skip((run.Shown.Count - 1) / 2).Select(row => row["loss"])];
-        bool stillFalls =
-            losses[0] - losses[^1] > Math.Max(1e-6 * Math.Abs(losses[0]), 2 * LargestRise(losses));
+        bool stillFalls = losses[0] - losses[^1] > Math.Max(1e-6 * Math.Abs(losses[0]), 2 * LargestRise(losses));
         if (experiment.Profile.KeepsLatestModels && !stillFalls && !ErrorFalls(run))
             return "the loss no longer falls, so halve method.local.step-size, or lower method.momentum";
-        if (
-            !experiment.Profile.AddsEachUpdate
-            || IsStoredEarlier(experiment)
-            || Cure(experiment) is not { } cure
-        )
+        if (!experiment.Profile.AddsEachUpdate || IsStoredEarlier(experiment) || Cure(experiment) is not { } cure)
             return usual;
         return stillFalls ? $"{usual}; {cure}" : cure;
     }
@@ -38,25 +33,13 @@ internal static class StaleUpdates
     /// <summary>Adds why a run has not arrived. A stored run of an earlier release keeps its advice, and hears this among its slowdown causes.</summary>
     public static Summary AddTo(Summary summary, Experiment experiment, Outcome run) =>
         Advice(experiment, run) is not { } advice ? summary
-        : IsStoredEarlier(experiment)
-            ? summary with
-            {
-                SlowdownCauses = [.. summary.SlowdownCauses ?? [], advice],
-            }
+        : IsStoredEarlier(experiment) ? summary with { SlowdownCauses = [.. summary.SlowdownCauses ?? [], advice] }
         : summary with { Advice = advice };
 
     /// <summary>The sentence that names the rule which settles; null where the experiment has that rule, cannot take it, or samples its clients.</summary>
     public static string? Cure(Experiment experiment)
     {
-        if (
-            experiment.Profile
-            is not {
-                HasAsynchronousRounds: true,
-                KeepsLatestModels: false,
-                Aggregator: null,
-                Concurrency: null
-            }
-        )
+        if (experiment.Profile is not { HasAsynchronousRounds: true, KeepsLatestModels: false, Aggregator: null, Concurrency: null })
             return null;
         if (experiment is { Graph.Specs.Count: > 0 } or { Privacy.IsOfRows: false })
             return null;
@@ -69,10 +52,7 @@ internal static class StaleUpdates
     /// <summary>A sentence if the model circles or stands still at the planned end of a run; else null. Noise and lies are expected to keep it moving.</summary>
     private static string? Advice(Experiment experiment, Outcome run)
     {
-        if (
-            experiment is not { Privacy: null, Nodes.Attack: null }
-            || Cure(experiment) is not { } cure
-        )
+        if (experiment is not { Privacy: null, Nodes.Attack: null } || Cure(experiment) is not { } cure)
             return null;
         Row[] late = [.. run.Shown.Where(row => row.Time >= run.Last.Time / 2)];
         if (!new StopRule(experiment).IsPlannedEnd(run.Reason, run.Last) || late.Length < 2)
@@ -82,20 +62,12 @@ internal static class StaleUpdates
         double[] losses = [.. late.Select(row => row["loss"])];
         bool knowsErrors = errors.All(double.IsFinite);
         double gain = start["loss"] - losses.Min();
-        bool circles = knowsErrors
-            ? Circles(experiment, errors)
-            : LargestRise(losses) > 0.01 * Math.Abs(gain) && HasLevelled(losses);
+        bool circles = knowsErrors ? Circles(experiment, errors) : LargestRise(losses) > 0.01 * Math.Abs(gain) && HasLevelled(losses);
         if (circles && experiment.StepSchedule is null)
             return $"the model circles instead of settling, and a longer run will not change that; {cure}";
         bool fallsEvenly = losses[0] - losses[^1] > gain / 4;
-        bool hasGainedLittle = knowsErrors
-            ? errors[^1] > 0.25
-            : gain < 0.1 * Math.Abs(start["loss"]);
-        return
-            fallsEvenly
-            && hasGainedLittle
-            && run.Last.Time >= LeastTime
-            && experiment.Profile.Local!.Rate is null
+        bool hasGainedLittle = knowsErrors ? errors[^1] > 0.25 : gain < 0.1 * Math.Abs(start["loss"]);
+        return fallsEvenly && hasGainedLittle && run.Last.Time >= LeastTime && experiment.Profile.Local!.Rate is null
             ? $"the model almost stands still, because stale updates need very short steps; {cure}"
             : null;
     }
@@ -103,10 +75,7 @@ internal static class StaleUpdates
     /// <summary>Whether the error of the last quarter is clearly below that of the third. Noise can hide that in the loss.</summary>
     private static bool ErrorFalls(Outcome run)
     {
-        double[] errors =
-        [
-            .. run.Shown.Skip(run.Shown.Count / 2).Select(row => ErrorOf(run.Points[0], row)),
-        ];
+        double[] errors = [.. run.Shown.Skip(run.Shown.Count / 2).Select(row => ErrorOf(run.Points[0], row))];
         int half = errors.Length / 2;
         return half > 0 && errors[half..].Average() < 0.9 * errors[..half].Average();
     }
@@ -124,21 +93,16 @@ internal static class StaleUpdates
     private static bool Circles(Experiment experiment, double[] errors)
     {
         // a cycle looks flat if it is always measured in the same phase, but so does the drift of several local steps
-        bool isFlat =
-            errors.Min() > 0.999 * errors.Max()
-            && errors[^1] < 0.5
-            && experiment.Profile.Local is { Steps: 1, Epochs: null };
+        bool isFlat = errors.Min() > 0.999 * errors.Max() && errors[^1] < 0.5 && experiment.Profile.Local is { Steps: 1, Epochs: null };
         bool swings = LargestRise(errors) > 0.1 * errors.Average() && HasLevelled(errors);
-        return (isFlat || swings)
-            && errors.Max() > (experiment.Profile.AddsEachUpdate ? Settled : FarFromOptimum.Far);
+        return (isFlat || swings) && errors.Max() > (experiment.Profile.AddsEachUpdate ? Settled : FarFromOptimum.Far);
     }
 
     /// <summary>Whether a series gains less from its first half to its second than it swings.</summary>
     private static bool HasLevelled(double[] series)
     {
         int half = series.Length / 2;
-        return series[..half].Average() - series[half..].Average()
-            < LargestRise(series[(half - 1)..]);
+        return series[..half].Average() - series[half..].Average() < LargestRise(series[(half - 1)..]);
     }
 
     /// <summary>The most by which a series rises above an earlier value.</summary>

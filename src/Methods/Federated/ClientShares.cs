@@ -34,10 +34,7 @@ internal sealed class ClientShares(int clients, int atWork)
 
     /// <summary>The shares that are not whole, by client.</summary>
     public Dictionary<int, double> Partial =>
-        Enumerable
-            .Range(0, clients)
-            .Where(client => this[client] < 1)
-            .ToDictionary(client => client, client => this[client]);
+        Enumerable.Range(0, clients).Where(client => this[client] < 1).ToDictionary(client => client, client => this[client]);
 
     public bool HasAnswered(int client) => _clients[client].Longest > 0;
 
@@ -53,9 +50,7 @@ internal sealed class ClientShares(int clients, int atWork)
     /// <summary>The slowest of some clients, if it is slow by two standard errors of exponential round times; else null.</summary>
     public int? Slowest(IEnumerable<int> among) =>
         among
-            .Where(client =>
-                Slowness(client) > Slow * (1 + 2 / Math.Sqrt(_clients[client].Answers))
-            )
+            .Where(client => Slowness(client) > Slow * (1 + 2 / Math.Sqrt(_clients[client].Answers)))
             .OrderBy(Slowness)
             .Cast<int?>()
             .LastOrDefault();
@@ -66,14 +61,11 @@ internal sealed class ClientShares(int clients, int atWork)
     /// <summary>Whether a client is at work, and for much longer than usual.</summary>
     public bool IsOverdue(int client, long now)
     {
-        double limit = HasAnswered(client)
-            ? Patience * Math.Max(_clients[client].Longest, atWork)
-            : Slow * atWork;
+        double limit = HasAnswered(client) ? Patience * Math.Max(_clients[client].Longest, atWork) : Slow * atWork;
         return _clients[client].IsAtWork && Staleness(client, now) > limit;
     }
 
-    public void Begin(int client, long now) =>
-        (_clients[client].BeganAt, _clients[client].IsAtWork) = (now, true);
+    public void Begin(int client, long now) => (_clients[client].BeganAt, _clients[client].IsAtWork) = (now, true);
 
     /// <summary>The client's local round is over, with or without an update.</summary>
     public void End(int client) => _clients[client].IsAtWork = false;
@@ -98,10 +90,7 @@ internal sealed class ClientShares(int clients, int atWork)
     {
         double gain = modelDistance > 0 ? updateLength / (Settled * modelDistance) : 1;
         double raised = _clients[client].Share + Math.Max(gain, 1 / MostUpdatesToReturn);
-        _clients[client].Share = Math.Min(
-            1,
-            Math.Max(raised, (double)atWork / _clients[client].Last)
-        );
+        _clients[client].Share = Math.Min(1, Math.Max(raised, (double)atWork / _clients[client].Last));
     }
 
     /// <summary>The bytes that checkpoints hold.</summary>

@@ -21,13 +21,7 @@ internal static class LatestModelsAdvice
             : null;
 
     /// <summary>Names the silent clients of a simulation or its slowest one, and says whether the model is far from the optimum.</summary>
-    public static string? After(
-        FederatedSetup setup,
-        Outcome run,
-        Summary summary,
-        ServerState server,
-        CancellationToken stop
-    )
+    public static string? After(FederatedSetup setup, Outcome run, Summary summary, ServerState server, CancellationToken stop)
     {
         if (server.Latest is not { } table || run.Reason == StopReason.Error)
             return null;
@@ -35,42 +29,28 @@ internal static class LatestModelsAdvice
         // No other remedy brings the missing data back.
         if (ServerReport.OfSilence(silent) is { } silence)
             return silence;
-        int? slowest = table.Shares.Slowest(
-            Weighted(setup).Where(client => table.Shares[client] < 1)
-        );
+        int? slowest = table.Shares.Slowest(Weighted(setup).Where(client => table.Shares[client] < 1));
         string? lack = OfRareClient(setup, run, server) ?? OfSlowness(slowest, table);
         if ((lack ?? OfSlowness(table.Slowest, table)) is not { } cause)
             return null;
-        return FarFromOptimum.After(setup, run, summary, stop) is { } far
-            ? $"{cause}; {far}"
-            : lack;
+        return FarFromOptimum.After(setup, run, summary, stop) is { } far ? $"{cause}; {far}" : lack;
     }
 
     /// <summary>A sentence if fast clients have used up a count of <c>stop</c> before a slow one could move its entry; else null.</summary>
     public static string? OfRareClient(FederatedSetup setup, Outcome run, ServerState server)
     {
-        if (
-            setup.Federation is not { Method.KeepsLatestModels: true, SamplesLatestModels: false }
-            || run.Reason != StopReason.Goal
-        )
+        if (setup.Federation is not { Method.KeepsLatestModels: true, SamplesLatestModels: false } || run.Reason != StopReason.Goal)
             return null;
         if (setup.Experiment.Stop.Reached(run.Last) is not { IsCount: true } count)
             return null;
         int rarest = Weighted(setup).MinBy(client => server.Updates[client]);
-        string sent =
-            $"client {rarest} sent only {server.Updates[rarest]} of the {server.AllUpdates} updates";
-        return server.Updates[rarest] < FewUpdates
-            ? $"{sent}, too few for the model to settle; raise stop.{count.Key}"
-            : null;
+        string sent = $"client {rarest} sent only {server.Updates[rarest]} of the {server.AllUpdates} updates";
+        return server.Updates[rarest] < FewUpdates ? $"{sent}, too few for the model to settle; raise stop.{count.Key}" : null;
     }
 
     /// <summary>A client that keeps its share may just have a long round, so only a silence of a quarter of the run counts.</summary>
     private static bool IsSilent(int client, ServerState server, LatestModels table) =>
-        table.Shares[client] == 0
-        || (
-            table.IsOverdue(client)
-            && table.Shares.Staleness(client, server.Rounds) > server.Rounds / 4
-        );
+        table.Shares[client] == 0 || (table.IsOverdue(client) && table.Shares.Staleness(client, server.Rounds) > server.Rounds / 4);
 
     private static string? OfSlowness(int? client, LatestModels table) =>
         client is { } slow ? ServerReport.OfSlowness(slow, table.Shares) : null;

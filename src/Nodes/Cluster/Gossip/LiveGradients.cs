@@ -54,16 +54,13 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         : double.PositiveInfinity;
 
     /// <summary>The seconds of a unit below which a node that does not wait for its gradients would outrun them.</summary>
-    public double SpeedLimit =>
-        _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
+    public double SpeedLimit => _pacer.AwaitsGradients || _spans.IsCheap ? 0 : _spans.Usual / _pacer.Delays.LongestGradient;
 
     private Slowest? Slowest => _pacer.Paces.All.Slowest;
 
     /// <summary>Whether the gradient under way has taken far longer than this node's gradients do.</summary>
     public bool IsHung(double now) =>
-        IsComputing
-        && now - _begun!.At
-            > Math.Max(HungSeconds, HungFactor * Math.Max(_spans.Usual, _spans.Last));
+        IsComputing && now - _begun!.At > Math.Max(HungSeconds, HungFactor * Math.Max(_spans.Usual, _spans.Last));
 
     /// <summary>The node's gradient clock has ticked.</summary>
     public void AddTick()
@@ -109,10 +106,7 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         if (hasSpan && (node.Time < Due || node.Awaited is not null))
             return;
         double span = hasSpan ? node.Time - time : 0;
-        Invariants.Assert(
-            !hasSpan || node.Time == Due,
-            "a gradient is applied at the end of its span"
-        );
+        Invariants.Assert(!hasSpan || node.Time == Due, "a gradient is applied at the end of its span");
         // A learner that has played all its rounds only keeps its point in the domain, which says nothing of its speed.
         if (!isIdle)
         {
@@ -139,44 +133,29 @@ internal sealed class LiveGradients(LiveNode node, NodeEnvironment around, Actio
         double span = _spans.Of(_spans.Usual, _pacer.ShortestUnit);
         if (_pacer.AwaitsGradients && !(Math.Abs(span - _loggedSpan) <= 0.1 + _loggedSpan / 4))
             around.Log?.Invoke(
-                FormattableString.Invariant(
-                    $"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units"
-                )
+                FormattableString.Invariant($"node {node.Id}: its gradients have a span of {_loggedSpan = span:0.##} units")
             );
         // The time is unknown while an era starts. A learner that has ended keeps its pace, which one that returns must hear at once.
         if (node.IsTicking)
             _pace = _correction?.Own(node.Time, span, Slowest);
         else if (node.Memory?.RoundsLeft != 0)
             _pace = null;
-        return new(_spans.Usual)
-        {
-            Pace = _pace,
-            IsUnderweighted = _correction?.IsUnderweighted == true,
-        };
+        return new(_spans.Usual) { Pace = _pace, IsUnderweighted = _correction?.IsUnderweighted == true };
     }
 
     private double EndOfSpan()
     {
-        double span = around.FixedSpans?.Invoke(node.Gradients)
-            ?? _spans.Of(_age, _pacer.ShortestUnit);
+        double span = around.FixedSpans?.Invoke(node.Gradients) ?? _spans.Of(_age, _pacer.ShortestUnit);
         return Math.Max(node.Time, _begun!.Time + span);
     }
 
     private void Begin(double now)
     {
         _spans.Delays = _pacer.Delays;
-        (_begun, _age) = (
-            new(node.Era, node.Time, now, IsIdle: node.Memory?.RoundsLeft == 0),
-            _spans.Last
-        );
+        (_begun, _age) = (new(node.Era, node.Time, now, IsIdle: node.Memory?.RoundsLeft == 0), _spans.Last);
         Due = _pacer.AwaitsGradients || _spans.IsCheap ? EndOfSpan() : double.PositiveInfinity;
         (long draw, Pooling pooling) = (node.Gradients, node.Epoch.Pooling);
-        compute(
-            new(WorkKind.Gradient, node.Id, () => node.Rows.Differentiate(draw, pooling))
-            {
-                Speed = around.Speed,
-            }
-        );
+        compute(new(WorkKind.Gradient, node.Id, () => node.Rows.Differentiate(draw, pooling)) { Speed = around.Speed });
     }
 
     /// <summary>A gradient under way: the era and the logical time of its point, and the seconds of the wall clock then.</summary>
