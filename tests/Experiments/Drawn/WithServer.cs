@@ -12,7 +12,9 @@ internal static class WithServer
         JsonObject problem = Problems.Draw(draft, clients, losses.Length > 0 ? losses : ["least-squares", "logistic", "softmax", "quadratic"]);
         JsonObject own = [];
         if ((string?)problem["data"] == "rows.csv") own["count"] = clients;
-        draft.Maybe(own, "times", 0.6, "F80", "F0", "F99", new JsonArray([.. Enumerable.Range(0, clients).Select(_ => (JsonNode)dice.Pick(1, 0.5, 0.1, 0.3, 2))]));
+        // With F99, the fastest client takes a hundred rounds in a unit of time, which lasts minutes with a network.
+        string widest = losses is ["torch"] ? "F90" : "F99";
+        draft.Maybe(own, "times", 0.6, "F80", "F0", widest, new JsonArray([.. Enumerable.Range(0, clients).Select(_ => (JsonNode)dice.Pick(1, 0.5, 0.1, 0.3, 2))]));
         draft.Maybe(own, "law", 0.25, "fixed", "exponential", "log-normal");
         draft.Maybe(own, "drop-out", 0.15, 0.1, 0.5);
         draft.Maybe(own, "importance", 0.25, "uniform", "samples", new JsonArray([.. Enumerable.Range(0, clients).Select(i => (JsonNode)((i + 1) / (0.5 * clients * (clients + 1))))]));
