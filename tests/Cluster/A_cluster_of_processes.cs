@@ -55,6 +55,34 @@ public sealed class A_cluster_of_processes : IDisposable
         run.Tells("^p0: process [0-9]+ with nodes 0-1, again$");
     }
 
+    /// <summary>The others pass more units without the frozen process than the run has.</summary>
+    [LongFact]
+    public void Counts_no_time_while_a_process_is_frozen_and_ends_with_the_optimum_of_all()
+    {
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "3", "--set", "stop={ time: 300.3 }", "--out", "out");
+        _lab.WaitForTime("out", 4, run);
+        Running.Signal(run.Child("p1"), Running.Freeze);
+        run.Tells("^5 of 8 nodes train on, without 3-5");
+        Thread.Sleep(8000);
+        Running.Signal(run.Child("p1"), Running.Thaw);
+        run.Code().ShouldBe(0, run.Said);
+
+        _lab.Time("out").ShouldBe(300.3);
+        _lab.Summary("out")["gradients"]!.GetValue<double>().ShouldBe(Lab.Nodes * 300, tolerance: 250);
+        _lab.Estimates("out").Count.ShouldBe(Lab.Nodes, run.Said);
+        Lab.Distance(_lab.Estimates("out").Values, Lab.All).ShouldBeLessThan(1e-6, run.Said);
+    }
+
+    [LongFact]
+    public void Fails_like_a_job_when_half_of_the_nodes_are_lost()
+    {
+        Running run = _lab.Start("cluster", "lab.yaml", "--processes", "2", "--out", "out");
+        _lab.WaitForTime("out", 4, run);
+        Running.Signal(run.Child("p1"), Running.Kill);
+        run.Code().ShouldBe(1, run.Said);
+        run.Tells("^error: lab lost too many nodes .4 of 8 are left");
+    }
+
     [LongFact]
     public void Of_eight_that_exchange_four_bits_loses_one_and_reaches_the_optimum_of_the_others()
     {

@@ -1,10 +1,14 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Gossip.Cluster.Tests.Simulated;
+using Gossip.Experiments;
+using Gossip.Experiments.Cluster.Launch;
+using Gossip.Experiments.Processes;
+using Gossip.Nodes.Live;
 
 namespace Gossip.Cluster.Tests;
 
-/// <summary>Whole processes of <c>gossip node</c> under accidents. All seconds are simulated.</summary>
+/// <summary>Whole processes of <c>gossip node</c> and <c>gossip cluster</c> under accidents. All seconds are simulated.</summary>
 public sealed class No_machine_stops_the_run
 {
     private const string Ring = """
@@ -122,8 +126,30 @@ public sealed class No_machine_stops_the_run
             fleet.GradientTimes.Count(time => time < since + 5 || time > since + 30).ShouldBeGreaterThan(1450);
         });
 
+    [Theory, InlineData("term"), InlineData("freeze"), InlineData("hang")]
+    public Task A_job_that_drifts_trains_on_if_only_its_error_ends_it(string accident) => World.Each(5, async world =>
+        {
+            const string Keys = """
+                graph: ring:4
+                method: { name: ad-psgd, step-size: 0.01 }
+                stop: { error: 1e-3 }
+                cluster: { min-time-scale: 0.02 }
+                """;
+            Fleet fleet = new(world, Keys, processes: 4, κ: 2, isJob: true);
+            await fleet.Trains();
+            double since = world.Now;
+
+            Strike(world, fleet, victim: 3, accident, seconds: 25);
+            await world.Run(24);
+
+            fleet.LongestStall(since).ShouldBeLessThan(5);
+            fleet.ErrorFrom(fleet.Optimum, [0, 1, 2]).ShouldBeGreaterThan(1e-2);
+            await world.Run(2);
+            await ShouldEndAtOptimum(world, fleet, error: 1e-3);
+        });
+
     [Fact]
-    public async Task A_job_that_would_drift_without_a_node_stands_still()
+    public async Task A_job_that_would_drift_and_could_run_out_of_time_stands_still()
     {
         using World world = new();
         Fleet fleet = new(world, Paced.Replace("{ name: dadao, constants: tuned }", "ad-psgd"), processes: 4, isJob: true);
@@ -158,6 +184,84 @@ public sealed class No_machine_stops_the_run
             await ShouldEndAtOptimum(world, fleet);
         });
 
+    [Theory, InlineData("kill"), InlineData("freeze"), InlineData("hang")]
+    public Task Launched_processes_train_on_and_have_all_their_time_with_all_nodes(string accident) => World.Each(5, async world =>
+        {
+            const double End = 300.7;
+            Fleet fleet = new(world, Paced.Replace("1e6", "300.7"), processes: 4, κ: 10, isLaunched: true);
+            await fleet.Trains();
+            Launcher launcher = await Launcher.Of(world, End);
+            await launcher.Follow(seconds: 8 * world.Random.NextDouble());
+            (int victim, double since) = (world.Random.Next(4), world.Now);
+
+            // The absence is longer than the whole run.
+            Strike(world, fleet, victim, accident, seconds: 25);
+            await launcher.Follow(seconds: 24);
+
+            fleet.LongestStall(since).ShouldBeLessThan(5);
+            launcher.Counters.Time.ShouldBeLessThan(End);
+            await launcher.Follow(seconds: 40);
+            launcher.Times.ShouldBe([End, End, End, End]);
+            launcher.Counters.Gradients.ShouldBeInRange(1000, 1400);
+            fleet.Error.ShouldBeLessThan(1e-12);
+        });
+
+    [Theory, InlineData("{ name: dadao, constants: tuned }", true), InlineData("{ name: ad-psgd, step-size: 0.01 }", false)]
+    public async Task Launched_processes_train_or_wait_as_a_job_does_until_they_hear_that_a_node_is_lost(string method, bool trainsOn)
+    {
+        using World world = new();
+        string keys = $"graph: ring:4\nmethod: {method}\nstop: {{ time: 1e6 }}\ncluster: {{ min-time-scale: 0.02 }}";
+        Fleet fleet = new(world, keys, processes: 4, κ: 2, isLaunched: true);
+        await fleet.Trains();
+        Launcher launcher = await Launcher.Of(world, end: 1e6);
+        int[] others = [0, 1, 2];
+
+        fleet.All[3].Kill();
+        await launcher.Follow(seconds: 30);
+
+        others.ShouldAllBe(node => fleet.IsTraining(node) == trainsOn, world.Story);
+        launcher.Lost = [3];
+        await launcher.Follow(seconds: 25);
+        fleet.ErrorFrom(fleet.OptimumOf(others), others).ShouldBeLessThan(trainsOn ? 1e-12 : 1e-3, world.Story);
+    }
+
+    [Theory, InlineData("kill", 1.5), InlineData("freeze", 5)]
+    public Task Learners_go_on_within_seconds_and_agree_again_after_the_return(string accident, double stall) => World.Each(5, async world =>
+        {
+            // The nodes' means lie 0.4 from the mean of all, and that of any three lies 0.13 from it.
+            const string Keys = """
+                problem: { stream: { kind: iid, sigma: 0.1, heterogeneity: 1 } }
+                graph: ring:4
+                rates: { kind: uniform, total: 10 }
+                method: { name: sea-omd, schedule: asynchronous, mixing: gradient-tracking }
+                stop: { rounds: 100000 }
+                cluster: { min-time-scale: 0.05 }
+                """;
+            List<double> rounds = [];
+            world.WorkSeconds = _ =>
+            {
+                rounds.Add(world.Now);
+                return 1e-4;
+            };
+            Experiment experiment = Experiment.Parse(Keys, "learners.yaml");
+            Process[] all = [.. Enumerable.Range(0, 4).Select(p => world.Node(experiment, $"p{p}", $"{p}", checkpoint: "kept"))];
+            await world.Until(() => rounds.Count > 200);
+            (int victim, int before) = (1 + world.Random.Next(3), rounds.Count);
+
+            if (accident == "kill")
+                all[victim].Kill();
+            else
+                all[victim].Stop(15);
+            await world.Run(14);
+
+            double[] times = [.. rounds[(before - 1)..], world.Now];
+            times.Zip(times.Skip(1), (one, next) => next - one).Max().ShouldBeLessThan(stall);
+            if (accident == "kill")
+                all[victim].StartAgain();
+            await all[0].Tells($"node {victim} is back");
+            await world.Until(() => Fleet.Distance(all[0].Model, [0.5, 0, 0, 0, 0]) < Math.Pow(0.03 / 0.5, 2));
+        });
+
     /// <summary>A job that waited for its processes would need more than twice its quiet time.</summary>
     [LongFact]
     public async Task A_job_that_lacks_a_process_half_of_the_time_needs_about_half_as_long_again()
@@ -186,12 +290,12 @@ public sealed class No_machine_stops_the_run
         return second;
     }
 
-    private static async Task ShouldEndAtOptimum(World world, Fleet fleet)
+    private static async Task ShouldEndAtOptimum(World world, Fleet fleet, double error = 1e-8)
     {
         await world.ShouldAllEndWell(fleet.All);
         string model = fleet.All.Select(process => File.ReadAllText(process["out/state.csv"])).Distinct().ShouldHaveSingleItem();
         string[] cells = model.TrimEnd().Split('\n')[^1].Split(',')[^fleet.Optimum.Length..];
-        Fleet.Distance([.. cells.Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))], fleet.Optimum).ShouldBeLessThan(1e-8);
+        Fleet.Distance([.. cells.Select(cell => double.Parse(cell, CultureInfo.InvariantCulture))], fleet.Optimum).ShouldBeLessThan(error);
     }
 
     /// <summary>Lets an accident happen to a process, and undoes it after so many seconds.</summary>
@@ -223,5 +327,35 @@ public sealed class No_machine_stops_the_run
         }
 
         bool IsCut(string a, string b) => a == process.Name && (accident == "isolate" || b == next);
+    }
+
+    /// <summary>Asks four processes, keeps the run's time and tells them of it, as <c>gossip cluster</c> does.</summary>
+    private sealed class Launcher(World world, ClusterClient client, double end)
+    {
+        private readonly RunClock _clock = new(end);
+
+        public RunCounters Counters { get; } = new();
+
+        public int[] Lost { get; set; } = [];
+
+        /// <summary>The run's time at each node that answered last.</summary>
+        public double[] Times { get; private set; } = [];
+
+        public static async Task<Launcher> Of(World world, double end) =>
+            new(world, (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client, end);
+
+        public async Task Follow(double seconds)
+        {
+            for (double until = world.Now + seconds; world.Now < until; await world.Run(0.2))
+            {
+                IEnumerable<Task<ProcessReport?>> asked = Enumerable.Range(0, 4).Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
+                ProcessReport[] answers = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
+                Action<IReadOnlyList<ProcessReport>> count = _clock.Take(answers, Counters.Time) ? Counters.Take : Counters.Skip;
+                ProcessReport[] reports = [.. answers.Select(_clock.InRunTime)];
+                count(reports);
+                client.News = new(_clock.Uncounted, Lost);
+                Times = [.. reports.SelectMany(report => report.Nodes).Select(node => node.Time)];
+            }
+        }
     }
 }

@@ -22,7 +22,8 @@ public sealed partial class The_kill_of_the_tutorial : IDisposable
         shown.Length.ShouldBeGreaterThan(3);
         shown.ShouldBeSubsetOf(run.Said.Split('\n').Select(Words));
         run.Said.ShouldNotContain("bottleneck");
-        run.Said.Split('\n').Where(line => line.Contains("take part, without")).ShouldAllBe(line => line.Contains("without 6-7;"));
+        run.Said.Split('\n').Where(line => line.Contains("train on, without")).ShouldAllBe(line => line.Contains("without 6-7;"));
+        run.Said.ShouldNotContain("their own optimum");
     }
 
     private static string Words(string line) => Number().Replace(line, "N");

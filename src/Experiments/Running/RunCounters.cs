@@ -66,6 +66,14 @@ internal sealed class RunCounters
         }
     }
 
+    /// <summary>The same for a stretch whose time, gradients and exchanges do not count.</summary>
+    public void Skip(IReadOnlyList<ProcessReport> reports)
+    {
+        (double Time, long Gradients, long Exchanges) before = (Time, Gradients, _exchanges);
+        Take(reports);
+        (Time, Gradients, _exchanges) = before;
+    }
+
     private void Take(NodeReport node, int process)
     {
         bool isSame = _nodes.TryGetValue(node.Node, out (int Process, long Gradients, long Exchanges, long Resends, long Updates) before) && before.Process == process;

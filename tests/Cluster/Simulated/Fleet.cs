@@ -22,7 +22,8 @@ internal sealed class Fleet
     /// <param name="each">How many nodes each has.</param>
     /// <param name="κ">L/μ.</param>
     /// <param name="isJob">Whether they end with a result.</param>
-    public Fleet(World world, string keys, int processes, int each = 1, double κ = 300, bool isJob = false)
+    /// <param name="isLaunched">Whether they are started as by <c>gossip cluster</c>.</param>
+    public Fleet(World world, string keys, int processes, int each = 1, double κ = 300, bool isJob = false, bool isLaunched = false)
     {
         (_world, _each) = (world, each);
         _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, new(node), κ))];
@@ -41,6 +42,7 @@ internal sealed class Fleet
                 Seeds = seeds,
                 Folder = isJob ? "out" : null,
                 IsEndless = !isJob,
+                WithParent = isLaunched,
             };
     }
 

@@ -42,18 +42,12 @@ internal sealed record ProcessPlan(
 
     public bool IsVirtual => Experiment.Runtime.IsVirtualCluster;
 
-    /// <summary>Whether the nodes go on at once without a lost member. Invited sites, private runs and learners wait for its expulsion.</summary>
-    private bool SetsAside =>
-        Invitation is null
-        && !Options.WithParent
-        && Experiment is { Profile: { IsOnGraph: true, HasServer: false, IsOnline: false }, Privacy: null }
-        && (Options.IsEndless || IsUnharmedByAbsence);
-
     /// <summary>
-    /// Whether a job may train without a node. Otherwise it would drift to the optimum of the others or use up its steps, and lack the time
-    /// to make up for that.
+    /// Whether the nodes set a lost member aside at once. Invited sites wait for its expulsion. So does a job that may not train without
+    /// it, since its members then stand still anyway.
     /// </summary>
-    private bool IsUnharmedByAbsence => Experiment is { Profile.KeepsPullOfAbsent: true, StepSchedule: null, Distrust: null };
+    private bool SetsAside =>
+        Invitation is null && (Options.IsEndless ? AbsenceRules.MaySetAside(Experiment) : AbsenceRules.MayTrainOn(Experiment));
 
     private Running.MeasurementSchedule Agenda =>
         new(Experiment.Record.Every, Experiment.Record.At, Experiment.Stop.Time ?? double.PositiveInfinity);
@@ -134,7 +128,9 @@ internal sealed record ProcessPlan(
             Epsilon = ofServer => ledger?.Epsilon(ofServer),
             Spending = ledger?.Share(Experiment),
             NeedsMajority = !SetsAside,
-            WaitForReturn = Options.WithParent ? 0 : Experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn,
+            WaitsForAbsent = Options.WithParent && SetsAside && !AbsenceRules.MayTrainOn(Experiment),
+            HasLauncher = Options.WithParent,
+            WaitForReturn = Options.WithParent && !SetsAside ? 0 : Experiment.Cluster.WaitForReturn ?? AgreementPlan.UsualWaitForReturn,
             GradientTimeout = Experiment.Problem.GradientTimeout,
             StableAfter = Experiment.Cluster.StableAfter,
             CheckpointFolder = checkpoints,

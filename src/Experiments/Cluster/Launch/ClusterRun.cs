@@ -1,4 +1,5 @@
 using Gossip.Core;
+using Gossip.Experiments.Cluster.Launch;
 using Gossip.Experiments.Cluster.Node;
 using Gossip.Experiments.Federated;
 using Gossip.Experiments.Measures;
@@ -24,13 +25,16 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private readonly HashSet<int> _excluded = [];
     private readonly ClusterPoller _watch = new(client) { FirstSlack = ClusterClient.TimeFor(setup.Dimension) };
     private readonly RunCounters _counters = new();
+    private readonly RunClock _clock = new(setup.Experiment.Stop.Time ?? double.PositiveInfinity);
+    private readonly bool _setsAside = AbsenceRules.MaySetAside(setup.Experiment), _trainsOn = AbsenceRules.MayTrainOn(setup.Experiment);
     private long _movedAt = client.Platform.GetTimestamp(), _ranFrom, _reachedAt, _shownAt, _addedAt, _before;
     private double _movedTo, _unseen;
     private bool _isPaused, _hasPaused, _isResumed;
 
     /// <summary>Of the snapshot that has ended the run; null where something else has.</summary>
     private (Measurement Reading, RunCounters Counts, double Seconds)? _ending;
-    private string _told = "", _why = "";
+    private (string Members, bool AwaitsOthers) _told = ("", false);
+    private string _why = "";
     private Measurement? _reading;
     private Shortfall _shortfall = Shortfall.None;
     private (IReadOnlyList<ProcessReport> Reports, Measurement? Reading) _measured = ([], null);
@@ -45,6 +49,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private double Seconds => _ranFrom == 0 ? 0 : _unseen + client.Platform.GetElapsedTime(_ranFrom).TotalSeconds;
 
     private double EventsPerSecond => Seconds > 0 && _reading is { } reading ? (reading.Events - _before) / Seconds : 0;
+
+    /// <summary>Whether the model consists of the vectors of all nodes, so that a measurement needs all their reports.</summary>
+    private bool IsOnGraph => _setsAside || _experiment.Profile.IsOnGraph;
+
+    /// <summary>Whether some node is set aside. As in a job, nothing is measured meanwhile, so the run cannot end without that node.</summary>
+    private bool IsAnyAway => _setsAside && _measured.Reports.Any(report => report.Away.Count > 0);
 
     /// <summary>Follows it, and leaves its measurements in a folder, after the <paramref name="earlier"/> ones of an interrupted run.</summary>
     public async Task<Outcome> Run(RunFolder folder, IReadOnlyList<Row> earlier)
@@ -79,8 +89,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         (double seconds, double speed) = (Seconds, EventsPerSecond);
         int[] living = [.. supervisor.Expected];
-        client.LastSnapshot = _ending?.Counts.Time;
-        IReadOnlyList<ProcessReport> reports = await _watch.Rows().ConfigureAwait(false);
+        client.LastSnapshot = _ending?.Counts.Time + _clock.Uncounted;
+        IReadOnlyList<ProcessReport> reports = [.. (await _watch.Rows().ConfigureAwait(false)).Select(_clock.InRunTime)];
         Measurement? final = Accounted(meter.End(reports, _counters)), end = _ending?.Reading ?? final;
         if (reason is StopReason.Time or StopReason.Error or StopReason.Goal or StopReason.Budget or StopReason.Stalled && (launch.Checkpoint ?? _experiment.Cluster.Checkpoint) is not null
             && !await client.ShareMean(Present(_watch.Latest(Fresh)), 5 * Fresh, options.Stop).ConfigureAwait(false)) launch.Told(WithoutMean);
@@ -91,8 +101,8 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         }
         if (reason == StopReason.Time) _shortfall = ShortfallOf(living);
         string[] slow = [.. reports.SelectMany(report => report.Underweighted).Distinct().Order().Select(node => $"{setup.Words.Node} {node}")];
-        string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. RealTimeNotes.OfWeights(_experiment, slow)];
-        if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports, living) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
+        string[] notes = [.. _shortfall.Notes(setup.Words.Node), .. LackOf(reports), .. RealTimeNotes.OfWeights(_experiment, slow)];
+        if (reason is not (StopReason.Interrupted or StopReason.Diverged or StopReason.LostQuorum) && WithoutResult(reason, reports) is { } why) (reason, _why) = (StopReason.LostQuorum, why);
         if (HasFailed()) reason = StopReason.LostQuorum;
         foreach (string note in notes) options.Notice?.Invoke(note);
         return new()
@@ -114,15 +124,25 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     }
 
     /// <summary>Why a run that has come to its end has no trained model; null where it has one.</summary>
-    private string? WithoutResult(StopReason reason, IReadOnlyList<ProcessReport> reports, int[] living)
+    private string? WithoutResult(StopReason reason, IReadOnlyList<ProcessReport> reports)
     {
         if (!meter.HasModel) return "could not fetch the model from its processes";
         bool wasTrained = reports.Any(report => report.Nodes.Any(node => node.EarlierGradients > 0));
         if (reason == StopReason.Time && _counters.Gradients == 0 && !wasTrained && _experiment.Profile.TakesGradients)
             return "took no gradient (raise stop.time, or cluster.min-time-scale)";
-        int[] silent = [.. _reading?.Members.Intersect(living).Except(reports.SelectMany(report => report.Nodes).Select(node => node.Node)) ?? []];
-        if (_experiment.Profile.IsOnGraph && silent.Length > 0) options.Notice?.Invoke($"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer");
-        return null;
+        return _reading is { IsWhole: true } last ? TooFew(last.Members.Union(_excluded).Count()) : null;
+    }
+
+    /// <summary>Nodes that set others aside train without a majority, but a result needs one. Says why so many do not suffice; null where they do.</summary>
+    private string? TooFew(int left) => _setsAside && 2 * left <= setup.Nodes ? $"lost too many nodes ({left} of {setup.Nodes} are left, and a run needs more than half)" : null;
+
+    /// <summary>Names the nodes that took part in the last measurement, but are not in the final reports.</summary>
+    private IEnumerable<string> LackOf(IReadOnlyList<ProcessReport> reports)
+    {
+        IEnumerable<int> heard = reports.SelectMany(report => report.Nodes).Select(node => node.Node);
+        int[] silent = [.. _reading?.Members.Except(_shortfall.Lost).Except(heard) ?? []];
+        if (IsOnGraph && reports.Count > 0 && silent.Length > 0)
+            yield return $"the model lacks the final vectors of nodes {NodeList.Text(silent)}: their processes did not answer";
     }
 
     private Shortfall ShortfallOf(int[] living) => new([.. _reading!.Members.Except(living)], _counters.Gradients, setup.ExpectedGradients(_counters.Time, _reading.Members.Intersect(living)));
@@ -213,7 +233,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     {
         if (HasFailed()) return StopReason.LostQuorum;
         ProcessReport[] reports = Present(_measured.Reports);
-        Show(reports, _measured.Reading, isDue: false);
+        Show(reports, IsAnyAway ? null : _measured.Reading, isDue: false);
         if (reports.Any(r => r.Paused == Ledger.Spent)) return StopReason.Budget;
         if (options.Stop.IsCancellationRequested) return StopReason.Interrupted;
         if (reports.Any(r => r.IsStopping)) return StopReason.StoppedByOperator;
@@ -227,11 +247,15 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         supervisor.Look();
         if (HasFailed()) return [];
         // where all processes begin again, none of them knows the time
-        if (_isResumed || supervisor.Restarts > 0) client.Reached = _counters.Time;
-        client.LastSnapshot = _points[^1].Time;
+        if (_isResumed || supervisor.Restarts > 0) client.Reached = _counters.Time + _clock.Uncounted;
         foreach (PeerAddress lane in supervisor.Lanes) _watch.Follow(lane);
-        IReadOnlyList<ProcessReport> answers = [.. _watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))], reports = Present(answers);
-        _counters.Take(reports);
+        IReadOnlyList<ProcessReport> answers = [.. _watch.Latest(Fresh).Where(r => !supervisor.HasBuried(r.ProcessId))];
+        bool counts = !_trainsOn || _clock.Take(answers, _counters.Time);
+        client.News = _setsAside ? new(_clock.Uncounted, [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)]) : null;
+        client.LastSnapshot = _points[^1].Time + _clock.Uncounted;
+        ProcessReport[] reports = Present(answers);
+        if (counts) _counters.Take(reports);
+        else _counters.Skip(reports);
         // to measure a large model takes seconds, and the same reports give the same numbers
         if (!answers.SequenceEqual(_measured.Reports, ReferenceEqualityComparer.Instance)) _measured = (answers, Accounted(meter.Measure(reports, _counters)));
         Measurement? now = _measured.Reading;
@@ -245,10 +269,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         // snapshots wait to be fetched, and each question takes time from the nodes
         double least = answers[0].Snapshots is null ? 0.02 : Math.Clamp(Seconds / 4, 0.02, 0.2);
         _watch.Every = TimeSpan.FromSeconds(_isPaused ? 1 : Math.Clamp(setup.Every * now.State.Unit / 2, least, 0.5));
-        return MeasureDue(answers, now);
+        // the nodes of a process that has died are about to be set aside
+        bool isAwaited = IsAnyAway || (_setsAside && !now.IsWhole && supervisor.FirstEnd is not null);
+        return isAwaited ? [] : MeasureDue([.. answers.Select(_clock.InRunTime)], now);
     }
 
-    private static ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => Snapshots.Select(answer, null))];
+    private ProcessReport[] Present(IEnumerable<ProcessReport> answers) => [.. answers.Select(answer => _clock.InRunTime(Snapshots.Select(answer, null)))];
 
     /// <summary>The measurements that are due, in order, with their counts and seconds: the snapshots that all members have, and then the present.</summary>
     private IEnumerable<ClusterReading> MeasureDue(IReadOnlyList<ProcessReport> answers, Measurement now)
@@ -300,13 +326,14 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         launch.Seen(Sight(reports) with { Point = reading?.Point, IsOnAgenda = isDue && reading is not null });
     }
 
-    private ClusterSnapshot Sight(IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = meter.NodeErrors, Graph = meter.Graph, Tell = _watch.Tell };
+    private ClusterSnapshot Sight(IReadOnlyList<ProcessReport> reports) => new(reports) { NodeErrors = IsAnyAway ? null : meter.NodeErrors, Graph = meter.Graph, Tell = _watch.Tell };
 
     /// <summary>Why nothing goes on any more, if so.</summary>
     private string? Stuck(ProcessReport[] reports)
     {
         if (!supervisor.HasHope && reports.Length == 0) return "all processes have ended";
-        if (_counters.Time > _movedTo || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
+        if (supervisor.HasHope && TooFew(supervisor.Expected.Count()) is { } few) return few;
+        if (_counters.Time > _movedTo || IsAnyAway || reports.Any(r => r.IsHeld || r.IsBehindGradient)) (_movedTo, _movedAt) = (_counters.Time, client.Platform.GetTimestamp());
         TimeSpan patience = Patience + 5 * ClusterClient.TimeFor(setup.Dimension);
         if (client.Platform.GetElapsedTime(_movedAt) < patience) return null;
         string paused = reports.Select(r => r.Paused).Concat(reports.Select(r => r.Trouble)).FirstOrDefault(p => p.Length > 0) ?? (reports.Length == 0 ? "no process answers" : "the run has not started");
@@ -316,9 +343,12 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
     private void Tell(Measurement reading)
     {
         (string members, string nodes, int all, bool knowsOptimum) = (NodeList.Text(reading.Members), $"{setup.Words.Node}s", setup.Nodes, setup.KnowsOptimum);
-        if (members != _told && (reading.IsWhole || !_experiment.Profile.IsOnGraph))
+        bool awaitsOthers = IsAnyAway && _measured.Reports.Any(report => report.Epoch == reading.Epoch && report.Away.Count > 0);
+        if ((members, awaitsOthers) != _told && (reading.IsWhole || !IsOnGraph))
         {
-            if (_told.Length > 0 || reading.Members.Count < all)
+            if (awaitsOthers)
+                launch.Told($"{reading.Members.Count} of {all} {nodes} {(_trainsOn ? "train on" : "wait")}, without {NodeList.Text(Absent())}; the run's time stands still meanwhile");
+            else if (_told.Members.Length > 0 || reading.Members.Count < all)
                 launch.Told((reading.Members.Count == all, knowsOptimum) switch
                 {
                     (true, true) => $"all {all} {nodes} take part again; the error refers to the optimum of all",
@@ -326,9 +356,10 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
                     (false, true) => $"{reading.Members.Count} of {all} {nodes} take part, without {NodeList.Text(Absent())}; the error now refers to their own optimum ({NumberFormat.Number(reading.Point["relative_squared_distance"])}; of all {all} {nodes}: {NumberFormat.Number(reading.State.ErrorOfAll)})",
                     (false, false) => $"{reading.Members.Count} of {all} {nodes} take part, without {NodeList.Text(Absent())}",
                 });
-            _told = members;
+            _told = (members, awaitsOthers);
         }
-        options.Progress?.Invoke(new(setup.Words, reading.Point.Time, reading.Point[setup.Words.Measured], EventsPerSecond, null, reading.State));
+        (Row shown, ClusterState state) = IsAnyAway ? (_points[^1], reading.State with { ErrorOfAll = double.NaN }) : (reading.Point, reading.State);
+        options.Progress?.Invoke(new(setup.Words, shown.Time, shown[setup.Words.Measured], EventsPerSecond, null, state));
     }
 }
 

@@ -51,8 +51,11 @@ internal sealed class Attendance(LiveHost host)
             FollowOwner(node, lives[node]);
         if (!host.Options.NeedsMajority && host.Epoch is { } epoch)
             Suspect(epoch, owners, lives);
+        foreach (int node in nodes.Intersect(host.News.Lost).Where(node => Register[node]?.State == Presence.Away))
+            GiveUp(node);
+        bool areAllNeeded = host.Options.WaitsForAbsent || 2 * nodes.Count(node => TakesPart(node, lives[node])) <= nodes.Length;
         foreach (int node in host.OwnNodes.Where(IsOfRun))
-            BringBack(node, lives[node], isNeeded: 2 * nodes.Count(other => TakesPart(other, lives[other])) <= nodes.Length);
+            BringBack(node, lives[node], areAllNeeded);
         Tell();
         ImmutableArray<uint> present = [.. lives.Select((life, node) => IsOfRun(node) && TakesPart(node, life) ? life : 0)];
         foreach (int node in nodes.Where(node => present[node] != 0))
@@ -89,9 +92,13 @@ internal sealed class Attendance(LiveHost host)
         // A life that has come back may have ended before this process saw it.
         if (word.State == Presence.Back && Now >= _ownerlessSince[node] + NewsOfMembers)
             Say(node, Presence.Away, word.Life);
-        if (word.State == Presence.Back || Now < _ownerlessSince[node] + host.Options.WaitForReturn)
-            return;
-        Say(node, Presence.Gone, word.Life);
+        if (word.State == Presence.Away && Now >= _ownerlessSince[node] + host.Options.WaitForReturn)
+            GiveUp(node);
+    }
+
+    private void GiveUp(int node)
+    {
+        Say(node, Presence.Gone, Register[node]!.Life);
         _lives[node] = 0;
     }
 
@@ -120,7 +127,7 @@ internal sealed class Attendance(LiveHost host)
         PeerAddress LaneOf(int node) => MemberRoles.LaneOf(owners[node]!);
     }
 
-    /// <summary>A node that was often away waits before it returns, unless no more than half of the nodes take part.</summary>
+    /// <summary>A node that was often away waits before it returns, unless the others wait for it, or are no more than half.</summary>
     private void BringBack(int node, uint life, bool isNeeded)
     {
         Record record = _records[node];
@@ -161,6 +168,7 @@ internal sealed class Attendance(LiveHost host)
             return;
         string news = state switch
         {
+            Presence.Away when host.Options.WaitsForAbsent => $"is away{why}; the others wait for it",
             Presence.Away => $"is away{why}; the others go on, and keep its place",
             Presence.Gone => "is given up; the others go on with their own rows alone",
             _ => "is back",

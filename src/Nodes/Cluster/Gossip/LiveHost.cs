@@ -52,7 +52,7 @@ public sealed class LiveHost : ProcessHost
             Delays = DelaysOf(alone),
         };
         bool isSmall = Snapshots.AreKept(AllNodes, definition.Dimension) && own[0].Objective is not IStatefulObjective;
-        _snapshots = isSmall && options.SnapshotAfter is { } after ? new(after, () => (Clock.Seconds, BytesSent)) : null;
+        _snapshots = isSmall && options.SnapshotAfter is { } after ? new(time => News.NextMeasurement(after, time), () => (Clock.Seconds, BytesSent)) : null;
         for (int k = 0; k < _nodes.Length; k++)
         {
             if (checkpoints[k] is not { } from)
@@ -77,7 +77,7 @@ public sealed class LiveHost : ProcessHost
             }
             Post.Deliver(header, numbers);
         };
-        _ = new ReportHandler(Wire, Report, Stop, Obey, _snapshots) { Reached = TakeUp };
+        _ = new ReportHandler(Wire, Report, Stop, Obey, _snapshots) { Reached = TakeUp, Heard = options.HasLauncher ? Hear : null };
     }
 
     internal override GraphPacer Pacer { get; }
@@ -85,6 +85,8 @@ public sealed class LiveHost : ProcessHost
     internal ViewPlanner Planner { get; }
 
     internal Attendance Attendance { get; }
+
+    internal LauncherNews News { get; private set; } = LauncherNews.None;
 
     internal bool MeasuresCosts => _definition.MeasuresCosts;
 
@@ -94,7 +96,7 @@ public sealed class LiveHost : ProcessHost
 
     internal override int AllNodes => _definition.Graph.Nodes;
 
-    private protected override bool IsReady => _epoch is not null;
+    private protected override bool IsReady => _epoch is { } epoch && (epoch.Away.IsEmpty || !Options.WaitsForAbsent);
 
     /// <summary>Starts a process with its nodes. A port that is taken, or a damaged checkpoint, is an <see cref="InputException"/>.</summary>
     public static Task<LiveHost> Start(LiveRun definition, IReadOnlyList<HostedNode> own, HostOptions options)
@@ -170,7 +172,8 @@ public sealed class LiveHost : ProcessHost
         Options.Log?.Invoke(string.Create(CultureInfo.InvariantCulture, $"rates: {epoch.Rated.Rates.Count(rate => rate > 0)} edges in use, chi1 {epoch.Chi1:G4}, costs of version {epoch.CostVersion}"));
         int nodes = epoch.Incarnations.Count(i => i != 0);
         Notice(NoticeKind.Membership, string.Create(CultureInfo.InvariantCulture, $"membership: {nodes} of {epoch.Incarnations.Length} nodes, {epoch.Rated.Graph.Edges.Length} edges, {epoch.Rated.TotalRate:G4} exchanges per unit of time"));
-        Resume();
+        if (IsReady) Resume();
+        else Pause("paused: waiting for the nodes that are away");
     }
 
     private protected override IEnumerable<string> Troubles() => base.Troubles().Concat(Attendance.Describe().Take(10));
@@ -185,6 +188,13 @@ public sealed class LiveHost : ProcessHost
     {
         Spawn(cluster, _nodes.Select(PlanOf));
         return new GossipListener(this, cluster);
+    }
+
+    /// <summary>The run ends later on the nodes' clocks by the time that has not counted.</summary>
+    private void Hear(LauncherNews news)
+    {
+        News = news;
+        Clock.KeepWithin(0, Options.EndsAt + news.Uncounted);
     }
 
     private ActorPlan PlanOf(LiveNode node, int place)

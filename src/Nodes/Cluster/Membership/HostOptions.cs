@@ -87,6 +87,12 @@ public sealed record HostOptions
     /// <summary>Whether nodes on a graph stand still until a lost member is expelled, and then need a majority. Else they set it aside at once.</summary>
     internal bool NeedsMajority { get; init; } = true;
 
+    /// <summary>Whether nodes on a graph stand still while one is set aside, until it is back or given up.</summary>
+    internal bool WaitsForAbsent { get; init; }
+
+    /// <summary>Whether <c>gossip cluster</c> has started the process, and sends it news.</summary>
+    internal bool HasLauncher { get; init; }
+
     /// <summary>The seconds after which a gradient counts as hung for good, so that the process should be started again.</summary>
     internal double GradientTimeout { get; init; } = double.PositiveInfinity;
 

@@ -60,6 +60,9 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <inheritdoc cref="ReportWire.LastSnapshot"/>
     internal double? LastSnapshot { get; set; }
 
+    /// <inheritdoc cref="ReportWire.News"/>
+    internal LauncherNews? News { get; set; }
+
     /// <summary>The machine that it runs on.</summary>
     internal Platform Platform => _lane.Platform;
 
@@ -76,7 +79,7 @@ public sealed class ClusterClient : IAsyncDisposable
     /// <summary>What one process says, with so much of its nodes' rows.</summary>
     internal async Task<ProcessReport?> Ask(PeerAddress process, Detail detail, TimeSpan patience, CancellationToken stop)
     {
-        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), Detail = detail, Reached = Reached, LastSnapshot = LastSnapshot };
+        ReportWire question = new() { Ask = "report", Query = Interlocked.Increment(ref _query), Detail = detail, Reached = Reached, LastSnapshot = LastSnapshot, News = News };
         Courier courier = new((_, request) => _lane.TrySend(ControlChannel.Reports, process, (request with { Query = question.Query }).ToBytes()));
         Download pending = _pending[question.Query] = new(courier);
         try

@@ -31,12 +31,16 @@ internal sealed class ReportHandler
     /// <summary>Told a time that the run has reached.</summary>
     public Action<double> Reached { get; init; } = _ => { };
 
+    /// <summary>Told the news of a launcher; null where the process has none.</summary>
+    public Action<LauncherNews>? Heard { get; init; }
+
     /// <summary>A control message has come.</summary>
     public void Take(PeerAddress from, ReadOnlySpan<byte> bytes)
     {
         switch (ReportWire.Parse(bytes))
         {
             case { Ask: "report" } question:
+                if (question.News is { Lost: not null } news) Heard?.Invoke(news);
                 if (question.Reached > 0) Reached(question.Reached);
                 Background.Start("sending a report", Answer(from, question), _lane);
                 break;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Gossip.Nodes.Cluster.Reports;
 using Gossip.Nodes.Wire;
 
 namespace Gossip.Nodes.Live;
@@ -20,6 +21,9 @@ internal sealed record ReportWire
 
     /// <summary>Of a question: the time of the last snapshot that the asker has measured. It wants the later ones, or all rows of that one.</summary>
     public double? LastSnapshot { get; init; }
+
+    /// <summary>Of a question from the command that has started the process.</summary>
+    public LauncherNews? News { get; init; }
 
     /// <summary>Of an answer: the length of the rows of each of its nodes.</summary>
     public int[]? Lengths { get; init; }
