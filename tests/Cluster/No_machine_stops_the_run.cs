@@ -226,7 +226,8 @@ public sealed class No_machine_stops_the_run
     }
 
     [Theory, InlineData("kill", 1.5), InlineData("freeze", 5)]
-    public Task Learners_go_on_within_seconds_and_agree_again_after_the_return(string accident, double stall) => World.Each(5, async world =>
+    public Task Learners_go_on_within_seconds_and_agree_again_after_the_return(string accident, double stall) =>
+        World.Each(5, async world =>
         {
             // The nodes' means lie 0.4 from the mean of all, and that of any three lies 0.13 from it.
             const string Keys = """
@@ -342,13 +343,19 @@ public sealed class No_machine_stops_the_run
         public double[] Times { get; private set; } = [];
 
         public static async Task<Launcher> Of(World world, double end) =>
-            new(world, (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client, end);
+            new(
+                world,
+                (await world.Await(ClusterDiscovery.Find(world.Command("p0"), TimeSpan.FromSeconds(30), default)))!.Value.Client,
+                end
+            );
 
         public async Task Follow(double seconds)
         {
             for (double until = world.Now + seconds; world.Now < until; await world.Run(0.2))
             {
-                IEnumerable<Task<ProcessReport?>> asked = Enumerable.Range(0, 4).Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
+                IEnumerable<Task<ProcessReport?>> asked = Enumerable
+                    .Range(0, 4)
+                    .Select(p => client.Ask(world.AddressOf($"p{p}"), false, TimeSpan.FromSeconds(0.1)));
                 ProcessReport[] answers = [.. (await world.Await(Task.WhenAll(asked))).OfType<ProcessReport>()];
                 Action<IReadOnlyList<ProcessReport>> count = _clock.Take(answers, Counters.Time) ? Counters.Take : Counters.Skip;
                 ProcessReport[] reports = [.. answers.Select(_clock.InRunTime)];

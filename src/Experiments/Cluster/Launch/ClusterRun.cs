@@ -253,7 +253,7 @@ internal sealed class ClusterRun(Setup setup, ClusterMeter meter, ProcessSupervi
         bool counts = !_trainsOn || _clock.Take(answers, _counters.Time);
         client.News = _setsAside ? new(_clock.Uncounted, [.. Enumerable.Range(0, setup.Nodes).Except(supervisor.Expected)]) : null;
         client.LastSnapshot = _points[^1].Time + _clock.Uncounted;
-        ProcessReport[] reports = Present(answers);
+        IReadOnlyList<ProcessReport> reports = Present(answers);
         if (counts) _counters.Take(reports);
         else _counters.Skip(reports);
         // to measure a large model takes seconds, and the same reports give the same numbers
