@@ -43,5 +43,30 @@ public sealed class A_default_that_is_written_out : IDisposable
         _bench.Run([.. plain, usual]).Digest.ShouldBe(_bench.Run(plain).Digest);
     }
 
+    /// <summary>That release did not mark these values as defaults, and hashed them with the other settings.</summary>
+    [Theory]
+    [InlineData(OnGraph, "edge-rates=uniform")]
+    [InlineData(OnGraph, "edge-rates=uniform nodes.overlap=true problem.l2=0")]
+    [InlineData(WithServer, "clients.lost-updates=0")]
+    public void May_be_removed_from_a_run_of_the_sixth_release(string keys, string written)
+    {
+        (string[] plain, string[] lines) = (keys.Split(' '), written.Split(' '));
+        Experiment now = _bench.Read(plain);
+        IEnumerable<IdentityPart> parts = IdentityOf([.. plain, .. lines]).Parts;
+        RunIdentity stored = new([
+            .. parts.Select(part => lines.Contains($"{part.Key}={part.Value}") ? part with { IsDefault = false } : part),
+        ]);
+        IEnumerable<string> shared = lines.Where(line => KeyOf(line) != "edge-rates");
+        IEnumerable<string> hashed = IdentityParts.Text(now, Core.KeyScope.Shared).TrimEnd().Split('\n').Concat(shared);
+
+        IdentityOf(plain).ChangesFrom(stored).Count().ShouldBe(lines.Length);
+        IdentityOf(plain).ChangesFrom(ImpliedDefaults.Mark(now, stored)).ShouldBeEmpty();
+        IdentityParts
+            .TextsAsWritten(now)
+            .ShouldContain(string.Concat(hashed.OrderBy(KeyOf, StringComparer.Ordinal).Select(line => $"{line}\n")));
+
+        static string KeyOf(string line) => line.Split('=')[0];
+    }
+
     private RunIdentity IdentityOf(string[] keys) => new([.. IdentityParts.OfInputs(_bench.Read(keys), new())]);
 }

@@ -71,7 +71,8 @@ internal sealed record Checkpoint(IReadOnlyDictionary<string, string> Settings, 
     public void RequireSame(Setup setup, RunFolder folder)
     {
         // the files of a resumed run equal those of one that was never interrupted, so it must also record the same
-        if (Identity is not null && (setup.Identity.DifferenceFrom(Identity) ?? setup.Identity.ChangesFrom(Identity).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
+        RunIdentity? stored = Identity is null ? null : ImpliedDefaults.Mark(setup.Experiment, Identity);
+        if (stored is not null && (setup.Identity.DifferenceFrom(stored) ?? setup.Identity.ChangesFrom(stored).FirstOrDefault(each => each is { Part.Kind: PartKind.End, IsLaterStop: false })) is { } difference)
             throw difference.Refusal($"--resume {folder.Path}", "without --resume, a new run begins");
         Earlier?.RequireSame(this, setup, folder);
     }

@@ -62,11 +62,12 @@ public static class ClusterDigest
         return digest;
     }
 
-    /// <summary>The digest that release 0.4.0 had in place of a present one.</summary>
-    internal static byte[] AsWritten(Experiment experiment, byte[] digest) => SharedDigest.WithSettings(digest, IdentityParts.TextAsWritten(experiment));
+    /// <summary>The digests that release 0.4.0 may have had in place of a present one.</summary>
+    internal static IEnumerable<byte[]> AsWritten(Experiment experiment, byte[] digest) =>
+        IdentityParts.TextsAsWritten(experiment).Select(text => SharedDigest.WithSettings(digest, text));
 
     private static void AddEarlier(Experiment experiment, byte[] digest, IEnumerable<byte[]> earlier) =>
-        EarlierDigests.Add(digest, earlier.Prepend(AsWritten(experiment, digest)));
+        EarlierDigests.Add(digest, earlier.Concat(AsWritten(experiment, digest)));
 
     private static byte[] With(Experiment experiment, string nodes, FeatureMap? features, string constants) =>
         SharedDigest.Of(IdentityParts.Text(experiment, KeyScope.Shared), nodes, IdentityParts.Preparation(features), constants);

@@ -64,8 +64,19 @@ internal static class IdentityParts
     /// <summary>The settings of a scope that differ from their defaults, as text. A key that a release adds leaves the text as it is.</summary>
     public static string Text(Experiment experiment, KeyScope scope) => Text(Settings(experiment, scope));
 
-    /// <summary>The text of the shared settings in release 0.4.0, which knew no <see cref="ImpliedDefaults"/>.</summary>
-    public static string TextAsWritten(Experiment experiment) => Text(AsWritten(experiment, KeyScope.Shared));
+    /// <summary>The texts that the shared settings may have had in release 0.4.0: with any of the <see cref="ImpliedDefaults"/> written out.</summary>
+    public static IEnumerable<string> TextsAsWritten(Experiment experiment)
+    {
+        List<IdentityPart[]> spellings =
+        [
+            [.. Settings(experiment, KeyScope.Shared).Where(part => !part.IsDefault)],
+        ];
+        foreach (string key in ImpliedDefaults.Keys.Except(spellings[0].Select(part => part.Key)))
+            if (experiment.Source.Declared.ScopeOf(key) == KeyScope.Shared && ImpliedDefaults.Of(experiment, key) is { } value)
+                spellings = [.. spellings, .. spellings.Select(parts => parts.Append(new(PartKind.Setting, key, value)).ToArray())];
+        foreach (IdentityPart[] parts in spellings)
+            yield return Text(parts.OrderBy(part => part.Key, StringComparer.Ordinal));
+    }
 
     /// <summary>A hash of how columns become features. Its numbers are rounded, since sums in another order change their last bits.</summary>
     public static string Preparation(FeatureMap? features)
@@ -126,8 +137,7 @@ internal static class IdentityParts
         string.Concat(settings.Where(part => !part.IsDefault).Select(part => $"{part.Key}={part.Value}\n"));
 
     private static IEnumerable<IdentityPart> Settings(Experiment experiment, params KeyScope[] scopes) =>
-        AsWritten(experiment, scopes)
-            .Select(part => part with { IsDefault = part.IsDefault || part.Value == ImpliedDefaults.Of(experiment, part.Key) });
+        AsWritten(experiment, scopes).Select(part => ImpliedDefaults.Mark(experiment, part));
 
     private static IEnumerable<IdentityPart> AsWritten(Experiment experiment, params KeyScope[] scopes)
     {

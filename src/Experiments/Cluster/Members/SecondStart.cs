@@ -15,6 +15,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
 
     public StoredRun Found { get; } = checkpoints.Read();
 
+    /// <summary>The experiment of this start, which tells the defaults among stored values; null compares these as written.</summary>
+    public Experiment? Experiment { get; init; }
+
     /// <summary>Whether the process is one of several with the same command, so that the others' identities speak for it too.</summary>
     public bool IsReplica { get; init; }
 
@@ -95,7 +98,8 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
             return Anew("it had other members");
         // A mere doubt does not hold back the members of an invitation, or those that wait for this one's farewell.
         bool heedsDoubts = !checkpoints.IsInvited && Found.Agreement is { State.IsOver: true };
-        Difference[] changes = [.. now.ChangesFrom(stored).Where(change => heedsDoubts || change.Part.Kind == PartKind.End)];
+        IEnumerable<Difference> all = now.ChangesFrom(Marked(stored));
+        Difference[] changes = [.. all.Where(change => heedsDoubts || change.Part.Kind == PartKind.End)];
         if (changes.Length > 0 && changes.All(change => change.IsLaterStop) && NodeCheckpoints.AreIn(checkpoints.Folder))
             return new(Reopens: true);
         if (changes is [var first, ..])
@@ -110,7 +114,9 @@ internal sealed class SecondStart(MemberCheckpoints checkpoints)
         Found
             .Members.Where(member => member == Found.Own || IsReplica || Overlap(now.Nodes, member.Identity.Nodes))
             .OrderBy(member => member != Found.Own)
-            .Select(member => member.Identity);
+            .Select(member => Marked(member.Identity));
+
+    private RunIdentity Marked(RunIdentity stored) => Experiment is null ? stored : ImpliedDefaults.Mark(Experiment, stored);
 
     private bool Overlap(IReadOnlyList<int>? own, IReadOnlyList<int>? other) =>
         own is null ? Found.Own is null : other?.Intersect(own).Any() != false;
