@@ -23,13 +23,23 @@ internal sealed class Fleet
     /// <param name="κ">L/μ.</param>
     /// <param name="isJob">Whether they end with a result.</param>
     /// <param name="isLaunched">Whether they are started as by <c>gossip cluster</c>.</param>
-    public Fleet(World world, string keys, int processes, int each = 1, double κ = 300, bool isJob = false, bool isLaunched = false)
+    /// <param name="problem">Further keys of the problem.</param>
+    public Fleet(
+        World world,
+        string keys,
+        int processes,
+        int each = 1,
+        double κ = 300,
+        bool isJob = false,
+        bool isLaunched = false,
+        string problem = ""
+    )
     {
         (_world, _each) = (world, each);
         _parabolas = [.. Enumerable.Range(0, processes * each).Select(node => new Parabola(this, new(node), κ))];
         Optimum = OptimumOf(Enumerable.Range(0, _parabolas.Length));
         world.WorkSeconds = node => _hung.Contains(node) ? HangSeconds : 1e-4;
-        Experiment experiment = Experiment.Parse($"problem: {{ loss: process, command: given }}\n{keys}", "fleet.yaml");
+        Experiment experiment = Experiment.Parse($"problem: {{ loss: process, command: given, {problem} }}\n{keys}", "fleet.yaml");
         string seeds = string.Join(',', Enumerable.Range(0, Math.Min(processes, 4)).Select(p => world.AddressOf($"p{p}")));
         All = [.. Enumerable.Range(0, processes).Select(p => world.Start(experiment, OptionsOf(p)))];
 
@@ -85,6 +95,9 @@ internal sealed class Fleet
     }
 
     public void StartAgain(int process) => All[process] = All[process].StartAgain();
+
+    /// <summary>Gives a node another objective, with the same curvature.</summary>
+    public void MoveCentre(int node) => _parabolas[node].Centre[0] += 1;
 
     /// <summary>The gradients that a node begins within the next second take so long.</summary>
     public void Hang(int node, double seconds)

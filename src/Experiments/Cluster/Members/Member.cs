@@ -25,6 +25,9 @@ internal sealed class Member : IMember, IDisposable
     /// <summary>Seconds for which a member that is alone looks for the others, before it says that they are missing.</summary>
     private const double FirstContact = 4;
 
+    /// <summary>Seconds for which a member with a stored result looks for the others. These may have ended long ago.</summary>
+    private const double UsualWaitToCompare = 10;
+
     private readonly AgreementState? _earlier;
     private readonly long _began;
     private readonly TaskCompletionSource<Task> _running = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -64,8 +67,8 @@ internal sealed class Member : IMember, IDisposable
 
     public MemberRequest Request { get; }
 
-    /// <summary>The digest by which members know each other before they have built their nodes.</summary>
-    public byte[] Digest { get; }
+    /// <summary>The digest by which members know each other before they have hosts for their nodes.</summary>
+    public byte[] Digest { get; private set; }
 
     /// <summary>What marks the files of this run.</summary>
     public string Id { get; }
@@ -139,7 +142,7 @@ internal sealed class Member : IMember, IDisposable
 
     /// <summary>
     /// Takes nodes that need no host: those of a fit, of peers, or of a finished run. The process joins the others, unless it has finished
-    /// and nobody lacks the result.
+    /// and all members had the result at once.
     /// </summary>
     public void Begin(NodeSetup setup)
     {
@@ -147,13 +150,21 @@ internal sealed class Member : IMember, IDisposable
         if (!WasOver)
         {
             Join();
+            return;
         }
-        else if (_earlier!.Latecomers is [_, ..] late && Others is not null && !Request.WithParent)
+        IReadOnlyList<string> late = _earlier!.Latecomers;
+        bool mustCompare = _earlier.HasGivenUpMember && History!.MayTrainAnew;
+        if (Others is null || Request.WithParent || (late.Count == 0 && !mustCompare))
+            return;
+        if (late.Count > 0)
         {
             string wait = MemberWords.Duration(PlanOf(work.Setup.Nodes).WaitForReturn);
             Request.Notice($"the result has not reached {WordList.Of(late, 8)}; this {Request.Noun} offers it for {wait}, or until Ctrl-C");
-            Join();
         }
+        // Without a common set-up, a latecomer knows only the digest of the built nodes.
+        if (!_isSetUpTogether && (setup.Live?.Digest ?? setup.Federated?.Digest) is { } ofNodes)
+            Digest = ofNodes.ToArray();
+        Join();
     }
 
     /// <summary>Takes nodes that have their host, and can train.</summary>
@@ -168,6 +179,8 @@ internal sealed class Member : IMember, IDisposable
     public Task WriteAgain() => Write(Decided(Decision.Result)!.Value);
 
     public Task Write(byte[] result) => _work!.Write(result);
+
+    public void Abandon(string reason) => new Verdict(reason).CarryOut(Request.Checkpoints!, Request.Notice);
 
     /// <summary>A service that has its seat keeps the roll call going only for latecomers, and so takes its time.</summary>
     public Task Delay(double seconds, CancellationToken stop) =>
@@ -293,6 +306,7 @@ internal sealed class Member : IMember, IDisposable
             IsOfSites = Request.Invitation is not null,
             WantsResult = Request.Ends,
             NeedsAll = Request.NeedsAll,
+            MayTrainAnew = History?.MayTrainAnew == true,
             TrainsWhileWaiting = Request.SetsAside,
             TrainsWithoutAbsent =
                 !Request.NeedsAll
@@ -304,6 +318,7 @@ internal sealed class Member : IMember, IDisposable
         return usual with
         {
             WaitToStart = Experiment.Cluster.WaitToStart ?? usual.WaitToStart,
+            WaitToCompare = usual.MayTrainAnew ? Experiment.Cluster.WaitToStart ?? UsualWaitToCompare : 0,
             WaitForReturn = WasOver ? Math.Max(ShortWait, waitForReturn) : waitForReturn,
         };
     }
@@ -354,7 +369,7 @@ internal sealed class Member : IMember, IDisposable
             return false;
         if (RunFiles.StudyOf(folder) is { } study)
             return study == Id
-                || study == MemberDigest.IdOf(ClusterDigest.AsWritten(Experiment, Digest), Request.Invitation)
+                || ClusterDigest.AsWritten(Experiment, Digest).Any(digest => study == MemberDigest.IdOf(digest, Request.Invitation))
                 || MemberDigest
                     .Earlier(Experiment)
                     .Any(digest => study == EarlierClusterDigests.OfEnd(Experiment, Request.Invitation ?? digest));

@@ -29,7 +29,12 @@ internal sealed class MemberHistory
     public MemberHistory(Experiment experiment, MemberRequest request)
     {
         (_experiment, _request, _checkpoints) = (experiment, request, request.Checkpoints!);
-        _start = new(_checkpoints) { IsReplica = request.Layout is not null, WantsResult = request.Ends };
+        _start = new(_checkpoints)
+        {
+            Experiment = experiment,
+            IsReplica = request.Layout is not null,
+            WantsResult = request.Ends,
+        };
         bool hasTrained = Found.Members.Count > 0 || NodeCheckpoints.AreIn(_checkpoints.Folder) || EarlierRun.HashFiles(_checkpoints).Any();
         // A member that was refused during its set-up has nothing to lose, and its data may have been mended since.
         bool keepsState = hasTrained || Found.HasEnded || _checkpoints.IsInvited || !HasIdentity;
@@ -44,6 +49,9 @@ internal sealed class MemberHistory
 
     /// <summary>Whether the finished run is to go on to a later stop, once the other members have confirmed their inputs.</summary>
     public bool Reopens { get; private set; }
+
+    /// <summary>Whether other inputs make a finished run train anew in the same folder.</summary>
+    public bool MayTrainAnew => !_checkpoints.IsInvited && _experiment.Privacy is null;
 
     private StoredRun Found => _start.Found;
 
@@ -86,9 +94,15 @@ internal sealed class MemberHistory
         return Reopens && MustAskOthers(setup.Nodes) ? Verdict.Keep : verdict;
     }
 
-    /// <summary>Whether only the other members can tell that a stored result still holds, and all could train anew if it does not.</summary>
+    /// <summary>
+    /// Whether only the other members can tell that a stored result still holds, and all could train anew if it does not. Members whose
+    /// result may have to be handed over compare in their agreement instead, where a latecomer finds them.
+    /// </summary>
     public bool MustAskOthers(int nodes) =>
-        Agreement is { State: { IsOver: true, Latecomers: [] } } && !_checkpoints.IsInvited && !_start.IsPrivate && !SeesAll(nodes);
+        Agreement is { State: { IsOver: true, Latecomers: [], HasGivenUpMember: false } }
+        && MayTrainAnew
+        && !_start.IsPrivate
+        && !SeesAll(nodes);
 
     /// <summary>Moves the stored run aside, if that was the verdict. A mistake that the builder finds before this has changed nothing.</summary>
     public void MakeRoom()
@@ -143,8 +157,7 @@ internal sealed class MemberHistory
     /// <summary>Near an optimum, rounding alone changes a gradient much. So only a run that could train anew compares these answers.</summary>
     private void AddAnswersAt(byte[] result)
     {
-        bool mayTrainAnew = !_checkpoints.IsInvited && _experiment.Privacy is null;
-        if (!mayTrainAnew || _problem is null || _identity is not { Unknown: null } || IdentityParts.CodeOf(_experiment) is not { } key)
+        if (!MayTrainAnew || _problem is null || _identity is not { Unknown: null } || IdentityParts.CodeOf(_experiment) is not { } key)
             return;
         double[] model = MemberResult.Parse(result).Model;
         if (model.Length == _problem.Dimension)

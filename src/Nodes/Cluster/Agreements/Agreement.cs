@@ -1,5 +1,6 @@
 using Gossip.Core;
 using Gossip.Nodes.Cluster.Sums;
+using Gossip.Nodes.Cluster.Wire;
 
 namespace Gossip.Nodes.Cluster.Agreements;
 
@@ -60,7 +61,7 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     }
 
     /// <summary>Takes part until the result is written and no other member needs this one. A member that has left before serves latecomers.</summary>
-    /// <exception cref="RunFailedException">Too few members were present for too long.</exception>
+    /// <exception cref="RunFailedException">Too few members were present for too long, or the stored result no longer holds.</exception>
     public async Task Run(MemberSums sums)
     {
         while (!_mayLeave)
@@ -76,7 +77,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private async Task Attend(SumRound round)
     {
-        await _replicator.Recall(round);
+        if (await _replicator.Recall(round) is { } renewed)
+            await DropResult(round, renewed);
         while (!_mayLeave)
         {
             Answer();
@@ -85,11 +87,22 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
             _patience.See(quorum, HasBegun, self.Now);
             MemberStatus[] all = await round.Union(OwnStatus(round));
             bool hasAdvanced = _replicator.Log.On(Decision.Result) is { } result
-                ? await Part(result, all)
+                ? await Part(result, quorum, all)
                 : await Advance(round, quorum, all);
             if (!hasAdvanced)
                 await self.Delay(quorum.IsComplete ? Soon : Later, round.Over);
         }
+    }
+
+    /// <summary>Members that have the outdated result move it aside, and leave. The others wait until they have gone.</summary>
+    private async Task DropResult(SumRound round, string renewed)
+    {
+        if (_replicator.Log.On(Decision.Result) is not null)
+        {
+            self.Abandon($"{renewed} has other inputs, or a new folder");
+            throw new RunFailedException($"the stored result no longer holds; start the same command again, to train anew with {renewed}");
+        }
+        await Background.Never.WaitAsync(round.Over);
     }
 
     /// <summary>Settles a topic, or trains to the end, where the members are ready for that.</summary>
@@ -145,6 +158,8 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
 
     private async Task<bool> Train(SumRound round, Quorum quorum, bool ends)
     {
+        if (ends)
+            await _replicator.NoteMembers(round, quorum);
         _hasTrained = true;
         _patience.Mended();
         byte[] result = await self.Train(round, quorum, ends);
@@ -153,11 +168,12 @@ internal sealed class Agreement(AgreementPlan plan, AgreementState state, IMembe
     }
 
     /// <summary>Writes the result, and then stays until the others have written theirs: one that crashed may need to be told it.</summary>
-    private async Task<bool> Part(Decision result, MemberStatus[] all)
+    private async Task<bool> Part(Decision result, Quorum quorum, MemberStatus[] all)
     {
         _written.UnionWith(all.SelectMany(member => member.Written ?? []));
+        bool hasCompared = quorum.IsComplete || _patience.Waited(self.Now) >= plan.WaitToCompare;
         bool hasWaited = state.IsOver
-            ? _written.IsSupersetOf(state.Latecomers) || _patience.Left(self.Now) <= 0
+            ? (_written.IsSupersetOf(state.Latecomers) && hasCompared) || _patience.Left(self.Now) <= 0
             : _written.IsSupersetOf(result.Members) || all.Any(member => member.IsImpatient);
         if (hasWaited && all.All(member => member.Written is not null))
         {

@@ -22,6 +22,12 @@ internal sealed record AgreementPlan(int Nodes, Graph? Graph)
     /// <summary>Seconds to wait for members that have gone.</summary>
     public double WaitForReturn { get; init; } = UsualWaitForReturn;
 
+    /// <summary>Whether a finished member trains anew when its inputs change. Its stored result then no longer holds for the others.</summary>
+    public bool MayTrainAnew { get; init; }
+
+    /// <summary>Seconds that a finished member waits for the others, to see whether one of them trains anew.</summary>
+    public double WaitToCompare { get; init; }
+
     /// <summary>Whether a majority that has begun to train goes on at once without members that have gone.</summary>
     public bool TrainsWithoutAbsent { get; init; }
 

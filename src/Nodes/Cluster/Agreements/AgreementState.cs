@@ -8,12 +8,15 @@ internal sealed record AgreementState(long Attempt, DecisionLog Log, bool IsOver
 {
     public static AgreementState Blank { get; } = new(0, DecisionLog.Empty, false);
 
-    /// <summary>The members that were known to have the result when this one left; null before that, and in earlier releases.</summary>
+    /// <summary>The members that are known to have written the result; null until one has left, and in earlier releases.</summary>
     public IReadOnlyList<string>? Informed { get; init; }
 
-    /// <summary>The members that took part in the whole set-up, and are not known to have the result.</summary>
-    public IReadOnlyList<string> Latecomers =>
-        Log.On(Decision.Result) is { } result
-            ? [.. Log.Decisions.TakeLast(2).SelectMany(decision => decision.Members).Except(Informed ?? result.Members)]
-            : [];
+    /// <summary>The members that are owed the result, and are not known to have it.</summary>
+    public IReadOnlyList<string> Latecomers => Log.On(Decision.Result) is { } result ? [.. Owed.Except(Informed ?? result.Members)] : [];
+
+    /// <summary>Whether the result was decided without a member that is owed it.</summary>
+    public bool HasGivenUpMember => Log.On(Decision.Result) is { } result && Owed.Except(result.Members).Any();
+
+    /// <summary>The members of the result, and of the decision before it.</summary>
+    private IEnumerable<string> Owed => Log.Decisions.TakeLast(2).SelectMany(decision => decision.Members);
 }

@@ -59,13 +59,16 @@ internal sealed record DecisionLog(long Ballot, ImmutableList<Decision> Decision
 }
 
 /// <summary>Something that the members of a run have settled.</summary>
-/// <param name="Topic">What it is about; a run settles each topic once.</param>
+/// <param name="Topic">What it is about; a run settles each topic once, except <see cref="Training"/>.</param>
 /// <param name="Members">The names of the members that settled it, in their order.</param>
 /// <param name="Value">The members' <see cref="Share"/>s, or the result of the run.</param>
 internal sealed record Decision(string Topic, IReadOnlyList<string> Members, byte[] Value)
 {
     /// <summary>The topic whose members are the <see cref="Roster"/>.</summary>
     public const string Sites = "sites";
+
+    /// <summary>The topic whose members have trained, and are owed the result. It is needed only where the last decision names others.</summary>
+    public const string Training = "training";
 
     /// <summary>The last topic.</summary>
     public const string Result = "result";

@@ -36,6 +36,9 @@ internal interface IMember
     /// <param name="ends">Whether the run is to end at all.</param>
     Task<byte[]> Train(SumRound round, Quorum quorum, bool ends);
 
+    /// <summary>Moves the stored run aside, since its result no longer holds.</summary>
+    void Abandon(string reason) { }
+
     /// <summary>Writes the result that the members have agreed on.</summary>
     Task Write(byte[] result);
 }

@@ -10,39 +10,59 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
     public DecisionLog Log => AgreementState.Log;
 
     /// <summary>Begins a round: all its members adopt the latest log that one of them has, and a majority confirms it.</summary>
-    public async Task Recall(SumRound round)
+    /// <returns>Null, or a member that has written the result and has since begun anew. Then nobody adopts anything.</returns>
+    public async Task<string?> Recall(SumRound round)
     {
         Store(AgreementState with { Attempt = round.Attempt });
-        Version[] versions = await round.Union(new Version(round.Self, Log.Ballot, Log.Decisions.Count, Log.Confirmed));
+        Version own = new(round.Self, Log.Ballot, Log.Decisions.Count, Log.Confirmed)
+        {
+            HasResult = Log.On(Decision.Result) is not null,
+            Informed = plan.MayTrainAnew ? AgreementState.Informed : null,
+        };
+        Version[] versions = await round.Union(own);
+        string[] informed = [.. versions.SelectMany(version => version.Informed ?? []).Distinct()];
+        IEnumerable<string> withoutResult = versions.Where(each => !each.HasResult).Select(each => round.Members[each.Member].Name);
+        if (withoutResult.FirstOrDefault(informed.Contains) is { } renewed)
+            return renewed;
         Version latest = versions.MaxBy(version => (version.Ballot, version.Decisions))!;
         if (latest.Decisions == 0)
-            return;
+            return null;
         DecisionLog log = Log;
         if (versions.Any(version => (version.Ballot, version.Decisions) != (latest.Ballot, latest.Decisions)))
             log = DecisionLog.Parse(await round.Broadcast(latest.Member == round.Self ? log.ToBytes() : null));
         log = log with { Confirmed = versions.Max(version => version.Confirmed) };
+        AgreementState adopted = AgreementState with { Log = log, Informed = informed.Length > 0 ? informed : AgreementState.Informed };
         if (new Quorum(plan, round.Members, log).IsMajority)
-            await Confirm(round, log);
+            await Confirm(round, adopted);
         else
-            Store(AgreementState with { Log = log });
+            Store(adopted);
+        return null;
     }
 
     /// <summary>Adds a decision, on which all members of the round agree. They must have more than half of the nodes.</summary>
-    public Task Decide(SumRound round, string topic, byte[] value)
+    public Task Decide(SumRound round, string topic, byte[] value) =>
+        Append(round, new(topic, [.. round.Members.Select(member => member.Name)], value));
+
+    /// <summary>Makes the last decision name all who are owed the result: those present, and while nodes are missing, those before.</summary>
+    public Task NoteMembers(SumRound round, Quorum quorum)
     {
-        Decision decision = new(topic, [.. round.Members.Select(member => member.Name)], value);
-        return Confirm(round, Log with { Decisions = Log.Decisions.Add(decision) });
+        IReadOnlyList<string> before = Log.Decisions.LastOrDefault()?.Members ?? [];
+        string[] owed = [.. quorum.Present.Union(quorum.IsComplete ? [] : before)];
+        return owed.ToHashSet().SetEquals(before) ? Task.CompletedTask : Append(round, new(Decision.Training, owed, []));
     }
 
     /// <summary>Notes that the member may leave, and which members have the result.</summary>
     public void Close(IEnumerable<string> informed) => Store(AgreementState with { IsOver = true, Informed = [.. informed] });
 
-    private async Task Confirm(SumRound round, DecisionLog log)
+    private Task Append(SumRound round, Decision decision) =>
+        Confirm(round, AgreementState with { Log = Log with { Decisions = Log.Decisions.Add(decision) } });
+
+    private async Task Confirm(SumRound round, AgreementState next)
     {
-        Store(AgreementState with { Log = log with { Ballot = round.Attempt } });
+        Store(next with { Log = next.Log with { Ballot = round.Attempt } });
         // This sum has a total only when every member has stored the log.
         await round.Sum(new());
-        Store(AgreementState with { Log = Log with { Confirmed = log.Decisions.Count } });
+        Store(AgreementState with { Log = Log with { Confirmed = Log.Decisions.Count } });
     }
 
     private void Store(AgreementState next)
@@ -51,5 +71,11 @@ internal sealed class LogReplicator(AgreementPlan plan, AgreementState state, Ac
         AgreementState = next;
     }
 
-    private sealed record Version(int Member, long Ballot, int Decisions, int Confirmed);
+    private sealed record Version(int Member, long Ballot, int Decisions, int Confirmed)
+    {
+        public bool HasResult { get; init; }
+
+        /// <summary>The members that are known to have written the result; null where none can begin anew.</summary>
+        public IReadOnlyList<string>? Informed { get; init; }
+    }
 }
